@@ -350,6 +350,7 @@ model_sources = [
   'record_bytes/message_schema.cpp',
   'record_bytes/record_writer.cpp',
   'record_bytes/schema_reader.cpp',
+  'record_packing.cpp',
   'record_shape.cpp',
   'replica/alter_partition_manager.cpp',
   'replica/broker_directory.cpp',
@@ -542,7 +543,8 @@ roles = [
   ['replica', true, ['replica/']],
   ['log', true, ['log/', 'metadata/']],
   ['server', true, [
-    'messages/', 'network/', 'observations/', 'owners.cpp', 'record.cpp', 'server/',
+    'messages/', 'network/', 'observations/', 'owners.cpp', 'record.cpp', 'record_packing.cpp',
+    'server/',
   ]],
   ['scenario', false, ['scenario/', 'switches/']],
   ['history', false, ['check/history/', 'config/', 'record_bytes/']],

@@ -90,6 +90,7 @@ public:
     std::vector<std::int32_t> offset_deltas;  // Of the records that remain; ascending.
 };
 
+// A new field belongs in record_packing.cpp, too.
 class RecordBatch final : public sim::Blob {
 public:
     // -- Stamped by the leader (base offset, epoch), kept by followers.
@@ -168,6 +169,12 @@ public:
 
     std::uint64_t size() const override { return size_bytes; }
     void write_to(std::string& bytes) const override;  // Format v2, as Kafka writes it.
+
+    // A reader knows a damaged one again by its place in memory.
+    bool packs() const override { return synthetic() && !damaged; }
+    void pack_after(sim::Blob const& before, sim::Packer& packer) const override;
+    sim::Ref<sim::Blob> copy() const override;
+    void become_next(sim::Unpacker& unpacker) override;
 
     // A copy with the leader's stamp; with `append_time` all records bear that.
     sim::Ref<RecordBatch> stamped(Offset base, Epoch epoch,

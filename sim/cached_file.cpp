@@ -6,18 +6,29 @@
 #include "sim/backend.h"
 #include "sim/damage.h"
 #include "sim/ensure.h"
-#include "sim/room.h"
 
 namespace odradek::sim {
 
 namespace {
 
-std::uint64_t bytes_of(std::vector<Extent> const& extents)
+std::uint64_t bytes_of(LongList<Extent> const& extents)
 {
     std::uint64_t bytes = 0;
-    for (Extent const& extent : extents)
+    for (Extent const& extent : extents.one_by_one())
         bytes += extent.blob->size();
     return bytes;
+}
+
+// What a long list has put away comes back as another object.
+bool same_content(Blob const& a, Blob const& b)
+{
+    if (&a == &b || !a.packs() || !b.packs() || a.size() != b.size())
+        return &a == &b;
+    std::string ours;
+    std::string theirs;
+    a.write_to(ours);
+    b.write_to(theirs);
+    return ours == theirs;
 }
 
 }  // namespace
@@ -29,18 +40,15 @@ CachedFile::CachedFile(std::string path) : path_(std::move(path)) {}
 void CachedFile::append(Ref<Blob> blob)
 {
     std::uint64_t const bytes = blob->size();
-    make_room(extents_);
-    extents_.push_back({std::move(blob), bytes});
+    may_be_torn_ = may_be_torn_ || blob->damage() != Damage::none;
+    extents_.push_back({std::move(blob), bytes}, changes_ - durable_);
     size_ += bytes;
     ++changes_;
 }
 
 void CachedFile::turn(Turn::Kind kind, std::size_t kept)
 {
-    auto const first = extents_.begin() + static_cast<std::ptrdiff_t>(kept);
-    std::vector<Extent> removed(std::make_move_iterator(first),
-                                std::make_move_iterator(extents_.end()));
-    extents_.erase(first, extents_.end());
+    LongList<Extent> removed = extents_.split(kept);
     size_ -= bytes_of(removed);
     turns_.push_back({kind, changes_, kept, std::move(removed), {}, false});
     ++changes_;
@@ -56,6 +64,7 @@ void CachedFile::replace(Ref<Blob> blob)
 {
     turn(Turn::Kind::replacement, 0);
     std::uint64_t const bytes = blob->size();
+    may_be_torn_ = may_be_torn_ || blob->damage() != Damage::none;
     extents_.push_back({std::move(blob), bytes});
     size_ += bytes;
 }
@@ -97,7 +106,7 @@ void CachedFile::make_again()
 
 bool CachedFile::is_lost(std::uint64_t change) const
 {
-    for (Range const& range : lost_)
+    for (Range const& range : lost())
         if (range.from <= change && change < range.to)
             return true;
     return false;
@@ -138,8 +147,9 @@ CachedFile::Taken CachedFile::take()
     for (Turn const& turn : turns_)
         if (turn.change >= taken.from)
             first = std::min(first, turn.kept);
-    for (std::size_t i = first; i < extents_.size(); ++i)
-        taken.bytes += extents_[i].blob->size();
+    LongList<Extent>::Reader extents(extents_);
+    for (std::size_t i = first; i < extents.size(); ++i)
+        taken.bytes += extents[i].blob->size();
     return taken;
 }
 
@@ -147,7 +157,7 @@ void CachedFile::lose(std::uint64_t from, std::uint64_t to)
 {
     from = std::max(from, durable_);
     if (from < to)
-        lost_.push_back({from, to});
+        trouble_.get().lost.push_back({from, to});
 }
 
 void CachedFile::believe(std::uint64_t from, std::uint64_t to)
@@ -165,7 +175,7 @@ std::uint64_t CachedFile::written_back(std::uint64_t more) const
     return changes;
 }
 
-void CachedFile::append_durable(Extent extent, Backend* backend, FileName const& name)
+void CachedFile::append_durable(Extent const& extent, Backend* backend, FileName const& name)
 {
     durable_bytes_ += extent.blob->size();
     durable_valid_ += extent.valid;
@@ -194,21 +204,22 @@ void CachedFile::turn_durable(std::size_t index, Backend* backend, FileName& nam
         return;
     }
     if (turn.kind == Turn::Kind::cut) {
-        for (Extent const& extent : turn.removed) {
+        for (Extent const& extent : turn.removed.one_by_one()) {
             durable_bytes_ -= extent.blob->size();
             durable_valid_ -= extent.valid;
         }
-        while (!flaws_.empty() && flaws_.back().extent >= turn.kept) {
-            durable_valid_ += turn.removed[flaws_.back().extent - turn.kept].valid;
-            durable_valid_ -= flaws_.back().is.valid;
-            flaws_.pop_back();
+        while (!flaws().empty() && flaws().back().extent >= turn.kept) {
+            durable_valid_ += turn.removed[flaws().back().extent - turn.kept].valid;
+            durable_valid_ -= flaws().back().is.valid;
+            trouble_->flaws.pop_back();
         }
         durable_extents_ = turn.kept;
         if (backend != nullptr)
             backend->truncate(name, turn.kept, durable_bytes_);
         return;
     }
-    flaws_.clear();
+    if (trouble_)
+        trouble_->flaws.clear();
     durable_extents_ = 0;
     durable_bytes_ = 0;
     durable_valid_ = 0;
@@ -231,9 +242,11 @@ void CachedFile::make_durable(std::uint64_t changes, Backend* backend, FileName 
         return;
     std::uint64_t change = durable_;
     durable_ = changes;
-    if (turns_.empty() && lost_.empty()) {
-        for (; change < changes; ++change)
+    if (turns_.empty() && lost().empty()) {
+        for (; change < changes; ++change) {
             append_durable(extents_[durable_extents_], backend, name);
+            extents_.let_go(durable_extents_ < extents_.put_away() ? 1 : 0);
+        }
         return;
     }
     // What comes before a replacement or a removal never needs to reach the disk.
@@ -256,20 +269,20 @@ void CachedFile::make_durable(std::uint64_t changes, Backend* backend, FileName 
         Extent extent = extent_of(change, durable_extents_);
         if (is_lost(change)) {
             extent.valid = 0;
-            flaws_.push_back({durable_extents_, extent});
+            trouble_->flaws.push_back({durable_extents_, extent});
         }
-        append_durable(std::move(extent), backend, name);
+        append_durable(extent, backend, name);
     }
     turns_.erase(turns_.begin(), turns_.begin() + static_cast<std::ptrdiff_t>(next));
     if (turns_.empty())
         turns_ = std::vector<Turn>();  // Most files have one turn in their life.
-    while (!lost_.empty() && lost_.front().to <= durable_)
-        lost_.erase(lost_.begin());
+    while (!lost().empty() && lost().front().to <= durable_)
+        trouble_->lost.erase(trouble_->lost.begin());
 }
 
 void CachedFile::commit(std::uint64_t change, Backend* backend, FileName name)
 {
-    if (change < durable_ || !lost_.empty())
+    if (change < durable_ || !lost().empty())
         return;
     std::size_t least = durable_extents_;
     std::size_t turn = 0;
@@ -295,8 +308,8 @@ void CachedFile::commit(std::uint64_t change, Backend* backend, FileName name)
         durable_bytes_ -= extent.blob->size();
         durable_valid_ -= flaw != nullptr ? flaw->is.valid : extent.valid;
     }
-    while (!flaws_.empty() && flaws_.back().extent >= least)
-        flaws_.pop_back();
+    while (!flaws().empty() && flaws().back().extent >= least)
+        trouble_->flaws.pop_back();
     if (least < durable_extents_ && backend != nullptr)
         backend->truncate(name, least, durable_bytes_);
     durable_extents_ = least;
@@ -312,15 +325,16 @@ Extent& CachedFile::shown_durable(std::size_t position)
 {
     for (Turn& turn : turns_)
         if (turn.kept <= position)
-            return turn.removed[position - turn.kept];
-    return extents_[position];
+            return turn.removed.change(position - turn.kept);
+    return extents_.change(position);
 }
 
 CachedFile::Flaw const* CachedFile::flaw_at(std::size_t position) const
 {
-    auto const at = std::find_if(flaws_.begin(), flaws_.end(),
-                                 [position](Flaw const& flaw) { return flaw.extent >= position; });
-    return at != flaws_.end() && at->extent == position ? &*at : nullptr;
+    for (Flaw const& flaw : flaws())
+        if (flaw.extent == position)
+            return &flaw;
+    return nullptr;
 }
 
 void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backend& backend,
@@ -333,12 +347,14 @@ void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backe
     Extent const after = with_rotten_bit(before, bit);
     durable_valid_ -= before.valid - after.valid;
     // A flaw is there because the page cache has something better: it stays that way.
+    may_be_torn_ = true;
+    std::vector<Flaw>& all = trouble_.get().flaws;
     if (flaw != nullptr) {
-        flaws_[static_cast<std::size_t>(flaw - flaws_.data())].is = after;
+        all[static_cast<std::size_t>(flaw - all.data())].is = after;
     } else if (hidden) {
-        auto const at = std::find_if(flaws_.begin(), flaws_.end(),
+        auto const at = std::find_if(all.begin(), all.end(),
                                      [position](Flaw const& one) { return one.extent > position; });
-        flaws_.insert(at, {position, after});
+        all.insert(at, {position, after});
     } else {
         shown = after;
     }
@@ -355,20 +371,21 @@ void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backe
 // -- Power loss -----------------------------------------------------------------------------------
 
 // Takes back every change that is not durable.
-void CachedFile::undo_to_durable(std::vector<Extent>& extents) const
+void CachedFile::undo_to_durable(LongList<Extent>& extents) const
 {
     for (auto turn = turns_.rbegin(); turn != turns_.rend(); ++turn) {
-        extents.resize(turn->kept);
-        extents.insert(extents.end(), turn->removed.begin(), turn->removed.end());
+        extents.truncate(turn->kept);
+        for (Extent const& extent : turn->removed.one_by_one())
+            extents.push_back(extent);
     }
-    extents.resize(durable_extents_);
-    for (Flaw const& flaw : flaws_)
-        extents[flaw.extent] = flaw.is;
+    extents.truncate(durable_extents_);
+    for (Flaw const& flaw : flaws())
+        extents.change(flaw.extent) = flaw.is;
 }
 
 std::vector<Extent> CachedFile::durable_extents() const
 {
-    std::vector<Extent> extents = extents_;
+    LongList<Extent> extents = extents_;
     undo_to_durable(extents);
     return extents;
 }
@@ -387,11 +404,14 @@ std::uint64_t CachedFile::tearable(std::uint64_t changes) const
 CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t torn, Backend& backend,
                                         FileName const& name)
 {
-    if (durable_ == changes_ && flaws_.empty()) {
+    if (durable_ == changes_ && flaws().empty()) {
         changes_ = taken_ = aged_ = durable_ = 0;
         return {durable_valid_, 0, 0};
     }
-    std::vector<Extent> const before = extents_;
+    LongList<Extent> const shown = extents_;
+    std::size_t untouched = shown.size();  // So many are what they were, if they are still there.
+    for (Turn const& turn : turns_)
+        untouched = std::min(untouched, turn.kept);
     if (torn == 0) {
         make_durable(changes, &backend, name);
     } else {
@@ -399,7 +419,7 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
         make_durable(changes - 1, &backend, name);
         Extent last = extent_of(changes - 1, durable_extents_);
         last.valid -= torn;
-        append_durable(std::move(last), &backend, {name.host, name.file, durable_path()});
+        append_durable(last, &backend, {name.host, name.file, durable_path()});
         durable_ = changes;
     }
     path_ = std::string(durable_path());
@@ -407,20 +427,23 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
         exists_ = exists_ || turn.kind == Turn::Kind::removal;
     undo_to_durable(extents_);
     if (torn != 0)
-        extents_.back().valid -= torn;
+        extents_.change(extents_.size() - 1).valid -= torn;
+    may_be_torn_ = may_be_torn_ || torn != 0 || !flaws().empty();
     turns_.clear();
-    lost_.clear();
-    flaws_.clear();
+    trouble_ = {};
     size_ = durable_bytes_;
     changes_ = taken_ = aged_ = durable_ = 0;
     ENSURE(bytes_of(extents_) == size_, "what a power loss leaves is what is durable");
 
     Loss loss{durable_valid_, 0, 0};
-    for (std::size_t i = 0; i < std::max(before.size(), extents_.size()); ++i) {
+    LongList<Extent>::Reader before(shown);
+    LongList<Extent>::Reader after(extents_);
+    for (std::size_t i = 0; i < std::max(before.size(), after.size()); ++i) {
         std::uint64_t const had = i < before.size() ? before[i].valid : 0;
-        std::uint64_t const has = i < extents_.size() ? extents_[i].valid : 0;
-        bool const same = i < before.size() && i < extents_.size() &&
-                          as_written(before[i].blob) == as_written(extents_[i].blob);
+        std::uint64_t const has = i < after.size() ? after[i].valid : 0;
+        bool const same = i < before.size() && i < after.size() &&
+                          (i < untouched ||
+                           same_content(*as_written(before[i].blob), *as_written(after[i].blob)));
         loss.lost += same ? had - std::min(had, has) : had;
         loss.restored += same ? has - std::min(had, has) : has;
     }

@@ -5,11 +5,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/extent.h"
+#include "sim/long_list.h"
+#include "sim/rare.h"
 
 namespace odradek::sim {
 
@@ -27,7 +30,9 @@ public:
     bool exists() const { return exists_; }
     std::uint64_t size() const { return size_; }  // Bytes of extents().
     // The page cache's view.
-    std::vector<Extent> const& extents() const { return extents_; }
+    LongList<Extent> const& extents() const { return extents_; }
+    // False: none of them is torn.
+    bool may_be_torn() const { return may_be_torn_; }
     std::uint64_t changes() const { return changes_; }
 
     // -- Changes ----------------------------------------------------------------------------------
@@ -100,11 +105,11 @@ private:
     // A change that is not an append and is not durable yet: it takes extents away, or none.
     struct Turn {
         enum class Kind : std::uint8_t { cut, replacement, removal, renaming } kind;
-        std::uint64_t change;         // Its number.
-        std::size_t kept;             // How many extents it left; a replacement adds one to these.
-        std::vector<Extent> removed;  // To be put back if it is undone.
-        std::string was;              // Renaming: the path before.
-        bool believed{false};         // A replacement whose flush lied.
+        std::uint64_t change;      // Its number.
+        std::size_t kept;          // How many extents it left; a replacement adds one to these.
+        LongList<Extent> removed;  // To be put back if it is undone.
+        std::string was;           // Renaming: the path before.
+        bool believed{false};      // A replacement whose flush lied.
     };
     // A durable extent that is not what the page cache shows.
     struct Flaw {
@@ -116,23 +121,35 @@ private:
         std::uint64_t from;
         std::uint64_t to;
     };
+    // What few files have.
+    struct Trouble {
+        std::vector<Range> lost;  // Ascending.
+        std::vector<Flaw> flaws;  // Ascending.
+    };
 
+    std::span<Range const> lost() const
+    {
+        return trouble_ ? trouble_->lost : std::span<Range const>{};
+    }
+    std::span<Flaw const> flaws() const
+    {
+        return trouble_ ? trouble_->flaws : std::span<Flaw const>{};
+    }
     void turn(Turn::Kind kind, std::size_t kept);
     bool is_lost(std::uint64_t change) const;
     Extent& shown_durable(std::size_t position);
     Flaw const* flaw_at(std::size_t position) const;
     Extent const& extent_of(std::uint64_t change, std::size_t position) const;
     std::size_t extents_before(std::uint64_t change) const;
-    void undo_to_durable(std::vector<Extent>& extents) const;
-    void append_durable(Extent extent, Backend* backend, FileName const& name);
+    void undo_to_durable(LongList<Extent>& extents) const;
+    void append_durable(Extent const& extent, Backend* backend, FileName const& name);
     std::string_view path_after(std::size_t index) const;
     void turn_durable(std::size_t index, Backend* backend, FileName& name);
 
     std::string path_;
-    std::vector<Extent> extents_;
+    LongList<Extent> extents_;
     std::vector<Turn> turns_;  // Ascending, all from `durable_` on.
-    std::vector<Range> lost_;  // Ascending.
-    std::vector<Flaw> flaws_;  // Ascending.
+    Rare<Trouble> trouble_;
     std::uint64_t size_{0};
     std::uint64_t changes_{0};
     std::uint64_t taken_{0};          // How many changes some flush has taken charge of.
@@ -142,6 +159,7 @@ private:
     std::uint64_t durable_bytes_{0};  // their bytes,
     std::uint64_t durable_valid_{0};  // and how many of these are what was written.
     bool exists_{true};
+    bool may_be_torn_{false};
 };
 
 }  // namespace odradek::sim

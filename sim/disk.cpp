@@ -29,6 +29,11 @@ Duration draw(Chance& chance, Site site, Actor actor, Distribution const& distri
     return {std::max<std::int64_t>(latency, 0)};
 }
 
+std::uint32_t path_hash(std::string_view path)
+{
+    return static_cast<std::uint32_t>(Site::key_of(path) >> 24);
+}
+
 // Rounded up to the next nanosecond.
 Duration time_to_move(std::uint64_t bytes, std::uint64_t bandwidth)
 {
@@ -124,15 +129,23 @@ CachedFile& Disk::existing(FileId id)
 // As a backend knows it.
 FileName Disk::name_of(FileId id) const { return {host_, id, files_[id.value].durable_path()}; }
 
+Disk::PathPlace Disk::place_of(std::string_view path) const
+{
+    std::uint32_t const hash = path_hash(path);
+    auto const at = std::partition_point(by_path_.begin(), by_path_.end(), [&](Listed const& one) {
+        return one.hash != hash ? one.hash < hash : files_[one.file.value].path() < path;
+    });
+    bool const is_there =
+        at != by_path_.end() && at->hash == hash && files_[at->file.value].path() == path;
+    return {at - by_path_.begin(), hash, is_there ? std::optional(at->file) : std::nullopt};
+}
+
 FileId Disk::open(std::string_view path)
 {
     ENSURE(!path.empty(), "a file has a path");
-    auto const before = [this](FileId id, std::string_view wanted) {
-        return files_[id.value].path() < wanted;
-    };
-    auto const at = std::lower_bound(by_path_.begin(), by_path_.end(), path, before);
-    if (at != by_path_.end() && files_[at->value].path() == path) {
-        FileId const id = *at;
+    PathPlace const place = place_of(path);
+    if (place.file) {
+        FileId const id = *place.file;
         CachedFile& found = files_[id.value];
         if (!found.exists()) {
             // The new directory entry is durable, so the removal before it is.
@@ -145,7 +158,7 @@ FileId Disk::open(std::string_view path)
     }
     FileId const id{static_cast<std::uint32_t>(files_.size())};
     free_path(path);
-    by_path_.insert(at, id);
+    by_path_.insert(by_path_.begin() + place.index, {place.hash, id});
     files_.emplace_back(std::string(path));
     backend_.get()->create(name_of(id));
     note_new_name(id);
@@ -179,16 +192,18 @@ void Disk::list_paths()
 {
     by_path_.clear();
     for (std::uint32_t i = 0; i < files_.size(); ++i)
-        by_path_.push_back(FileId{i});
-    std::sort(by_path_.begin(), by_path_.end(), [this](FileId a, FileId b) {
-        CachedFile const& left = files_[a.value];
-        CachedFile const& right = files_[b.value];
+        by_path_.push_back({path_hash(files_[i].path()), FileId{i}});
+    std::sort(by_path_.begin(), by_path_.end(), [this](Listed const& a, Listed const& b) {
+        if (a.hash != b.hash)
+            return a.hash < b.hash;
+        CachedFile const& left = files_[a.file.value];
+        CachedFile const& right = files_[b.file.value];
         if (int const order = left.path().compare(right.path()); order != 0)
             return order < 0;
-        return left.exists() != right.exists() ? left.exists() : a < b;
+        return left.exists() != right.exists() ? left.exists() : a.file < b.file;
     });
-    auto const same = [this](FileId a, FileId b) {
-        return files_[a.value].path() == files_[b.value].path();
+    auto const same = [this](Listed const& a, Listed const& b) {
+        return a.hash == b.hash && files_[a.file.value].path() == files_[b.file.value].path();
     };
     by_path_.erase(std::unique(by_path_.begin(), by_path_.end(), same), by_path_.end());
     renamed_ = false;
@@ -196,13 +211,8 @@ void Disk::list_paths()
 
 std::optional<FileId> Disk::find(std::string_view path) const
 {
-    auto const before = [this](FileId id, std::string_view wanted) {
-        return files_[id.value].path() < wanted;
-    };
-    auto const at = std::lower_bound(by_path_.begin(), by_path_.end(), path, before);
-    if (at == by_path_.end() || files_[at->value].path() != path || !files_[at->value].exists())
-        return std::nullopt;
-    return *at;
+    std::optional<FileId> const known = place_of(path).file;
+    return known && files_[known->value].exists() ? known : std::nullopt;
 }
 
 std::string const& Disk::path(FileId id) const { return file(id).path(); }
@@ -215,7 +225,7 @@ std::size_t Disk::file_count() const { return files_.size(); }
 
 std::uint64_t Disk::size(FileId id) const { return file(id).size(); }
 
-std::vector<Extent> const& Disk::extents(FileId id) const { return file(id).extents(); }
+LongList<Extent> const& Disk::extents(FileId id) const { return file(id).extents(); }
 
 std::uint64_t Disk::used_bytes() const { return used_; }
 
@@ -379,16 +389,14 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none) {
-        auto const before = [this](FileId one, std::string_view wanted) {
-            return files_[one.value].path() < wanted;
-        };
-        by_path_.erase(std::lower_bound(by_path_.begin(), by_path_.end(), file.path(), before));
+        by_path_.erase(by_path_.begin() + place_of(file.path()).index);
+        PathPlace const place = place_of(path);
         file.rename(std::string(path));
-        auto const at = std::lower_bound(by_path_.begin(), by_path_.end(), path, before);
-        if (at != by_path_.end() && files_[at->value].path() == path)
-            *at = id;  // Instead of one that was removed.
+        auto const at = by_path_.begin() + place.index;
+        if (place.file)
+            at->file = id;  // Instead of one that was removed.
         else
-            by_path_.insert(at, id);
+            by_path_.insert(at, {place.hash, id});
         renamed_ = true;
         changed(now, id);
         enter(id, false);

@@ -20,6 +20,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -34,6 +35,7 @@
 #include "sim/extent.h"
 #include "sim/fifo.h"
 #include "sim/id.h"
+#include "sim/long_list.h"
 #include "sim/page_cache.h"
 #include "sim/ratio.h"
 #include "sim/ref.h"
@@ -182,7 +184,14 @@ public:
     std::size_t file_count() const;         // Files ever made; their numbers are below it.
     std::uint64_t size(FileId file) const;  // Bytes, in the page cache.
     // What a process reads back: the page cache's view, in order.
-    std::vector<Extent> const& extents(FileId file) const;
+    LongList<Extent> const& extents(FileId file) const;
+    // Of those; false where there is no such extent.
+    bool is_torn(FileId id, std::size_t extent) const
+    {
+        CachedFile const& asked = files_[id.value];
+        return asked.may_be_torn() && extent < asked.extents().size() &&
+               asked.extents()[extent].torn();
+    }
     // What a power loss now surely keeps: bytes that are durable and are what was written.
     std::uint64_t durable_size(Instant now, FileId file) const;
     std::uint64_t used_bytes() const;
@@ -262,6 +271,11 @@ public:
     std::optional<FileId> first_difference() const;
 
 private:
+    // Paths of one disk are long and alike, and lie all over memory: their hashes are searched.
+    struct Listed {
+        std::uint32_t hash;
+        FileId file;
+    };
     // A flush under way: the file's first `changes` changes are durable at `at`.
     struct Flush {
         Instant at;
@@ -348,6 +362,13 @@ private:
     void note_new_name(FileId id);
     void free_path(std::string_view path);
     void list_paths();
+    // Where in by_path_ that path is, or would be.
+    struct PathPlace {
+        std::ptrdiff_t index;
+        std::uint32_t hash;
+        std::optional<FileId> file;
+    };
+    PathPlace place_of(std::string_view path) const;
     std::uint64_t journal_end() const { return journal_begin_ + journal_.size(); }
     void force_journal(std::uint64_t end);
     Instant due(Dirty const& dirty) const;
@@ -361,7 +382,7 @@ private:
     DiskQuality quality_;
     BackendOwner backend_;
     Chunks<CachedFile> files_;        // Indexed by FileId.
-    std::vector<FileId> by_path_;     // Sorted by path; of two with one path that which exists.
+    std::vector<Listed> by_path_;     // By hash, then path; of two with one path that which exists.
     std::vector<NewName> new_names_;  // In the order in which they were made.
     bool renamed_{false};             // Some file was, since the last power loss.
     std::uint64_t used_{0};           // Bytes of all files in the page cache.

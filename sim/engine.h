@@ -191,6 +191,12 @@ public:
     {
         return run(budget, [](Engine&) { return true; });
     }
+    // Without it no request is parked, and processes are told so (Env::reckons).
+    void allow_reckoning(bool allowed)
+    {
+        reckons_ = allowed;
+        network_.allow_parking(allowed);
+    }
     // Lets time pass without events; for the end of a run.
     void advance_to(Instant time) { agenda_.advance_to(time); }
     // Asks for an event of the owner's own (kind fault or tick).
@@ -314,23 +320,28 @@ private:
     {
         Node const& n = nodes_[node.value];
         Host& host = hosts_[n.host.value];
-        return {node,
-                n.incarnation,
-                host.clock.monotonic(now()),
-                wall(n.host),
-                &chance_,
-                &host.disk,
-                &network_,
-                disturbances_,
-                now(),
-                host.clock.drift_ppm() != 0 || host.clock.is_frozen()};
+        Clock const& clock = host.clock;
+        bool const drifts = !clock.is_steady();
+        Instant const monotonic = drifts ? clock.monotonic(now()) : clock.steady_monotonic(now());
+        return {.self = node,
+                .incarnation = n.incarnation,
+                .now = monotonic,
+                .wall = clock.wall_at(monotonic) + wall_begins_,
+                .chance = &chance_,
+                .disk = &host.disk,
+                .network = &network_,
+                .disturbances = disturbances_,
+                .world = now(),
+                .drifts = drifts,
+                .reckons = reckons_};
     }
     void begin_output()
     {
         out_.clear();
         last_.to_process = false;
         last_.is_message = false;
-        last_.what.clear();
+        if (!last_.what.empty())
+            last_.what.clear();
     }
     template <class What>
     void note_input(NodeId node, What&& what)
@@ -377,6 +388,7 @@ private:
                    Instant ready);
     void arm(NodeId node, Timer timer, Duration delay);
     void schedule_timer(NodeId node, std::uint32_t slot);
+    void schedule_timer(NodeId node, std::uint32_t slot, Instant when);
     void die(NodeId node);
     [[noreturn]] void fail(BrokenLaw const& law) const;
     std::uint32_t keep(Message&& message)
@@ -392,7 +404,10 @@ private:
     }
     void free_message(std::uint32_t handle)
     {
-        messages_[handle] = Message{};
+        if constexpr (requires { messages_[handle].reset(); })
+            messages_[handle].reset();
+        else
+            messages_[handle] = Message{};
         free_messages_.push_back(handle);
     }
     void free_dropped()
@@ -423,6 +438,7 @@ private:
     std::uint64_t events_handled_{0};
     std::uint64_t calls_{0};  // Of handlers.
     std::uint64_t disturbances_{0};
+    bool reckons_{true};
 };
 
 }  // namespace odradek::sim

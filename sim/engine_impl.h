@@ -367,17 +367,28 @@ void Engine<Model>::arm(NodeId id, Timer timer, Duration delay)
     std::uint32_t const number = node.timers.slot_of(timer);
     Timers::Slot& slot = node.timers[number];
     slot.armed = true;
-    slot.deadline = hosts_[node.host.value].clock.monotonic(now()) + std::max(delay, Duration{});
-    schedule_timer(id, number);
+    delay = std::max(delay, Duration{});
+    Clock const& clock = hosts_[node.host.value].clock;
+    slot.deadline = clock.monotonic(now()) + delay;
+    if (clock.is_steady() && slot.deadline != Instant::never())
+        schedule_timer(id, number, now() + delay);
+    else
+        schedule_timer(id, number);
 }
 
 // Sees to it that an event looks at an armed timer not later than at its deadline.
 template <class Model>
 void Engine<Model>::schedule_timer(NodeId id, std::uint32_t number)
 {
-    Node& node = nodes_[id.value];
-    Timers::Slot& slot = node.timers[number];
-    Instant const when = hosts_[node.host.value].clock.when(now(), slot.deadline);
+    Node const& node = nodes_[id.value];
+    schedule_timer(id, number,
+                   hosts_[node.host.value].clock.when(now(), node.timers[number].deadline));
+}
+
+template <class Model>
+void Engine<Model>::schedule_timer(NodeId id, std::uint32_t number, Instant when)
+{
+    Timers::Slot& slot = nodes_[id.value].timers[number];
     if (when == Instant::never())
         return;  // The clock stands still; clock_changed() comes here again.
     if (slot.pending && slot.scheduled <= when)

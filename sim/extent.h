@@ -15,6 +15,9 @@ enum class Damage : std::uint8_t {
     rot,        // A bit has turned over since; sim/damage.h.
 };
 
+class Packer;
+class Unpacker;
+
 // Immutable content of a stretch of a file; made into bytes only when asked.
 class Blob : public Shared {
 public:
@@ -23,6 +26,14 @@ public:
     virtual void write_to(std::string& bytes) const = 0;
     // Of what processes write, none.
     virtual Damage damage() const { return Damage::none; }
+
+    // -- For long lists (packing.h); a blob that does not pack stays in memory as it is.
+    virtual bool packs() const { return false; }
+    // Says how it differs from `before`, which is of its type and packs ...
+    virtual void pack_after(Blob const& /*before*/, Packer& /*packer*/) const {}
+    // A copy of that one, which nobody else has, becomes this one again.
+    virtual Ref<Blob> copy() const { return {}; }
+    virtual void become_next(Unpacker& /*unpacker*/) {}
 };
 
 // A stretch of a file. `valid` < blob->size() when only a part survived (a torn write): the bytes

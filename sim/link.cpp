@@ -150,12 +150,14 @@ void Link::compose(LinkQuality const& own)
         odds.duplicate = either(odds.duplicate, is.duplicate);
         odds.reset = either(odds.reset, is.reset);
     }
+    has_odds_ = !odds.faults.empty() || !odds.loss.is_never() || !odds.duplicate.is_never() ||
+                !odds.reset.is_never();
 }
 
 Duration Link::latency(Chance& chance, LinkQuality const& own)
 {
     Duration const drawn = chance.sample(latency_site, pair_, own.latency);
-    return std::max(odds_ ? latency_with_faults(chance, drawn) : drawn, Duration{0});
+    return std::max(has_odds_ ? latency_with_faults(chance, drawn) : drawn, Duration{0});
 }
 
 Duration Link::latency_with_faults(Chance& chance, Duration own) const
@@ -172,13 +174,13 @@ Duration Link::latency_with_faults(Chance& chance, Duration own) const
 
 bool Link::loses_packet(Chance& chance)
 {
-    return odds_ && chance.happens(packet_loss_site, pair_, odds_->loss);
+    return has_odds_ && chance.happens(packet_loss_site, pair_, odds_->loss);
 }
 
 Link::Crossing Link::cross(Chance& chance, TcpRules const& rules, LinkQuality const& own,
                            Instant now, Instant departure, std::uint64_t bytes)
 {
-    if (odds_)
+    if (has_odds_)
         return cross_against_odds(chance, rules, own, now, departure, bytes);
     Crossing crossing;
     crossing.left = departure;

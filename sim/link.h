@@ -150,6 +150,7 @@ private:
     std::uint32_t pair_;  // Whose draws these are.
     std::uint32_t blocks_{0};
     std::uint32_t holds_{0};
+    bool has_odds_{false};  // Now; odds_ stays when a fault is over.
     // The link's own quality and the faults, composed anew whenever one of them changes.
     std::uint64_t bandwidth_{0};
     Rare<Odds> odds_;

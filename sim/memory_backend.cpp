@@ -1,7 +1,6 @@
 #include "sim/memory_backend.h"
 
 #include "sim/ensure.h"
-#include "sim/room.h"
 
 namespace odradek::sim {
 
@@ -23,20 +22,19 @@ void MemoryBackend::append(FileName const& file, Extent const& extent)
 {
     Content& kept = content(file);
     if (extent.torn())
-        kept.torn.push_back({static_cast<std::uint32_t>(kept.blobs.size()), extent.valid});
+        kept.torn.get().push_back({static_cast<std::uint32_t>(kept.blobs.size()), extent.valid});
     kept.size += extent.blob->size();
-    make_room(kept.blobs);
     kept.blobs.push_back(extent.blob);
 }
 
 void MemoryBackend::cut(Content& kept, std::size_t extents)
 {
     ENSURE(extents <= kept.blobs.size(), "a file is cut to extents it has");
-    for (std::size_t i = extents; i < kept.blobs.size(); ++i)
-        kept.size -= kept.blobs[i]->size();
-    kept.blobs.resize(extents);
-    while (!kept.torn.empty() && kept.torn.back().extent >= extents)
-        kept.torn.pop_back();
+    LongList<Ref<Blob>> const gone = kept.blobs.split(extents);
+    for (Ref<Blob> const& blob : gone.one_by_one())
+        kept.size -= blob->size();
+    if (kept.torn)
+        std::erase_if(*kept.torn, [extents](Torn const& torn) { return torn.extent >= extents; });
 }
 
 void MemoryBackend::truncate(FileName const& file, std::size_t extents, std::uint64_t bytes)
@@ -76,10 +74,11 @@ std::vector<Extent> MemoryBackend::extents(FileName const& file) const
         return result;
     Content const& kept = files_[file.file.value];
     result.reserve(kept.blobs.size());
-    for (Ref<Blob> const& blob : kept.blobs)
+    for (Ref<Blob> const& blob : kept.blobs.one_by_one())
         result.push_back({blob, blob->size()});
-    for (Torn const& torn : kept.torn)
-        result[torn.extent].valid = torn.valid;
+    if (kept.torn)
+        for (Torn const& torn : *kept.torn)
+            result[torn.extent].valid = torn.valid;
     return result;
 }
 

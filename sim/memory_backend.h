@@ -9,6 +9,7 @@
 
 #include "sim/backend.h"
 #include "sim/chunks.h"
+#include "sim/long_list.h"
 
 namespace odradek::sim {
 
@@ -40,10 +41,10 @@ private:
         std::uint64_t valid;
     };
     struct Content {
-        bool exists{false};
-        std::uint64_t size{0};
-        std::vector<Ref<Blob>> blobs;
-        std::vector<Torn> torn;  // Ascending by extent; nearly always empty.
+        std::uint64_t size : 63 {0};
+        bool exists : 1 {false};
+        LongList<Ref<Blob>> blobs;
+        Rare<std::vector<Torn>> torn;  // Ascending by extent.
     };
 
     Content& content(FileName const& file);

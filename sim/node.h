@@ -70,6 +70,7 @@ struct Env {
     // So long its machine's threads have worked for the connection of the request that is handed
     // over, since they were last asked.
     Duration worked{};
+    bool reckons{true};  // False: what it could work out for many at once it does one by one.
 
     // Whether a request may be parked now, as far as the world is concerned.
     bool may_park(RequestId request) const;
@@ -92,7 +93,7 @@ struct Env {
     // The file of that path on the process's own disk; made empty if there is none.
     FileId open(std::string_view path) const { return disk->open(path); }
     // What the page cache holds of it.
-    std::vector<Extent> const& read(FileId file) const { return disk->extents(file); }
+    LongList<Extent> const& read(FileId file) const { return disk->extents(file); }
 };
 
 enum class WishKind : std::uint8_t {
@@ -163,20 +164,22 @@ public:
     void connect(Peer peer) { add(WishKind::connect).peer = peer; }
     void close(Peer peer) { add(WishKind::close).peer = peer; }
     // Over an open connection; a request sent over one that is not open is lost in silence.
-    void send(Peer peer, std::int32_t correlation, Message message)
+    template <class Value = Message>
+    void send(Peer peer, std::int32_t correlation, Value&& message)
     {
         Wish& wish = add(WishKind::send);
         wish.peer = peer;
         wish.correlation = correlation;
         wish.index = static_cast<std::uint32_t>(messages_.size());
-        messages_.push_back(std::move(message));
+        messages_.emplace_back(std::forward<Value>(message));
     }
-    void reply(RequestId request, Message message)
+    template <class Value = Message>
+    void reply(RequestId request, Value&& message)
     {
         Wish& wish = add(WishKind::reply);
         wish.request = request;
         wish.index = static_cast<std::uint32_t>(messages_.size());
-        messages_.push_back(std::move(message));
+        messages_.emplace_back(std::forward<Value>(message));
     }
     // The request needs no answer (acks=0): go on to the next of that connection.
     void finish(RequestId request) { add(WishKind::finish).request = request; }
@@ -327,7 +330,11 @@ public:
     }
     bool listening() const { return telling_ != Telling::nothing; }
     // A fact for judges, metrics and `when` conditions.
-    void observe(Observation observation) { observations_.push_back(std::move(observation)); }
+    template <class Fact = Observation>
+    void observe(Fact&& fact)
+    {
+        observations_.emplace_back(std::forward<Fact>(fact));
+    }
 
     // -- For the engine and for tests
     std::vector<Wish> const& wishes() const { return wishes_; }

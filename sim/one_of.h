@@ -53,11 +53,16 @@ class OneOf {
 public:
     OneOf() = default;
     template <Kindred T>
-    OneOf(T value) : kind_(&Family::kind(kind_id<T>))
+    OneOf(T const& value) : OneOf(T(value))
+    {
+    }
+    template <class T>
+    requires(!std::is_reference_v<T> && Kindred<T>) OneOf(T&& value)
+        : kind_(&Family::kind(kind_id<std::remove_const_t<T>>))
     {
         static_assert(sizeof(T) <= capacity, "give the family more room");
         static_assert(alignof(T) <= alignof(std::uint64_t));
-        ::new (static_cast<void*>(bytes_.data())) T(std::move(value));
+        ::new (static_cast<void*>(bytes_.data())) std::remove_const_t<T>(std::forward<T>(value));
     }
     OneOf(OneOf const& other) : kind_(other.kind_)
     {
@@ -125,7 +130,7 @@ public:
         return std::move(const_cast<T&>(get<T>(static_cast<OneOf const&>(one))));
     }
 
-private:
+    // Empty again.
     void reset()
     {
         if (kind_ != nullptr && kind_->destroy != nullptr)
@@ -133,6 +138,7 @@ private:
         kind_ = nullptr;
     }
 
+private:
     Kind const* kind_{nullptr};
     alignas(std::uint64_t) std::array<std::byte, capacity> bytes_;
 };

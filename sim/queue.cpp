@@ -49,10 +49,8 @@ Queue::Queue()
     set_unit(digit_bits);
 }
 
-Instant Queue::next_time() const
+Instant Queue::next_time_in_slots() const
 {
-    if (front_begin_ != front_end_)
-        return front_[front_begin_].time;
     if (levels_in_use_ == 0)
         return Instant::never();
     return {static_cast<std::int64_t>(slot_at(first_place()).min)};

@@ -53,16 +53,21 @@ public:
         event.cause_delta =
             delta < cause_delta_max ? static_cast<std::uint32_t>(delta) : cause_delta_max;
         ++size_;
-        // A copy, so that the other way the event is written at once where it belongs.
-        if (moment(event) < end_)
-            insert_into_front(Event(event));
-        else
+        // A copy, so that the other ways the event is written at once where it belongs.
+        if (moment(event) >= end_)
             append(event);
+        else if (is_among_first(event))
+            insert_among_first(event);
+        else
+            insert_into_front(Event(event));
         return event.seq;
     }
 
     // The time of the next event; never() if there is none. Changes nothing.
-    Instant next_time() const;
+    Instant next_time() const
+    {
+        return front_begin_ != front_end_ ? front_[front_begin_].time : next_time_in_slots();
+    }
 
     // The next event; not on an empty queue. Valid until the next push or pop.
     Event const& peek()
@@ -141,9 +146,26 @@ private:
         slot.min = std::min(slot.min, time);
     }
 
+    // A message mostly arrives before all timers, and behind few other messages.
+    bool is_among_first(Event const& event) const
+    {
+        constexpr std::uint32_t few = 4;
+        return front_begin_ != 0 &&
+               (front_end_ - front_begin_ <= few || event.time < front_[front_begin_ + few].time);
+    }
+    void insert_among_first(Event const& event)
+    {
+        Event* at = front_.data() + --front_begin_;
+        for (Event const* const last = front_.data() + front_end_ - 1;
+             at != last && at[1].time <= event.time; ++at)
+            at[0] = at[1];
+        *at = event;
+    }
+
     void add_block(Slot& slot, Place place);
     void grow();
     Place first_place() const;
+    Instant next_time_in_slots() const;
     void leave(Place place);
     void append_all(Slot const& from);
     void take(Place place, std::uint32_t count, Batch& batch);

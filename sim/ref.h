@@ -53,8 +53,6 @@ public:
     explicit operator bool() const { return object_ != nullptr; }
     // Nobody else holds the object: its holder may change it before it shows it to others.
     bool sole() const { return object_ != nullptr && object_->references_ == 1; }
-    // Will be looked at soon: a walk over many, each somewhere else in memory, asks a few ahead.
-    void prefetch() const { __builtin_prefetch(object_, 1); }
     // The same object, not merely an equal one.
     friend bool operator==(Ref const& a, Ref const& b) { return a.object_ == b.object_; }
 

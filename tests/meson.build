@@ -20,6 +20,7 @@ sim_tests = files(
   'sim/chance_test.cpp',
   'sim/chunks_test.cpp',
   'sim/clock_test.cpp',
+  'sim/long_list_test.cpp',
   'sim/describe_test.cpp',
   'sim/disk_damage_test.cpp',
   'sim/disk_model_test.cpp',
@@ -237,6 +238,7 @@ record_bytes_tests = files(
   'model/record_bytes/coordinator_messages_test.cpp',
   'model/record_bytes/index_test.cpp',
   'model/record_bytes/made_batches.cpp',
+  'model/record_bytes/packing_test.cpp',
 )
 cluster_tests = files(
   'cluster/availability_test.cpp',
@@ -246,6 +248,7 @@ cluster_tests = files(
   'cluster/conditions_test.cpp',
   'cluster/consumers_test.cpp',
   'cluster/faults_test.cpp',
+  'cluster/long_logs_test.cpp',
   'cluster/parking_test.cpp',
   'cluster/migration_test.cpp',
   'cluster/notices_test.cpp',
@@ -905,6 +908,12 @@ test('lint', import('python').find_installation(),
 # Runs over real files and over a library; also of killed ones.
 test('command-line-storage', import('python').find_installation(),
   args: [files('tools/storage_test.py'), odradek] + (lmdb_found ? [lmdb_backend] : []),
+  suite: 'cli',
+  timeout: 600,
+)
+
+test('command-line-long-runs', import('python').find_installation(),
+  args: [files('tools/long_runs_test.py'), odradek],
   suite: 'cli',
   timeout: 600,
 )

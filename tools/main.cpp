@@ -7,8 +7,10 @@
 #include <fmt/core.h>
 
 #include "sim/ensure.h"
+#include "sim/shelf.h"
 #include "tools/app.h"
 #include "tools/build_version.h"
+#include "tools/temporary_shelf.h"
 #include "tools/terminal/help.h"
 #include "tools/terminal/signals.h"
 #include "tools/text/error_text.h"
@@ -96,6 +98,7 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
 int main(int argc, char** argv)
 {
     using namespace odradek::cli;
+    odradek::sim::shelving.put = put_on_temporary_shelf;
     Wishes const wishes = wishes_in(argc, argv);
     set_exit_code_for_want_of_memory(number(ExitCode::memory, wishes.style));
     return number(guarded(argc, argv, wishes), wishes.style);

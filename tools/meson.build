@@ -217,6 +217,7 @@ tools_sources = [
   'sweep/result.cpp',
   'sweep/sweep.cpp',
   'sweep/text.cpp',
+  'temporary_shelf.cpp',
   'terminal/completions.cpp',
   'terminal/done_elsewhere.cpp',
   'terminal/help.cpp',

@@ -11,7 +11,6 @@
 #include "model/observations/replicas.h"
 #include "model/observations/transactions.h"
 #include "model/search_near.h"
-#include "sim/room.h"
 
 namespace odradek::kafka::check {
 
@@ -96,7 +95,8 @@ ClientHistory::OfClient& ClientHistory::of_client(Partition& partition, std::uin
     return *partition.clients.insert(at, OfClient{client, {}, 0});
 }
 
-ClientHistory::Send* ClientHistory::find(Partition& partition, BatchIdentity const& identity)
+ClientHistory::Send const* ClientHistory::look_up(Partition& partition,
+                                                  BatchIdentity const& identity)
 {
     OfClient& known = of_client(partition, identity.client);
     std::size_t const at = search_from(known.sends, known.found,
@@ -105,6 +105,21 @@ ClientHistory::Send* ClientHistory::find(Partition& partition, BatchIdentity con
         return nullptr;
     known.found = at;
     return &known.sends[at];
+}
+
+ClientHistory::Send* ClientHistory::find(Partition& partition, BatchIdentity const& identity)
+{
+    if (look_up(partition, identity) == nullptr)
+        return nullptr;
+    OfClient& known = of_client(partition, identity.client);
+    return &known.sends.change(known.found);
+}
+
+void ClientHistory::let_go(Partition const& partition, std::size_t packs)
+{
+    partition.log.let_go(packs);
+    for (OfClient const& client : partition.clients)
+        client.sends.let_go(packs);
 }
 
 void ClientHistory::Hearing::see(Fact const& fact)
@@ -194,11 +209,10 @@ ClientHistory::Send& ClientHistory::add(Partition& partition, BatchRef const& ba
         *known = std::move(send);
         return *known;
     }
-    std::vector<Send>& sends = of_client(partition, send.identity.client).sends;
+    sim::LongList<Send>& sends = of_client(partition, send.identity.client).sends;
     std::size_t const place =
         search_back(sends, [&](Send const& known) { return known.identity < send.identity; });
-    sim::make_room(sends);
-    return *sends.insert(sends.begin() + static_cast<std::ptrdiff_t>(place), std::move(send));
+    return sends.insert(place, std::move(send));
 }
 
 // Of the batch as it was sent, by the copy that was given out, which compaction may have thinned.
@@ -236,7 +250,7 @@ void ClientHistory::find_latest(Partition& partition)
                 known = std::max(known, offset);
             }
     };
-    for (Sighting const& sighting : partition.log)
+    for (Sighting const& sighting : partition.log.one_by_one())
         if (sighting.batch->synthetic())
             know(*sighting.batch, sighting.offset);
 }
@@ -274,6 +288,9 @@ void ClientHistory::Hearing::poll(Partition& partition, TopicPartition id, Batch
     if (!batch->synthetic() || begin >= end)
         return;
     partition.highest_read = std::max(partition.highest_read, end - 1);
+    // Reading goes on where it was; a search from elsewhere opens a dozen packs.
+    if (partition.log.put_away() != 0)
+        let_go(partition, 16);
     verdicts.exercised(law("phantom-read"));
     Send* send = find(partition, BatchIdentity(*batch));
     if (send == nullptr || send->outcome == Outcome::failed) {
@@ -352,11 +369,8 @@ void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send
                          std::move(proofs)),
             {first_record(*known.batch), first_record(*batch)});
     }
-    if (first_at_odds == nullptr) {
-        sim::make_room(partition.log);
-        partition.log.insert(partition.log.begin() + static_cast<std::ptrdiff_t>(place),
-                             {batch, at, offset, polled});
-    }
+    if (first_at_odds == nullptr)
+        partition.log.insert(place, {batch, at, offset, polled});
     partition.sighted = place + 1;
 
     verdicts.exercised(law("duplicate"));
@@ -406,14 +420,18 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
         // What a follower alone has deleted is still to be read from the leader.
         Offset& retained_from = history.partitions_[partition.partition].retained_from;
         retained_from = std::min(retained_from, leader != nullptr ? leader->log_start : Offset{0});
-        if (leader != nullptr)
-            for (auto const& [batch, fate] : fates_of(*leader)) {
-                if (batch->damaged)
-                    break;  // No consumer gets past it.
-                if (fate == Fate::committed)
-                    poll(history.partitions_[partition.partition], partition.partition, batch,
-                         std::max(batch->base_offset, leader->log_start), batch->end_offset(), now);
-            }
+        if (leader == nullptr)
+            continue;
+        Partition& known = history.partitions_[partition.partition];
+        sim::LongList<FatedBatch> const fates = fates_of(*leader);
+        for (auto const& [batch, fate] : fates.one_by_one()) {
+            if (batch->damaged)
+                break;  // No consumer gets past it.
+            if (fate == Fate::committed)
+                poll(known, partition.partition, batch,
+                     std::max(batch->base_offset, leader->log_start), batch->end_offset(), now);
+        }
+        let_go(known, 0);
     }
 
     history.partitions_.for_each([&](TopicPartition id, Partition& partition) {
@@ -424,7 +442,7 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
         auto const known = leaders.find(id);
         ReplicaEnd const* const leader = known != leaders.end() ? known->second : nullptr;
         for (OfClient const& client : partition.clients)
-            for (Send const& send : client.sends)
+            for (Send const& send : client.sends.one_by_one())
                 if (send.outcome == Outcome::acknowledged)
                     settle(partition, id, send, leader);
     });
@@ -444,11 +462,13 @@ void ClientHistory::Hearing::judge_order(TopicPartition id, ReplicaEnd const& le
         BatchRef batch;
     };
     std::vector<Latest> latest;  // Of each client.
-    for (BatchRef const& batch : leader.batches) {
+    for (BatchRef const& batch : leader.batches.one_by_one()) {
+        if (leader.batches.put_away() != 0)
+            let_go(partition, 16);
         if (!batch->synthetic() || batch->damaged || batch->end_offset() > leader.high_watermark)
             continue;
         BatchIdentity const identity(*batch);
-        Send const* const send = find(partition, identity);
+        Send const* const send = look_up(partition, identity);
         if (send == nullptr || send->outcome != Outcome::acknowledged ||
             send->place != batch->base_offset)
             continue;
@@ -461,7 +481,7 @@ void ClientHistory::Hearing::judge_order(TopicPartition id, ReplicaEnd const& le
         }
         verdicts.exercised(law("nonmonotonic-send"));
         if (identity < known->identity) {
-            Send const* const later = find(partition, known->identity);
+            Send const* const later = look_up(partition, known->identity);
             auto const sends = [&](RecordBatch const& what) {
                 return fmt::format("{} sends {} to {}", names.client(what.client),
                                    records_text(what, names), names.partition(id));
@@ -480,6 +500,7 @@ void ClientHistory::Hearing::judge_order(TopicPartition id, ReplicaEnd const& le
         } else
             *known = {identity, batch};
     }
+    let_go(partition, 0);
 }
 
 // Was what was acknowledged read?

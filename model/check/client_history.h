@@ -24,24 +24,38 @@
 
 namespace odradek::kafka::check {
 
+// What became of a batch.
+struct BatchSend {
+    enum class Outcome : std::uint8_t { unknown, acknowledged, failed };
+
+    BatchIdentity identity;
+    BatchRef batch;
+    Moment sent;
+    Moment settled;            // Event 0: it is not.
+    Offset offset{no_offset};  // As acknowledged.
+    Offset place{no_offset};   // Where it was first seen.
+    std::int16_t acks{-1};
+    Outcome outcome{Outcome::unknown};
+    bool read{false};
+};
+DESCRIBE(BatchSend, identity, batch, sent, settled, offset, place, acks, outcome, read)
+
+// Something was at an offset: told by an acknowledgement or by a poll.
+struct Sighting {
+    BatchRef batch;
+    Moment at;
+    Offset offset;
+    bool polled{false};
+};
+DESCRIBE(Sighting, batch, at, offset, polled)
+
 class ClientHistory {
 public:
     void see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts);
     void finish(ClusterEnd const& end, Ledger& ledger, Names const& names, Verdicts& verdicts);
 
-    enum class Outcome : std::uint8_t { unknown, acknowledged, failed };
-    // What became of a batch.
-    struct Send {
-        BatchIdentity identity;
-        BatchRef batch;
-        Moment sent;
-        Moment settled;            // Event 0: it is not.
-        Offset offset{no_offset};  // As acknowledged.
-        Offset place{no_offset};   // Where it was first seen.
-        std::int16_t acks{-1};
-        Outcome outcome{Outcome::unknown};
-        bool read{false};
-    };
+    using Send = BatchSend;
+    using Outcome = Send::Outcome;
     // Calls visit(TopicPartition, Send const&, dropped) for each; dropped(place): whether the log
     // may have given up that record, because it was too old, compacted, or deleted on request.
     template <class Visit>
@@ -66,7 +80,7 @@ public:
             if (deleted_.contains(id.topic))
                 return;
             for (OfClient const& client : partition.clients)
-                for (Send const& send : client.sends)
+                for (Send const& send : client.sends.one_by_one())
                     if (Offset const base = send.place != no_offset ? send.place : send.offset;
                         send.outcome == Outcome::acknowledged && base != no_offset)
                         visit(id, base, send.batch->record_count, partition.compacted);
@@ -79,19 +93,12 @@ private:
     // What one client sent to a partition, in the order sent: its identities ascend.
     struct OfClient {
         std::uint32_t client{0};
-        std::vector<Send> sends;
+        sim::LongList<Send> sends;
         std::size_t found{0};  // The last one that was looked for; the next is mostly near it.
-    };
-    // Something was at an offset: told by an acknowledgement or by a poll.
-    struct Sighting {
-        BatchRef batch;
-        Moment at;
-        Offset offset;
-        bool polled{false};
     };
     struct Partition {
         std::vector<OfClient> clients;  // By client.
-        std::vector<Sighting> log;      // By base offset; what was seen first, so none overlap.
+        sim::LongList<Sighting> log;    // By base offset; what was seen first, so none overlap.
         std::size_t sighted{0};         // Where in it the last one was seen.
         std::map<BatchIdentity, Offset> strays;  // Where what nobody sent was first seen.
         // Of batches of which polls gave out a part only: which records.
@@ -108,7 +115,12 @@ private:
     };
 
     static OfClient& of_client(Partition& partition, std::uint32_t client);
+    // Null: nobody has sent it.
+    static Send const* look_up(Partition& partition, BatchIdentity const& identity);
+    // The same, to be changed.
     static Send* find(Partition& partition, BatchIdentity const& identity);
+    // Nobody has a reference into its lists: see sim::LongList.
+    static void let_go(Partition const& partition, std::size_t packs);
     static Send& add(Partition& partition, BatchRef const& batch, Moment at);
     static void mark_read(Partition& partition, Send& send, RecordBatch const& batch, Offset from,
                           Offset to);

@@ -71,8 +71,8 @@ public:
         first = std::lower_bound(mirror.log.begin(), mirror.log.end(), compacted.from, by_base);
         last = std::lower_bound(first, mirror.log.end(), compacted.to, by_base);
     }
-    std::vector<Entry>::const_iterator first;
-    std::vector<Entry>::const_iterator last;
+    sim::LongList<Entry>::const_iterator first;
+    sim::LongList<Entry>::const_iterator last;
 
     // In order. Null: it is gone.
     RecordBatch const* after(Entry const& entry)
@@ -93,7 +93,7 @@ private:
 };
 
 // By place in the log: is that batch of no transaction, or of one that is committed?
-std::vector<bool> decided_to_stay(std::vector<Entry> const& log)
+std::vector<bool> decided_to_stay(sim::LongList<Entry> const& log)
 {
     std::vector<bool> stays(log.size(), true);
     std::map<ProducerId, bool> committed;  // By the next marker.

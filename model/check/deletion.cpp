@@ -64,7 +64,7 @@ void DeletionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
             continue;
         verdicts.exercised(law("deleted-stays-deleted"));
         std::uint64_t back = 0;
-        for (BatchRef const& batch : leader->batches)
+        for (BatchRef const& batch : leader->batches.one_by_one())
             for (std::int32_t place = 0; place < batch->record_count; ++place)
                 if (Offset const offset = batch->offset(place); offset >= leader->log_start &&
                                                                 offset < known.deleted_to &&

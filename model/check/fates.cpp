@@ -1,29 +1,31 @@
 #include "model/check/fates.h"
 
 #include <map>
+#include <utility>
+#include <vector>
 
 #include "model/record_bytes/control_record.h"
 
 namespace odradek::kafka::check {
 
-std::vector<std::pair<BatchRef, Fate>> fates_of(ReplicaEnd const& replica)
+sim::LongList<FatedBatch> fates_of(ReplicaEnd const& replica)
 {
-    std::vector<std::pair<BatchRef, Fate>> fates;
+    sim::LongList<FatedBatch> fates;
     std::map<ProducerId, std::vector<std::size_t>> pending;
-    for (BatchRef const& batch : replica.batches) {
+    for (BatchRef const& batch : replica.batches.one_by_one()) {
         bool const replicated = batch->end_offset() <= replica.high_watermark;
         if (!batch->control) {
             if (batch->transactional)
                 pending[batch->producer_id].push_back(fates.size());
-            fates.emplace_back(batch,
-                               replicated && !batch->transactional ? Fate::committed : Fate::open);
+            fates.push_back(
+                {batch, replicated && !batch->transactional ? Fate::committed : Fate::open});
             continue;
         }
         EndTransactionMarker const* const marker = end_marker_of(*batch);
         if (marker == nullptr || !replicated)
             continue;
         for (std::size_t const ended : std::exchange(pending[batch->producer_id], {}))
-            fates[ended].second = marker->committed() ? Fate::committed : Fate::aborted;
+            fates.change(ended).fate = marker->committed() ? Fate::committed : Fate::aborted;
     }
     return fates;
 }

@@ -14,6 +14,8 @@
 #include "model/observations/observation.h"
 #include "model/observations/transactions.h"
 #include "model/types.h"
+#include "sim/describe.h"
+#include "sim/long_list.h"
 #include "sim/property.h"
 #include "sim/time.h"
 
@@ -43,7 +45,7 @@ struct ReplicaEnd {
     Offset log_end;
     Offset high_watermark;
     Offset last_stable_offset;
-    std::vector<BatchRef> batches;  // The whole log.
+    sim::LongList<BatchRef> batches;  // The whole log.
     // An entry of an index, or a rule of segments, that does not agree with the log; empty: none.
     std::string disagreement{};
     std::uint64_t index_entries{0};  // That were compared.
@@ -140,6 +142,7 @@ struct Moment {
     sim::Instant time;
     std::uint64_t event{0};
 };
+DESCRIBE(Moment, time, event)
 
 // A law that did not hold. Said once per partition (or client) and cause; `count` says of how many
 // records.

@@ -16,9 +16,9 @@ namespace {
 // The batch that ends a mirror's log before `end`; mostly among its last ones.
 Entry const* last_before(Mirror const& mirror, Offset end)
 {
-    for (auto it = mirror.log.rbegin(); it != mirror.log.rend(); ++it)
-        if (it->batch->end_offset() <= end)
-            return &*it;
+    for (std::size_t behind = mirror.log.size(); behind != 0; --behind)
+        if (Entry const& entry = mirror.log[behind - 1]; entry.end <= end)
+            return &entry;
     return nullptr;
 }
 

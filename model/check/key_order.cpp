@@ -144,7 +144,7 @@ void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
         if (leader == nullptr || !sent_to_.contains(partition.partition.topic))
             continue;
         std::map<std::uint32_t, std::uint64_t> last;
-        for (BatchRef const& batch : leader->batches) {
+        for (BatchRef const& batch : leader->batches.one_by_one()) {
             if (!batch->synthetic())
                 continue;
             verdicts.exercised(law("key-order"));

@@ -7,7 +7,6 @@
 
 #include "model/observations/controller.h"
 #include "model/search_near.h"
-#include "sim/room.h"
 
 namespace odradek::kafka::check {
 
@@ -107,9 +106,10 @@ void Ledger::recover(LogRecovered const& recovered, Moment at)
     auto known = std::lower_bound(mirror.log.begin(), mirror.log.end(), start,
                                   [](Entry const& e, Offset o) { return e.base < o; });
     auto found = recovered.batches.begin();
+    auto const place = [&] { return static_cast<std::size_t>(known - mirror.log.begin()); };
     for (; known != mirror.log.end() && found != recovered.batches.end() && same(*known, *found);
          ++known, ++found)
-        known->batch = *found;
+        mirror.log.change(place()).batch = *found;
     // Where a compaction had not come to its end the batches from before it are there again, and
     // where its end was not told yet they are there no more.
     if (ledger.compacted && known != mirror.log.end() && found != recovered.batches.end()) {
@@ -129,8 +129,7 @@ void Ledger::recover(LogRecovered const& recovered, Moment at)
             ledger.cuts.push_back(
                 {recovered.broker, lost->batch, lost->appended, at, Loss::not_on_disk, end});
         }
-        mirror.log.erase(known, mirror.log.end());
-        mirror.log.insert(mirror.log.end(), merged.begin(), merged.end());
+        mirror.log.replace(place(), mirror.log.size(), merged);
         mirror.end = end;
         return;
     }
@@ -140,7 +139,7 @@ void Ledger::recover(LogRecovered const& recovered, Moment at)
         ledger.cuts.push_back({recovered.broker, lost->batch, lost->appended, at, Loss::not_on_disk,
                                recovered.log_end});
     }
-    mirror.log.erase(known, mirror.log.end());
+    mirror.log.truncate(place());
     for (; found != recovered.batches.end(); ++found)
         mirror.log.push_back({(*found)->base_offset, (*found)->end_offset(), *found, at});
     mirror.end = recovered.log_end;
@@ -163,8 +162,8 @@ void Ledger::compact(LogCompacted const& compacted)
         left.push_back({batch->base_offset, batch->end_offset(), batch,
                         known != last ? known->appended : Moment{}});
     }
-    auto const at = mirror.log.erase(first, last);
-    mirror.log.insert(at, left.begin(), left.end());
+    mirror.log.replace(static_cast<std::size_t>(first - mirror.log.begin()),
+                       static_cast<std::size_t>(last - mirror.log.begin()), left);
 }
 
 void Ledger::see(Fact const& fact)
@@ -173,7 +172,6 @@ void Ledger::see(Fact const& fact)
     if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
         Mirror& mirror = partitions_[appended->partition].mirror(appended->broker);
         mirror.end = appended->batch->end_offset();
-        sim::make_room(mirror.log);
         mirror.log.push_back({appended->batch->base_offset, mirror.end, appended->batch, at});
     } else if (auto const* truncated = get_if<LogTruncated>(&fact.is)) {
         // Forward: all that was there is gone, and the log begins anew where its leader's does.

@@ -12,6 +12,8 @@
 #include "model/check/by_partition.h"
 #include "model/check/verdicts.h"
 #include "model/observations/replicas.h"
+#include "sim/describe.h"
+#include "sim/long_list.h"
 
 namespace odradek::kafka::check {
 
@@ -27,6 +29,7 @@ struct BatchIdentity {
     BatchIdentity() = default;
     auto operator<=>(BatchIdentity const&) const = default;
 };
+DESCRIBE(BatchIdentity, client, first_number)
 
 // Is one a copy of the other, whatever compaction has taken from either?
 bool same_batch(RecordBatch const& a, RecordBatch const& b);
@@ -37,6 +40,7 @@ struct Entry {
     BatchRef batch;
     Moment appended;
 };
+DESCRIBE(Entry, base, end, batch, appended)
 
 // How a batch has left a log.
 enum class Loss : std::uint8_t {
@@ -66,7 +70,7 @@ struct LeaderEra {
 
 struct Mirror {
     BrokerId broker;
-    std::vector<Entry> log;
+    sim::LongList<Entry> log;
     Offset end{0};
     // After the last time it was read back from the disk: below this it was as before.
     Offset kept{0};

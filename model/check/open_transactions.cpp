@@ -169,7 +169,7 @@ void OpenTransactionLaws::judge_open(ClusterEnd const& end, Ledger& ledger, Name
             continue;
         std::map<ProducerId, BatchRef> open;
         bool any = false;
-        for (BatchRef const& batch : leader->batches) {
+        for (BatchRef const& batch : leader->batches.one_by_one()) {
             if (!batch->transactional)
                 continue;
             any = true;

@@ -7,7 +7,6 @@
 #include "model/observations/clients.h"
 #include "model/search_near.h"
 #include "sim/describe.h"
-#include "sim/room.h"
 
 namespace odradek::kafka::check {
 
@@ -76,15 +75,13 @@ void ReplicationLaws::see(Fact const& fact, Ledger& ledger, Names const& names, 
     else if (auto const* acknowledged = get_if<RecordsAcknowledged>(&fact.is)) {
         if (acknowledged->acks == -1 && acknowledged->base_offset != no_offset) {
             auto& list = partitions_[acknowledged->partition].acknowledged;
-            std::size_t const at = search_back(list, [&](Acknowledged const& known) {
+            std::size_t const at = search_back(list, [&](AcknowledgedBatch const& known) {
                 return known.base_offset <= acknowledged->base_offset;
             });
-            sim::make_room(list);
-            list.insert(list.begin() + static_cast<std::ptrdiff_t>(at),
-                        {acknowledged->base_offset,
-                         ledger.as_logged(acknowledged->batch, acknowledged->partition,
-                                          acknowledged->base_offset),
-                         Moment{fact.time, fact.event}});
+            list.insert(at, {acknowledged->base_offset,
+                             ledger.as_logged(acknowledged->batch, acknowledged->partition,
+                                              acknowledged->base_offset),
+                             Moment{fact.time, fact.event}});
         }
     } else if (auto const* leader = get_if<BecameLeader>(&fact.is))
         on_leader(fact, *leader, ledger, names, verdicts);
@@ -104,7 +101,7 @@ void ReplicationLaws::see(Fact const& fact, Ledger& ledger, Names const& names, 
 std::optional<Offset> ReplicationLaws::first_committed_missing(TopicPartition partition,
                                                                Mirror const& mirror)
 {
-    std::vector<CommittedBatch> const& log = partitions_[partition].log;
+    sim::LongList<CommittedBatch> const& log = partitions_[partition].log;
     // A log is right up to some offset, so the last ones tell.
     auto lacks = log.end();
     while (lacks != log.begin() &&
@@ -171,6 +168,7 @@ void ReplicationLaws::on_leader(Fact const& fact, BecameLeader const& leader, Le
     while (lost != committed.acknowledged.begin() &&
            !holds(mirror, leader.log_end, *(lost - 1)->batch, (lost - 1)->base_offset))
         --lost;
+    auto const held = static_cast<std::size_t>(lost - committed.acknowledged.begin());
     if (unclean) {
         // The operator chose availability: what the new leader lacks is given up, and judged only
         // by what clients saw.
@@ -184,7 +182,7 @@ void ReplicationLaws::on_leader(Fact const& fact, BecameLeader const& leader, Le
         committed.end = committed.log.empty() ? Offset{0} : committed.log.back().end;
         for (Checked& checked : committed.checked)
             checked.to = std::min(checked.to, committed.end);
-        committed.acknowledged.erase(lost, committed.acknowledged.end());
+        committed.acknowledged.truncate(held);
         return;
     }
     if (committed.acknowledged.empty())
@@ -207,7 +205,7 @@ void ReplicationLaws::on_leader(Fact const& fact, BecameLeader const& leader, Le
                 to_string(lost->at.time)),
             ledger.life_of(*lost->batch, leader.partition, lost->base_offset, lost->at, -1, names)),
         {first_record(*lost->batch)});
-    committed.acknowledged.erase(lost, committed.acknowledged.end());  // Said once.
+    committed.acknowledged.truncate(held);  // Said once.
 }
 
 void ReplicationLaws::on_high_watermark(Fact const& fact, HighWatermarkAdvanced const& moved,
@@ -246,7 +244,6 @@ void ReplicationLaws::compare(Fact const& fact, TopicPartition partition, Broker
         RecordBatch const& batch = *entry.batch;
         verdicts.exercised(law("committed-prefix-agree"));
         if (entry.base >= committed.end) {
-            sim::make_room(committed.log);
             committed.log.push_back({entry.base, entry.end, entry.batch});
             committed.end = entry.end;
         } else {
@@ -319,31 +316,32 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
         std::string what;
         // Where compaction has taken records only what both have is compared.
         bool const compacted = ledger.of(replica.partition).compacted;
-        auto const skip = [&](std::vector<BatchRef> const& list, std::size_t& at, Offset to) {
+        auto ours = first->batches.one_by_one();
+        auto theirs = replica.batches.one_by_one();
+        auto const skip = [&](sim::LongList<BatchRef>::Reader& list, std::size_t& at, Offset to) {
             while (compacted && at < list.size() && list[at]->base_offset < to)
                 ++at;
         };
-        for (std::size_t i = 0, j = 0;
-             i < first->batches.size() && j < replica.batches.size() && what.empty(); ++i, ++j) {
-            skip(first->batches, i, replica.batches[j]->base_offset);
-            if (i == first->batches.size())
+        for (std::size_t i = 0, j = 0; i < ours.size() && j < theirs.size() && what.empty();
+             ++i, ++j) {
+            skip(ours, i, theirs[j]->base_offset);
+            if (i == ours.size())
                 break;
-            skip(replica.batches, j, first->batches[i]->base_offset);
-            if (j == replica.batches.size())
+            skip(theirs, j, ours[i]->base_offset);
+            if (j == theirs.size())
                 break;
-            if (first->batches[i]->base_offset != replica.batches[j]->base_offset && compacted) {
+            if (ours[i]->base_offset != theirs[j]->base_offset && compacted) {
                 --i, --j;  // Both have moved on to other offsets: look again.
                 continue;
             }
-            if (first->batches[i]->damaged != replica.batches[j]->damaged)
-                what =
-                    fmt::format("the bits of the batch at offset {} have rotted on broker-{}, and "
-                                "not on broker-{}",
-                                first->batches[i]->base_offset.value,
-                                (first->batches[i]->damaged ? first : &replica)->broker.value,
-                                (first->batches[i]->damaged ? &replica : first)->broker.value);
-            else if (!same_batch(*first->batches[i], *replica.batches[j]))
-                what = difference(*first, *first->batches[i], replica, *replica.batches[j], names);
+            if (ours[i]->damaged != theirs[j]->damaged)
+                what = fmt::format(
+                    "the bits of the batch at offset {} have rotted on broker-{}, and "
+                    "not on broker-{}",
+                    ours[i]->base_offset.value, (ours[i]->damaged ? first : &replica)->broker.value,
+                    (ours[i]->damaged ? &replica : first)->broker.value);
+            else if (!same_batch(*ours[i], *theirs[j]))
+                what = difference(*first, *ours[i], replica, *theirs[j], names);
         }
         if (what.empty() && first->log_end != replica.log_end &&
             !is_on_its_way(ledger.of(replica.partition), *first, replica, end.time))

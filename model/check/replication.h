@@ -19,6 +19,20 @@
 
 namespace odradek::kafka::check {
 
+struct AcknowledgedBatch {
+    Offset base_offset;
+    BatchRef batch;
+    Moment at;
+};
+DESCRIBE(AcknowledgedBatch, base_offset, batch, at)
+
+struct CommittedBatch {
+    Offset base;  // Beside the reference, so that a search stays in one array.
+    Offset end;
+    BatchRef batch;
+};
+DESCRIBE(CommittedBatch, base, end, batch)
+
 class ReplicationLaws {
 public:
     // The ledger has seen the fact already.
@@ -29,27 +43,17 @@ public:
     std::optional<Offset> first_committed_missing(TopicPartition partition, Mirror const& mirror);
 
 private:
-    struct Acknowledged {
-        Offset base_offset;
-        BatchRef batch;
-        Moment at;
-    };
-    struct CommittedBatch {
-        Offset base;  // Beside the reference, so that a search stays in one array.
-        Offset end;
-        BatchRef batch;
-    };
     // Of a replica's log: up to where it was compared.
     struct Checked {
         BrokerId broker;
         Offset to{0};
     };
     struct Committed {
-        std::vector<CommittedBatch> log;  // What some leader has said is committed.
+        sim::LongList<CommittedBatch> log;  // What some leader has said is committed.
         Offset end{0};
         std::vector<Checked> checked;  // As many as there are replicas, or a few more.
         std::map<Epoch, std::pair<BrokerId, Moment>> leaders;
-        std::vector<Acknowledged> acknowledged;  // acks=all; by offset.
+        sim::LongList<AcknowledgedBatch> acknowledged;  // acks=all; by offset.
         // What was found at odds with `log`, and counted; other replicas may have it as well.
         std::set<std::pair<Offset, BatchIdentity>> disputed;
 

@@ -20,7 +20,7 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
         if (leader == nullptr || compacted_.contains(partition.partition))
             continue;
         std::map<ProducerId, BatchRef> last;
-        for (BatchRef const& batch : leader->batches) {
+        for (BatchRef const& batch : leader->batches.one_by_one()) {
             if (batch->base_sequence < 0 || batch->damaged)
                 continue;
             auto const [known, first] = last.try_emplace(batch->producer_id, batch);

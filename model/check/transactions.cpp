@@ -238,7 +238,8 @@ void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger, Name
             continue;
         judged.insert(partition.partition);
         starts[partition.partition] = leader->log_start;
-        for (auto const& [batch, fate] : fates_of(*leader))
+        sim::LongList<FatedBatch> const in_log = fates_of(*leader);
+        for (auto const& [batch, fate] : in_log.one_by_one())
             if (batch->transactional)
                 fates[{partition.partition, BatchIdentity(*batch)}] = {fate, batch, leader};
     }

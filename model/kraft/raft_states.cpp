@@ -15,7 +15,7 @@ constexpr sim::Site election_site("raft.election-timeout");
 void RaftClient::initialize(Env const& env, Out& out)
 {
     ElectionFile stored;
-    std::vector<sim::Extent> const& extents = env.read(quorum_state_file_);
+    sim::LongList<sim::Extent> const& extents = env.read(quorum_state_file_);
     if (!extents.empty() && !extents.back().torn())
         stored = static_cast<ElectionFile const&>(*extents.back().blob);
     Epoch const last = log_.last_epoch();

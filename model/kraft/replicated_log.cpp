@@ -65,7 +65,7 @@ std::string ReplicatedLog::recover(Env const& env, Out& out)
         if (!env.disk->exists(file) || !path.starts_with(prefix_))
             continue;
         std::string_view const name = std::string_view(path).substr(prefix_.size());
-        std::vector<sim::Extent> const& extents = env.read(file);
+        sim::LongList<sim::Extent> const& extents = env.read(file);
         if (std::optional<std::int64_t> const base = base_of(name, ".log"))
             files.emplace_back(Offset{*base}, file);
         else if (base_of(name, ".checkpoint")) {
@@ -106,7 +106,7 @@ std::string ReplicatedLog::recover(Env const& env, Out& out)
         if (segments_.empty())
             start_ = base;
         MetadataSegment segment(env, prefix_, base);
-        std::vector<sim::Extent> const& extents = env.read(file);
+        sim::LongList<sim::Extent> const& extents = env.read(file);
         for (sim::Extent const& extent : extents) {
             if (extent.torn())
                 break;

@@ -102,7 +102,7 @@ public:
 
 // The content of a file that is replaced whole; null when it was never written or is not a T.
 template <class T>
-T const* whole_file(std::vector<sim::Extent> const& extents)
+T const* whole_file(sim::LongList<sim::Extent> const& extents)
 {
     if (extents.empty() || extents.back().torn())
         return nullptr;

@@ -379,6 +379,7 @@ std::uint64_t Log::read(Env const& env, Offset from, Offset bound, std::uint64_t
     if (from >= bound)
         return bytes;
     for (std::size_t s = segment_of(from); s < segments_.size() && bytes == 0; ++s) {
+        segments_[s].let_go();
         auto const& stored = segments_[s].batches();
         std::size_t i = segments_[s].index_of(from);
         if (i == stored.size())
@@ -390,7 +391,7 @@ std::uint64_t Log::read(Env const& env, Offset from, Offset bound, std::uint64_t
             if (bytes + batch->size_bytes > max_bytes && !(at_least_one && bytes == 0))
                 break;
             bytes += batch->size_bytes;
-            batches.push_back(segments_[s].as_read(*env.disk, i));
+            batches.push_back(segments_[s].as_read(*env.disk, i, batch));
         }
         break;
     }

@@ -14,38 +14,37 @@ namespace {
 
 std::string offsets_disagree(LogSegment const& segment, std::uint64_t& compared)
 {
-    auto const& stored = segment.batches();
-    auto at = stored.begin();
+    auto stored = segment.batches().one_by_one();
+    std::size_t at = 0;
     std::uint32_t before = 0;
-    for (OffsetIndexEntry const& entry : segment.offset_index().entries()) {
+    for (OffsetIndexEntry const& entry : segment.offset_index().entries().one_by_one()) {
         ++compared;
         if (entry.position < before)
-            at = stored.begin();
+            at = 0;
         before = entry.position;
-        while (at != stored.end() && at->position < entry.position)
+        while (at != stored.size() && stored[at].position < entry.position)
             ++at;
         Offset const offset{segment.base().value + std::int64_t{entry.relative_offset}};
-        if (at == stored.end() || at->position != entry.position)
+        if (at == stored.size() || stored[at].position != entry.position)
             return fmt::format("{}.index has offset {} at byte {}, and no batch begins there",
                                offset_name(segment.base()), offset.value, entry.position);
-        if (at->batch->last_offset() != offset)
+        if (stored[at].batch->last_offset() != offset)
             return fmt::format("{}.index has offset {} at byte {}, the batch there ends with {}",
                                offset_name(segment.base()), offset.value, entry.position,
-                               at->batch->last_offset().value);
+                               stored[at].batch->last_offset().value);
     }
     return {};
 }
 
 std::string times_disagree(LogSegment const& segment, std::uint64_t& compared)
 {
-    auto const& stored = segment.batches();
+    auto stored = segment.batches().one_by_one();
     std::size_t next = 0;
     Instant newest;
-    for (TimeIndexEntry const& entry : segment.time_index().entries()) {
+    for (TimeIndexEntry const& entry : segment.time_index().entries().one_by_one()) {
         ++compared;
         Offset const offset{segment.base().value + std::int64_t{entry.relative_offset}};
         for (; next < stored.size() && stored[next].batch->last_offset() <= offset; ++next) {
-            segment.prefetch(next);
             Instant const time = stored[next].batch->max_timestamp;
             newest = next == 0 ? time : std::max(newest, time);
         }
@@ -67,7 +66,7 @@ std::string aborted_disagree(std::vector<LogSegment> const& segments, std::uint6
     for (LogSegment const& segment : segments) {
         auto const& entries = segment.txn_index().entries();
         auto entry = entries.begin();
-        for (LogSegment::Stored const& stored : segment.batches()) {
+        for (LogSegment::Stored const& stored : segment.batches().one_by_one()) {
             RecordBatch const& batch = *stored.batch;
             if (!batch.transactional)
                 continue;

@@ -54,7 +54,7 @@ struct Listing {
 Offset end_of(Env const& env, sim::FileId file, Offset base)
 {
     Offset end = base;
-    for (sim::Extent const& extent : env.read(file)) {
+    for (sim::Extent const& extent : env.read(file).one_by_one()) {
         auto const* batch = dynamic_cast<RecordBatch const*>(extent.blob.get());
         if (extent.torn() || batch == nullptr)
             break;
@@ -161,7 +161,7 @@ Listing list(Env const& env, std::vector<sim::FileId> const& own)
 
 bool Log::epochs_unreadable(Env const& env, Files const& files)
 {
-    std::vector<sim::Extent> const& found = env.read(files.epochs);
+    sim::LongList<sim::Extent> const& found = env.read(files.epochs);
     return !found.empty() && whole_file<LeaderEpochCheckpoint>(found) == nullptr;
 }
 
@@ -183,7 +183,7 @@ std::vector<sim::FileId> Log::to_recover(Env const& env, std::vector<sim::FileId
 // What a segment's file has, without judging it.
 void Log::adopt_segment(Env const& env, LogSegment& segment)
 {
-    for (sim::Extent const& extent : env.read(segment.file())) {
+    for (sim::Extent const& extent : env.read(segment.file()).one_by_one()) {
         auto const* batch = dynamic_cast<RecordBatch const*>(extent.blob.get());
         // A bit that has rotted in it is found by who reads it.
         auto const* written = dynamic_cast<RecordBatch const*>(sim::as_written(extent.blob).get());
@@ -205,7 +205,7 @@ void Log::recover_segment(Env const& env, LogSegment& segment, TopicConfig const
     rebuild_producers(env, segment.base(), out);
     segment.reset_aborted(out);
     std::uint64_t dropped = 0;
-    for (sim::Extent const& extent : env.read(segment.file())) {
+    for (sim::Extent const& extent : env.read(segment.file()).one_by_one()) {
         auto const* batch = dynamic_cast<RecordBatch const*>(extent.blob.get());
         if (result.broken == Broken::nothing) {
             if (extent.torn() || batch == nullptr)
@@ -298,7 +298,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
             active().rebuild_indexes(env, topic, out);
             rebuild_producers(env, base, out);
             active().reset_aborted(out);
-            for (LogSegment::Stored const& stored : active().batches())
+            for (LogSegment::Stored const& stored : active().batches().one_by_one())
                 note_producer(env, *stored.batch, active(), out);
         }
     }

@@ -8,7 +8,6 @@
 
 #include "model/search_near.h"
 #include "sim/ensure.h"
-#include "sim/room.h"
 
 namespace odradek::kafka {
 
@@ -75,7 +74,7 @@ char const* LogSegment::full_for(RecordBatch const& batch, TopicConfig const& to
     Duration const longest = by_lag ? topic.max_compaction_lag : topic.segment;
     if (!empty() && longest != Duration::forever()) {
         // By the times of records: of its first batch and of this one.
-        Duration const waited = batch.max_timestamp - batches_.front().batch->max_timestamp;
+        Duration const waited = batch.max_timestamp - first_timestamp_;
         if (waited > longest - jitter_)
             return by_lag ? "max.compaction.lag.ms" : "segment.ms";
     }
@@ -95,6 +94,23 @@ void LogSegment::note_time(RecordBatch const& batch)
         largest_timestamp_ = batch.max_timestamp;
         offset_of_largest_timestamp_ = batch.last_offset();
     }
+}
+
+void LogSegment::note_times()
+{
+    offset_of_largest_timestamp_ = no_offset;
+    for (Stored const& stored : batches_.one_by_one())
+        note_time(*stored.batch);
+}
+
+void LogSegment::keep(BatchRef batch)
+{
+    if (empty())
+        first_timestamp_ = batch->max_timestamp;
+    Offset const base = batch->base_offset;
+    auto const position = static_cast<std::uint32_t>(size_);
+    size_ += batch->size_bytes;
+    batches_.push_back({base, position, std::move(batch)});
 }
 
 void LogSegment::append_time(Env const& env, Out& out)
@@ -119,7 +135,6 @@ void LogSegment::make_indexes(Env const& env, Out& out)
 void LogSegment::append(Env const& env, BatchRef batch, TopicConfig const& topic, Out& out)
 {
     auto const position = static_cast<std::uint32_t>(size_);
-    Offset const base = batch->base_offset;
     note_time(*batch);
     out.append(file_, batch);
     if (since_index_entry_ > static_cast<std::uint64_t>(topic.index_interval_bytes)) {
@@ -130,9 +145,7 @@ void LogSegment::append(Env const& env, BatchRef batch, TopicConfig const& topic
         since_index_entry_ = 0;
     }
     since_index_entry_ += batch->size_bytes;
-    size_ += batch->size_bytes;
-    sim::make_room(batches_);
-    batches_.push_back({base, position, std::move(batch)});
+    keep(std::move(batch));
 }
 
 void LogSegment::truncate_to(Env const& env, Offset end, Out& out)
@@ -144,23 +157,21 @@ void LogSegment::truncate_to(Env const& env, Offset end, Out& out)
     times_.truncate_to(base_, end, out);
     cut_aborted(env, end, out);
     since_index_entry_ = 0;
-    offset_of_largest_timestamp_ = no_offset;
-    for (Stored const& stored : batches_)
-        note_time(*stored.batch);
+    note_times();
     if (size_ == 0)
         created_ = env.wall;
 }
 
 void LogSegment::forget_refused(Env const& env, Out& out)
 {
-    std::vector<sim::Extent> const& all = env.read(file_);
+    sim::LongList<sim::Extent> const& all = env.read(file_);
     bool const cut_short = !all.empty() && all.back().blob->damage() == sim::Damage::cut_short;
     bool const known = !torn_.empty() && torn_.back() == batches_.size();
     std::size_t const whole =
         all.size() - std::min(all.size(), torn_.size() + (cut_short && !known ? 1 : 0));
     if (whole >= batches_.size())
         return;
-    batches_.resize(whole, batches_.front());
+    batches_.truncate(whole);
     size_ = 0;
     for (sim::Extent const& extent : all)
         size_ += extent.blob->size();
@@ -169,16 +180,14 @@ void LogSegment::forget_refused(Env const& env, Out& out)
     offsets_.truncate_to(base_, end(), out);
     times_.truncate_to(base_, end(), out);
     cut_aborted(env, end(), out);
-    offset_of_largest_timestamp_ = no_offset;
-    for (Stored const& stored : batches_)
-        note_time(*stored.batch);
+    note_times();
 }
 
 void LogSegment::cut_file(Env const& env, Out& out)
 {
     while (!torn_.empty() && torn_.back() >= batches_.size())
         torn_.pop_back();
-    std::vector<sim::Extent> const& all = env.read(file_);
+    sim::LongList<sim::Extent> const& all = env.read(file_);
     size_ = 0;
     // What this very call has appended is not there yet: its batches tell.
     if (torn_.empty())
@@ -267,11 +276,7 @@ void LogSegment::discard(Out& out) const
 void LogSegment::adopt(BatchRef batch)
 {
     note_time(*batch);
-    Offset const base = batch->base_offset;
-    auto const position = static_cast<std::uint32_t>(size_);
-    size_ += batch->size_bytes;
-    sim::make_room(batches_);
-    batches_.push_back({base, position, std::move(batch)});
+    keep(std::move(batch));
 }
 
 void LogSegment::adopt_torn(std::uint64_t bytes)
@@ -309,7 +314,7 @@ void LogSegment::rebuild_indexes(Env const& env, TopicConfig const& topic, Out& 
     Offset const at = offset_of_largest_timestamp_;
     offset_of_largest_timestamp_ = no_offset;
     std::uint32_t last_entry = 0;
-    for (Stored const& stored : batches_) {
+    for (Stored const& stored : batches_.one_by_one()) {
         RecordBatch const& batch = *stored.batch;
         note_time(batch);
         if (stored.position - last_entry > static_cast<std::uint32_t>(topic.index_interval_bytes)) {
@@ -331,25 +336,36 @@ void LogSegment::rebuild_indexes(Env const& env, TopicConfig const& topic, Out& 
 }
 
 // -- Reading ------------------------------------------------------------------------------------
-BatchRef LogSegment::as_read(sim::Disk const& disk, std::size_t index) const
+void LogSegment::let_go() const
 {
-    BatchRef const& batch = batches_[index].batch;
+    constexpr std::size_t packs = 24;
+    batches_.let_go(packs);
+    offsets_.entries().let_go(packs);
+}
+
+BatchRef LogSegment::as_read(sim::Disk const& disk, std::size_t index, BatchRef const& batch) const
+{
     auto const before = std::upper_bound(torn_.begin(), torn_.end(), index);
     std::size_t const at = index + static_cast<std::size_t>(before - torn_.begin());
-    std::vector<sim::Extent> const& all = disk.extents(file_);
     // What this very call has appended is not there yet.
-    if (at >= all.size() || !all[at].torn() || batch->damaged)
-        return batch;
-    return batch->rotten();
+    return disk.is_torn(file_, at) && !batch->damaged ? batch->rotten() : batch;
 }
 
 std::size_t LogSegment::index_of(Offset offset) const
 {
     if (offset >= end())
         return batches_.size();
-    // The last entry at or before the offset says from where to look, the next one to where.
     auto const& entries = offsets_.entries();
     std::int64_t const relative = offset.value - base_.value;
+    // Who keeps up asks for the last one. A sound index leads there too.
+    if (std::size_t const count = entries.size(); !empty() && batches_.back().base <= offset) {
+        bool const has_its_own = count != 0 && entries.back().position == batches_.back().position;
+        std::size_t const before = count - (has_its_own ? 1 : 0);
+        if (before == 0 || (entries[before - 1].position < batches_.back().position &&
+                            entries[before - 1].relative_offset <= relative))
+            return batches_.size() - 1;
+    }
+    // The last entry at or before the offset says from where to look, the next one to where.
     std::size_t const after = search_back(entries, [&](OffsetIndexEntry const& entry) {
         return std::int64_t{entry.relative_offset} <= relative;
     });

@@ -16,6 +16,8 @@
 #include "model/out.h"
 #include "model/record.h"
 #include "model/types.h"
+#include "sim/describe.h"
+#include "sim/long_list.h"
 
 namespace odradek::kafka {
 
@@ -39,13 +41,16 @@ struct TimestampAndOffset {
     bool operator==(TimestampAndOffset const&) const = default;
 };
 
+struct StoredBatch {
+    Offset base;  // Beside the reference, so that a search stays in one array.
+    std::uint32_t position{0};
+    BatchRef batch;
+};
+DESCRIBE(StoredBatch, base, position, batch)
+
 class LogSegment {
 public:
-    struct Stored {
-        Offset base;  // Beside the reference, so that a search stays in one array.
-        std::uint32_t position;
-        BatchRef batch;
-    };
+    using Stored = StoredBatch;
 
     // `directory`: of the partition, as the disk has it.
     LogSegment(Env const& env, sim::Ref<PartitionName> directory, Offset base, Duration jitter,
@@ -60,13 +65,10 @@ public:
     sim::FileId file() const { return file_; }  // The .log.
     bool empty() const { return batches_.empty(); }
     std::uint64_t size_bytes() const { return size_; }
-    std::vector<Stored> const& batches() const { return batches_; }
-    // In a walk over all batches, at that one.
-    void prefetch(std::size_t index) const
-    {
-        if (index + 8 < batches_.size())
-            batches_[index + 8].batch.prefetch();
-    }
+    sim::LongList<Stored> const& batches() const { return batches_; }
+    // Nobody has a reference to a batch or an entry: what was unpacked for readers is packed again,
+    // but for as much as a search and a read need.
+    void let_go() const;
     // Behind its last batch; its base when there is none.
     Offset end() const { return empty() ? base_ : batches_.back().batch->end_offset(); }
     // The latest time of any of its records; when it was made, if it has none.
@@ -76,7 +78,12 @@ public:
     bool torn() const { return !torn_.empty(); }
     // Its batch of that index as its file has it now: a copy that is damaged where bits of it have
     // rotted and the page cache has let go of what was written.
-    BatchRef as_read(sim::Disk const& disk, std::size_t index) const;
+    BatchRef as_read(sim::Disk const& disk, std::size_t index) const
+    {
+        return as_read(disk, index, batches_[index].batch);
+    }
+    // The same for who has that batch at hand.
+    BatchRef as_read(sim::Disk const& disk, std::size_t index, BatchRef const& batch) const;
 
     // Why it does not take that batch; null: it does.
     char const* full_for(RecordBatch const& batch, TopicConfig const& topic) const;
@@ -138,6 +145,8 @@ private:
     std::size_t indexed_batch(Offset offset) const;
     // The latest time of its records, with that batch.
     void note_time(RecordBatch const& batch);
+    void note_times();
+    void keep(BatchRef batch);
     void append_time(Env const& env, Out& out);
     void cut_aborted(Env const& env, Offset end, Out& out);
     std::size_t extents() const { return batches_.size() + torn_.size(); }
@@ -150,12 +159,13 @@ private:
     Duration jitter_;
     SegmentSuffix suffix_{SegmentSuffix::none};
     std::uint64_t size_{0};
-    std::vector<Stored> batches_;    // One for each extent of the file but the torn ones:
+    sim::LongList<Stored> batches_;  // One for each extent of the file but the torn ones:
     std::vector<std::size_t> torn_;  // for each of these, how many batches come before it.
     SegmentIndex<OffsetIndexEntry> offsets_;
     SegmentIndex<TimeIndexEntry> times_;
     TransactionIndex txns_;
     std::uint64_t since_index_entry_{0};  // Bytes.
+    Instant first_timestamp_;             // The latest of its first batch.
     Instant largest_timestamp_;
     Offset offset_of_largest_timestamp_{no_offset};
 };

@@ -15,7 +15,9 @@
 
 #include "model/out.h"
 #include "model/types.h"
-#include "sim/room.h"
+#include "sim/describe.h"
+#include "sim/long_list.h"
+#include "sim/packing.h"
 
 namespace odradek::kafka {
 
@@ -32,6 +34,7 @@ struct OffsetIndexEntry {
     void write_to(std::string& out) const;
     bool operator==(OffsetIndexEntry const&) const = default;
 };
+DESCRIBE(OffsetIndexEntry, relative_offset, position)
 
 // NNN.timeindex: no record up to that offset is later than that time.
 struct TimeIndexEntry {
@@ -42,20 +45,33 @@ struct TimeIndexEntry {
     void write_to(std::string& out) const;
     bool operator==(TimeIndexEntry const&) const = default;
 };
+DESCRIBE(TimeIndexEntry, timestamp_ms, relative_offset)
 
-// A stretch of an index file.
+// A stretch of an index file. It is read when a broker starts, if ever, so it is packed at once.
 template <class Entry>
 class IndexPage final : public sim::Blob {
 public:
-    explicit IndexPage(std::vector<Entry> list) : entries(std::move(list)) {}
-    std::uint64_t size() const override { return entries.size() * Entry::bytes; }
+    explicit IndexPage(std::vector<Entry> const& list) : size_(list.size() * Entry::bytes)
+    {
+        sim::Unpacked nothing;
+        packed_ = sim::pack<Entry>(list, nothing);
+    }
+    std::uint64_t size() const override { return size_; }
     void write_to(std::string& out) const override
     {
-        for (Entry const& entry : entries)
+        for (Entry const& entry : entries())
             entry.write_to(out);
     }
+    std::vector<Entry> entries() const
+    {
+        std::vector<Entry> list;
+        sim::unpack(*packed_, {}, list);
+        return list;
+    }
 
-    std::vector<Entry> entries;
+private:
+    std::uint64_t size_;
+    sim::Ref<sim::ShelvedBytes> packed_;
 };
 
 template <class Entry>
@@ -63,7 +79,7 @@ class SegmentIndex {
 public:
     static constexpr std::size_t page_entries = 4096 / Entry::bytes;
 
-    std::vector<Entry> const& entries() const { return entries_; }
+    sim::LongList<Entry> const& entries() const { return entries_; }
     std::optional<sim::FileId> file() const { return file_; }
     // The file's entries are read; what is torn counts for nothing. False: it is not an index.
     bool load(Env const& env, sim::FileId file)
@@ -73,7 +89,8 @@ public:
             auto const* page = dynamic_cast<IndexPage<Entry> const*>(extent.blob.get());
             if (page == nullptr || extent.torn())
                 return false;
-            entries_.insert(entries_.end(), page->entries.begin(), page->entries.end());
+            for (Entry const& entry : page->entries())
+                entries_.push_back(entry);
         }
         written_ = entries_.size();
         return true;
@@ -90,7 +107,6 @@ public:
     template <class PathOf>
     void push(Env const& env, PathOf const& path_of, Entry entry, Out& out)
     {
-        sim::make_room(entries_);
         entries_.push_back(entry);
         if (entries_.size() - written_ >= page_entries)
             write(env, path_of(), out);
@@ -133,7 +149,7 @@ public:
     {
         if (count >= entries_.size())
             return;
-        entries_.resize(count);
+        entries_.truncate(count);
         if (written_ <= count)
             return;
         out.truncate(*file_, 0);
@@ -152,7 +168,7 @@ public:
     }
 
 private:
-    std::vector<Entry> entries_;
+    sim::LongList<Entry> entries_;
     std::optional<sim::FileId> file_;
     std::size_t written_{0};  // So many of the entries are in the file.
     bool unflushed_{false};

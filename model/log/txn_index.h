@@ -22,6 +22,7 @@ struct AbortedTxn {
     void write_to(std::string& out) const;
     bool operator==(AbortedTxn const&) const = default;
 };
+DESCRIBE(AbortedTxn, producer_id, first_offset, last_offset, last_stable_offset)
 
 using TransactionIndex = SegmentIndex<AbortedTxn>;
 

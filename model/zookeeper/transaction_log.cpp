@@ -77,7 +77,7 @@ std::optional<DataTree> TransactionLog::load(Env const& env, Zxid end)
 {
     DataTree tree;
     for (File const& file : files(env, "snapshot")) {
-        std::vector<sim::Extent> const& extents = env.read(file.id);
+        sim::LongList<sim::Extent> const& extents = env.read(file.id);
         if (file.first <= end && !extents.empty() && !extents.back().torn())
             tree = static_cast<Snapshot const&>(*extents.back().blob).tree();
     }
@@ -185,7 +185,7 @@ void TransactionLog::cut(Env const& env, Zxid end, Out& out)
                 out.remove(file.id);
                 continue;
             }
-            std::vector<sim::Extent> const& extents = env.read(file.id);
+            sim::LongList<sim::Extent> const& extents = env.read(file.id);
             std::size_t kept = 0;
             for (; kept < extents.size() && !extents[kept].torn(); ++kept) {
                 auto const* const one = dynamic_cast<Transaction const*>(extents[kept].blob.get());

@@ -45,7 +45,7 @@ struct Shelf {
                 all.push_back(file);
         return all;
     }
-    std::vector<sim::Extent> const& data() const
+    sim::LongList<sim::Extent> const& data() const
     {
         return disk.extents(log.segments().back().file());
     }

@@ -40,7 +40,7 @@ static std::int64_t records_from(Offset position, kafka::check::ReplicaEnd const
 {
     auto const fates = kafka::check::fates_of(leader);
     return std::count_if(fates.begin(), fates.end(), [&](auto const& one) {
-        return one.first->base_offset >= position && one.second == kafka::check::Fate::committed;
+        return one.batch->base_offset >= position && one.fate == kafka::check::Fate::committed;
     });
 }
 

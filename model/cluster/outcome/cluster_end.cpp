@@ -93,15 +93,14 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
             replica.log_end = partition->log().end();
             replica.high_watermark = partition->log().high_watermark();
             replica.last_stable_offset = partition->log().last_stable_offset();
-            replica.batches.reserve(partition->log().batch_count());
             // What lies wholly before the start is no part of the log any more.
             sim::Disk const& disk = engine.disk(engine.host_of(node));
-            for (LogSegment const& segment : partition->log().segments())
-                for (std::size_t i = 0; i < segment.batches().size(); ++i) {
-                    segment.prefetch(i);
-                    if (segment.batches()[i].batch->end_offset() > replica.log_start)
-                        replica.batches.push_back(segment.as_read(disk, i));
-                }
+            for (LogSegment const& segment : partition->log().segments()) {
+                auto stored = segment.batches().one_by_one();
+                for (std::size_t i = 0; i < stored.size(); ++i)
+                    if (stored[i].batch->end_offset() > replica.log_start)
+                        replica.batches.push_back(segment.as_read(disk, i, stored[i].batch));
+            }
             replica.disagreement = partition->log().disagreement(replica.index_entries);
             end.replicas.push_back(std::move(replica));
         }

@@ -21,7 +21,7 @@ namespace {
 bool compacted(check::ReplicaEnd const& replica)
 {
     Offset next = replica.batches.empty() ? replica.log_end : replica.batches.front()->base_offset;
-    for (BatchRef const& batch : replica.batches) {
+    for (BatchRef const& batch : replica.batches.one_by_one()) {
         if (batch->base_offset != next || batch->kept)
             return true;
         next = batch->end_offset();

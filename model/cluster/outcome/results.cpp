@@ -205,7 +205,7 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
             Log& log = logs[partition.partition];
             log.known = true;
             log.start = leader->log_start.value;
-            for (BatchRef const& batch : leader->batches)
+            for (BatchRef const& batch : leader->batches.one_by_one())
                 check::add_records(log.records, *batch, leader->log_start, leader->log_end);
         }
     judges.for_each_written(

@@ -1,0 +1,124 @@
+// The part of a long list (long_list.h) that is put away: packs of as many items each, of which
+// those are open that somebody has looked at.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "sim/packing.h"
+#include "sim/rare.h"
+#include "sim/shelf.h"
+
+namespace odradek::sim {
+
+template <class T>
+class OlderItems {
+public:
+    std::size_t size() const { return size_; }
+    std::size_t pack_size() const { return std::size_t{1} << bits_; }
+    std::size_t open_packs() const { return open_.size(); }
+
+    // Its pack is open from here on.
+    T& at(std::size_t index, bool changes)
+    {
+        Pack& pack = packs_[index >> bits_];
+        if (!pack.open) {
+            std::vector<T> items;
+            items.reserve(pack_size());
+            unpack(*pack.bytes, unpacked_, items);
+            pack.open.get().items = std::move(items);
+            open_.push_back(index >> bits_);
+        }
+        pack.open->looked_at = ++looks_;
+        pack.open->changed = pack.open->changed || changes;
+        return pack.open->items[index & (pack_size() - 1)];
+    }
+    // For who opens nothing. Null: its pack is closed ...
+    T const* if_open(std::size_t index) const
+    {
+        Pack const& pack = packs_[index >> bits_];
+        return pack.open ? &pack.open->items[index & (pack_size() - 1)] : nullptr;
+    }
+    // ... and is read from its first item on.
+    void begin_pack(std::size_t index, std::optional<Unpacker>& unpacker) const
+    {
+        unpacker.emplace(*packs_[index >> bits_].bytes, unpacked_);
+    }
+
+    // Takes whole packs from the front of `items`, and leaves it at least so many. What nobody has
+    // looked at since the last time is closed.
+    void take_from(std::vector<T>& items, std::size_t left)
+    {
+        close_before(taken_at_ + 1);
+        taken_at_ = looks_;
+        std::size_t taken = 0;
+        for (; items.size() - taken >= left + pack_size(); taken += pack_size())
+            packs_.push_back({pack<T>({&items[taken], pack_size()}, unpacked_), {}});
+        items.erase(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(taken));
+        size_ += taken;
+    }
+    // The pack that has that one, and all behind it, go to the front of `items`.
+    void give_back(std::size_t index, std::vector<T>& items)
+    {
+        std::size_t const left = index >> bits_ << bits_;
+        std::vector<T> all;
+        for (Pack const& one : std::span(packs_).subspan(left >> bits_))
+            if (one.open)
+                all.insert(all.end(), one.open->items.begin(), one.open->items.end());
+            else
+                unpack(*one.bytes, unpacked_, all);
+        all.insert(all.end(), std::make_move_iterator(items.begin()),
+                   std::make_move_iterator(items.end()));
+        items = std::move(all);
+        packs_.resize(left >> bits_);
+        std::erase_if(open_, [this](std::size_t number) { return number >= packs_.size(); });
+        size_ = left;
+    }
+    // So many stay open: those that were looked at last.
+    void close_all_but(std::size_t count)
+    {
+        std::sort(open_.begin(), open_.end(), [this](std::size_t a, std::size_t b) {
+            return packs_[a].open->looked_at > packs_[b].open->looked_at;
+        });
+        close_before(packs_[open_[count]].open->looked_at + 1);
+    }
+
+private:
+    struct Open {
+        std::vector<T> items;
+        std::uint64_t looked_at{0};
+        bool changed{false};
+    };
+    struct Pack {
+        Ref<ShelvedBytes> bytes;
+        Rare<Open> open;
+    };
+
+    void close_before(std::uint64_t look)
+    {
+        std::erase_if(open_, [&](std::size_t number) {
+            Pack& one = packs_[number];
+            if (one.open->looked_at >= look)
+                return false;
+            if (one.open->changed)
+                one.bytes = pack<T>(one.open->items, unpacked_);
+            one.open = {};
+            return true;
+        });
+    }
+
+    std::size_t size_{0};
+    unsigned bits_{shelving.pack_bits};
+    std::vector<Pack> packs_;
+    std::vector<std::size_t> open_;  // Of packs_.
+    Unpacked unpacked_;
+    std::uint64_t looks_{0};
+    std::uint64_t taken_at_{0};  // Of looks_.
+};
+
+}  // namespace odradek::sim

@@ -1,0 +1,60 @@
+// Logs, files and judges put away what is old (sim/long_list.h). No run can tell.
+#include <string>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "tests/support/model_cluster.h"
+#include "tests/support/short_packs.h"
+
+namespace odradek::tests::long_logs_test {
+
+using kafka::test::ModelCluster;
+
+// All that is said of it, and what its judges have looked at.
+std::string told(std::vector<std::string> const& set)
+{
+    ModelCluster cluster(set);
+    cluster.listen();
+    kafka::RunResult const result = cluster.finish();
+    std::string text = result.digest + cluster.story();
+    for (kafka::check::Violation const& violation : result.violations)
+        text += fmt::format("{} {} {}\n", violation.what, violation.count,
+                            sim::print(violation.because));
+    for (sim::Property const& law : result.properties)
+        text += fmt::format("{} {}\n", law.name, law.exercised);
+    return text;
+}
+
+TEST_CASE("a run, its story and its verdicts are the same when nearly all of its logs is put away")
+{
+    std::string const late_reader = "/workloads/audit/start=20s";
+    for (std::vector<std::string> set : std::vector<std::vector<std::string>>{
+             {late_reader},
+             {R"(/timeline=[{"at":"15s","do":"power-loss","target":"brokers","for":"2s"}])"},
+             {"/workloads/payments/config/acks=1",
+              "/workloads/payments/config/enable.idempotence=false",
+              R"(/timeline=[{"at":"10s","do":"isolate","target":"broker:1","for":"12s"}])"},
+             {late_reader, "/topics/orders/config/cleanup.policy=compact",
+              "/topics/orders/config/segment.ms=3000",
+              R"(/workloads/payments/key={"gen":"uniform","cardinality":500})"},
+         }) {
+        CAPTURE(set.back());
+        set.emplace_back("/run/duration=25s");
+        std::string const at_hand = told(set);
+        test::ShortPacks const short_packs;
+        CHECK(told(set) == at_hand);
+    }
+}
+
+TEST_CASE("of a log of thousands of batches only the last are at hand")
+{
+    ModelCluster cluster({"/workloads/payments/rate=300/s",
+                          "/workloads/payments/config/linger.ms=0", "/run/duration=20s"});
+    CHECK(cluster.finish().verdict == kafka::RunResult::Verdict::held);
+    auto const& batches = cluster.replica(2)->log().segments().back().batches();
+    REQUIRE(batches.size() > 3000);
+    CHECK(batches.size() - batches.put_away() <= 1024);
+}
+
+}  // namespace odradek::tests::long_logs_test

@@ -1,0 +1,174 @@
+#include "sim/long_list.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "sim/words.h"
+#include "tests/support/short_packs.h"
+
+namespace odradek::tests::long_list_test {
+
+using sim::LongList;
+using sim::Ref;
+using test::ShortPacks;
+
+// Counts how many there are; those of an odd number do not pack.
+class Numbered final : public sim::Blob {
+public:
+    static inline std::size_t alive = 0;
+
+    explicit Numbered(std::int64_t is) : number(is) { ++alive; }
+    Numbered(Numbered const&) = delete;
+    Numbered& operator=(Numbered const&) = delete;
+    ~Numbered() override { --alive; }
+
+    std::uint64_t size() const override { return 1; }
+    void write_to(std::string& bytes) const override { bytes += '.'; }
+    bool packs() const override { return number % 2 == 0; }
+    void pack_after(Blob const& before, sim::Packer& packer) const override
+    {
+        packer.difference(number, static_cast<Numbered const&>(before).number);
+    }
+    Ref<Blob> copy() const override { return sim::share<Numbered>(number); }
+    void become_next(sim::Unpacker& unpacker) override { number = unpacker.sum(number); }
+
+    std::int64_t number;
+};
+
+struct Item {
+    std::int64_t wide{0};
+    std::uint16_t narrow{0};
+    Ref<Numbered> blob;
+
+    bool operator==(Item const& other) const
+    {
+        return wide == other.wide && narrow == other.narrow &&
+               (blob && other.blob ? blob->number == other.blob->number : blob == other.blob);
+    }
+};
+DESCRIBE(Item, wide, narrow, blob)
+
+// Numbers of every length and of both signs.
+Item drawn_item(sim::Words& words)
+{
+    auto const number = [&] {
+        auto const whole = static_cast<std::int64_t>(words.next());
+        return whole >> words.below(64);
+    };
+    Item item{number(), static_cast<std::uint16_t>(words.next()), {}};
+    if (words.below(8) != 0)
+        item.blob = sim::share<Numbered>(number());
+    return item;
+}
+
+LongList<Item> even_numbers(std::int64_t count)
+{
+    LongList<Item> list;
+    for (std::int64_t i = 0; i < count; ++i)
+        list.push_back({i, 0, sim::share<Numbered>(2 * i)});
+    return list;
+}
+
+void change_both(sim::Words& words, LongList<Item>& list, std::vector<Item>& plain)
+{
+    std::size_t const place = words.below(plain.size() + 1);
+    std::size_t const behind =
+        place + words.below(std::min<std::size_t>(plain.size() - place, 9) + 1);
+    auto const at = [&](std::size_t i) { return plain.begin() + static_cast<std::ptrdiff_t>(i); };
+    Item const item = drawn_item(words);
+    switch (words.below(100)) {
+    case 0:
+        CHECK(list.split(place) == LongList<Item>(std::vector<Item>(at(place), plain.end())));
+        plain.resize(place);
+        break;
+    case 1:
+    case 2:
+        list.replace(place, behind, {item});
+        plain.insert(plain.erase(at(place), at(behind)), item);
+        break;
+    case 3:
+    case 4:
+        list.insert(place, item);
+        plain.insert(at(place), item);
+        break;
+    default:
+        if (place != plain.size() && words.below(3) == 0)
+            list.change(place) = plain[place] = item;
+        list.push_back(item);
+        plain.push_back(item);
+    }
+    list.let_go(words.below(4));
+}
+
+TEST_CASE("a long list holds what a vector does, whatever is done to both")
+{
+    ShortPacks const short_packs;
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        CAPTURE(seed);
+        sim::Words words(seed);
+        LongList<Item> list;
+        std::vector<Item> plain;
+        std::size_t most_put_away = 0;
+        for (int step = 0; step < 400; ++step) {
+            change_both(words, list, plain);
+            most_put_away = std::max(most_put_away, list.put_away());
+            REQUIRE(list.size() == plain.size());
+            REQUIRE(list.empty() == plain.empty());
+            std::vector<Item> walked;
+            for (Item const& item : list.one_by_one())
+                walked.push_back(item);
+            REQUIRE(walked == plain);
+            if (plain.empty())
+                continue;
+            std::size_t const place = words.below(plain.size());
+            REQUIRE(list.one_by_one()[place] == plain[place]);
+            REQUIRE(list[place] == plain[place]);
+            REQUIRE(list.back() == plain.back());
+        }
+        CHECK(most_put_away > 40);
+    }
+}
+
+TEST_CASE("a long list keeps few of its items in memory, also after a walk and after looking back")
+{
+    ShortPacks const short_packs;
+    LongList<Item> const list = even_numbers(1000);
+    CHECK(Numbered::alive < 12);
+    for (Item const& item : list.one_by_one())
+        REQUIRE(item.blob->number == 2 * item.wide);
+    CHECK(Numbered::alive < 12);
+    for (Item const& item : list)
+        REQUIRE(item.blob->number == 2 * item.wide);
+    CHECK(Numbered::alive >= 1000);
+    list.let_go(1);
+    CHECK(Numbered::alive < 16);
+}
+
+TEST_CASE("what was looked at is put away again when the list has grown")
+{
+    ShortPacks const short_packs;
+    LongList<Item> list = even_numbers(1000);
+    CHECK(list == even_numbers(1000));
+    for (int i = 0; i < 12; ++i)
+        list.push_back({});
+    CHECK(Numbered::alive < 12);
+}
+
+TEST_CASE("a copy of a long list is changed by itself")
+{
+    ShortPacks const short_packs;
+    LongList<Item> const list = even_numbers(100);
+    LongList<Item> copy = list;
+    copy.change(3).wide = -1;
+    copy.let_go(0);
+    copy.truncate(50);
+    CHECK(copy[3].wide == -1);
+    CHECK(list == even_numbers(100));
+}
+
+}  // namespace odradek::tests::long_list_test

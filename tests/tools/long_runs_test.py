@@ -1,0 +1,56 @@
+"""Runs that put away more than the program keeps in memory.
+
+    long_runs_test.py PROGRAM [unittest's arguments]
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+HERE = pathlib.Path(__file__).resolve().parent
+# 20,000 batches in one partition.
+LONG = ["run", str(HERE / "quiet.json"), "--format", "json",
+        "--set", "/topics/orders/partitions=1",
+        "--set", "/workloads/payments/config/batch.size=1",
+        "--set", "/workloads/payments/rate=500/s", "--set", "/run/duration=40s"]
+
+
+class Shelf(unittest.TestCase):
+    program = "odradek"
+
+    def run_long(self, folder: str, limit: str = "unlimited") -> tuple[str, bool]:
+        """Its digest, and whether it had a file in that folder open."""
+        had_file = False
+        with subprocess.Popen(["sh", "-c", f'ulimit -f {limit}; exec "$@"', "sh", self.program,
+                               *LONG], env={**os.environ, "TMPDIR": folder},
+                              stdout=subprocess.PIPE, text=True) as running:
+            while True:
+                try:
+                    said, _ = running.communicate(timeout=0.005)
+                    break
+                except subprocess.TimeoutExpired:
+                    had_file = had_file or any(
+                        os.path.realpath(one).startswith(folder)
+                        for one in pathlib.Path(f"/proc/{running.pid}/fd").glob("*"))
+        self.assertEqual(running.returncode, 0)
+        return json.loads(said)["variants"][0]["runs"][0]["digest"], had_file
+
+    def test_a_temporary_file_leaves_nothing_behind_and_the_run_is_the_same_without(self) -> None:
+        with tempfile.TemporaryDirectory() as made:
+            folder = os.path.realpath(made)
+            digest, had_file = self.run_long(folder)
+            self.assertEqual(had_file, os.path.isdir("/proc/self/fd"))
+            self.assertEqual(os.listdir(folder), [])
+            self.assertEqual(self.run_long(os.path.join(folder, "not-there")), (digest, False))
+            self.assertEqual(self.run_long(folder, limit="1000")[0], digest)
+
+
+if __name__ == "__main__":
+    Shelf.program = os.path.abspath(sys.argv.pop(1))
+    unittest.main()

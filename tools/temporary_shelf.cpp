@@ -1,0 +1,139 @@
+#include "tools/temporary_shelf.h"
+
+#include <algorithm>
+#include <atomic>
+#include <cerrno>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <system_error>
+#include <utility>
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "tools/text/user_error.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr std::size_t shelf_memory = std::size_t{4} << 20;
+// Nothing in a file is written twice; it is closed when no run needs any of it.
+constexpr std::uint64_t shelf_file_bytes = std::uint64_t{256} << 20;
+constexpr std::size_t not_worth_a_read = 256;
+
+std::atomic<std::size_t> on_shelf_in_memory{0};
+
+class CountedBytes final : public sim::ShelvedBytes {
+public:
+    explicit CountedBytes(std::string bytes) : bytes_(std::move(bytes))
+    {
+        on_shelf_in_memory += bytes_.size();
+    }
+    CountedBytes(CountedBytes const&) = delete;
+    CountedBytes& operator=(CountedBytes const&) = delete;
+    ~CountedBytes() override { on_shelf_in_memory -= bytes_.size(); }
+    std::string bytes() const override { return bytes_; }
+
+private:
+    std::string bytes_;
+};
+
+class ShelfFile {
+public:
+    ShelfFile()
+    {
+        std::error_code error;
+        std::filesystem::path const folder = std::filesystem::temp_directory_path(error);
+        if (error)
+            return;
+        path_ = (folder / "odradek-shelf-XXXXXX").string();
+        descriptor_ = ::mkstemp(path_.data());
+        if (descriptor_ < 0)
+            return;
+        ::unlink(path_.c_str());
+        ::fcntl(descriptor_, F_SETFD, FD_CLOEXEC);
+        // Who writes beyond `ulimit -f` is killed.
+        if (rlimit limit{}; ::getrlimit(RLIMIT_FSIZE, &limit) == 0)
+            room_ = std::min<std::uint64_t>(room_, limit.rlim_cur);
+    }
+    ShelfFile(ShelfFile const&) = delete;
+    ShelfFile& operator=(ShelfFile const&) = delete;
+    ~ShelfFile()
+    {
+        if (descriptor_ >= 0)
+            ::close(descriptor_);
+    }
+
+    std::uint64_t size() const { return size_; }
+    bool append(std::string const& bytes)
+    {
+        if (descriptor_ < 0 || size_ + bytes.size() > room_ ||
+            ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(size_)) !=
+                static_cast<ssize_t>(bytes.size()))
+            return false;
+        size_ += bytes.size();
+        return true;
+    }
+    std::string read(std::uint32_t from, std::uint32_t count) const
+    {
+        std::string bytes(count, '\0');
+        ssize_t got = 0;
+        do
+            got = ::pread(descriptor_, bytes.data(), count, from);
+        while (got < 0 && errno == EINTR);
+        if (got != static_cast<ssize_t>(count))
+            throw io_error(path_, "this temporary file cannot be read back");
+        return bytes;
+    }
+
+private:
+    std::string path_;  // That it had.
+    int descriptor_{-1};
+    std::uint64_t size_{0};
+    std::uint64_t room_{UINT32_MAX};
+};
+
+class BytesInFile final : public sim::ShelvedBytes {
+public:
+    BytesInFile(std::shared_ptr<ShelfFile const> file, std::uint64_t from, std::size_t count)
+        : from_(static_cast<std::uint32_t>(from)),
+          count_(static_cast<std::uint32_t>(count)),
+          file_(std::move(file))
+    {
+    }
+    std::string bytes() const override { return file_->read(from_, count_); }
+
+private:
+    std::uint32_t from_;
+    std::uint32_t count_;
+    std::shared_ptr<ShelfFile const> file_;
+};
+
+}  // namespace
+
+sim::Ref<sim::ShelvedBytes> put_on_temporary_shelf(std::string const& bytes)
+{
+    if (bytes.size() < not_worth_a_read)
+        return {};
+    if (on_shelf_in_memory + bytes.size() <= shelf_memory)
+        return sim::share<CountedBytes>(bytes);
+    static std::mutex turn;
+    static std::weak_ptr<ShelfFile> newest;
+    std::scoped_lock const lock(turn);
+    std::shared_ptr<ShelfFile> file = newest.lock();
+    if (!file || file->size() >= shelf_file_bytes) {
+        file = std::make_shared<ShelfFile>();
+        newest = file;
+    }
+    std::uint64_t const from = file->size();
+    if (!file->append(bytes))
+        return {};
+    return sim::share<BytesInFile>(std::move(file), from, bytes.size());
+}
+
+}  // namespace odradek::cli
