@@ -83,9 +83,10 @@ std::optional<std::uint32_t> Accumulator::queue_for(Arrivals::Record const& reco
 // thread noted them in its last round, some microseconds ago.
 void Accumulator::choose(Env const& env, ClusterView const& view, Topic& topic, Instant now)
 {
-    PartitionLoad load;
-    load.all = static_cast<std::int32_t>(topic.partitions);
-    std::vector<std::int32_t> available;
+    load_.all = static_cast<std::int32_t>(topic.partitions);
+    load_.partitions.clear();
+    load_.queued.clear();
+    available_.clear();
     bool const adaptive = config_.partitioner_adaptive_partitioning_enable &&
                           std::all_of(topic.queues.begin(), topic.queues.end(),
                                       [&](std::uint32_t queue) { return queues_[queue].used; });
@@ -94,7 +95,7 @@ void Accumulator::choose(Env const& env, ClusterView const& view, Topic& topic, 
         NodeId const* const leader = view.leader_node(queue.partition);
         if (!leader)
             continue;
-        available.push_back(queue.partition.partition);
+        available_.push_back(queue.partition.partition);
         if (!adaptive)
             continue;
         if (!queue.batches.empty() && config_.partitioner_availability_timeout > Duration{}) {
@@ -105,10 +106,10 @@ void Accumulator::choose(Env const& env, ClusterView const& view, Topic& topic, 
                 now - seen->drained > config_.partitioner_availability_timeout)
                 continue;
         }
-        load.partitions.push_back(queue.partition.partition);
-        load.queued.push_back(static_cast<std::int32_t>(queue.batches.size()));
+        load_.partitions.push_back(queue.partition.partition);
+        load_.queued.push_back(static_cast<std::int32_t>(queue.batches.size()));
     }
-    topic.sticky.choose(env, load, available, load.all);
+    topic.sticky.choose(env, load_, available_, load_.all);
 }
 
 void Accumulator::list(std::uint32_t queue)
@@ -244,22 +245,46 @@ Accumulator::Appended Accumulator::append(Env const& env, ClusterView const& vie
     }
 }
 
-bool Accumulator::join(Arrivals const& arrivals, Arrivals::Record const& record, Instant timestamp)
+// The one that the last record went to, if this one would go there as well.
+ProducerBatch* Accumulator::batch_to_join(Arrivals::Record const& record)
 {
-    Topic& topic = topics_[record.topic];
+    Topic const& topic = topics_[record.topic];
     if (config_.compression != Codec::none || !chooses_.built_in() || !sticks(record) ||
         topic.queues[static_cast<std::size_t>(topic.sticky.partition())] != last_appended_)
-        return false;
+        return nullptr;
     std::deque<BatchId> const& batches = queues_[last_appended_].batches;
-    if (batches.empty() || pool_[batches.back()].full())
+    return batches.empty() || pool_[batches.back()].full() ? nullptr : &pool_[batches.back()];
+}
+
+bool Accumulator::join(Arrivals const& arrivals, Arrivals::Record const& record, Instant timestamp)
+{
+    ProducerBatch* const last = batch_to_join(record);
+    if (last == nullptr)
         return false;
-    ProducerBatch& last = pool_[batches.back()];
-    std::uint32_t const bytes = bytes_in(last, record, timestamp);
-    if (last.size_bytes + bytes >= last.limit_bytes || topic.sticky.switches(bytes, false))
+    StickyPartitioner& sticky = topics_[record.topic].sticky;
+    std::uint32_t const bytes = bytes_in(*last, record, timestamp);
+    if (last->size_bytes + bytes >= last->limit_bytes || sticky.switches(bytes, false))
         return false;
-    last.add(arrivals, record, bytes, timestamp);
-    topic.sticky.count(static_cast<std::int32_t>(bytes));
+    last->add(arrivals, record, bytes, timestamp);
+    sticky.count(static_cast<std::int32_t>(bytes));
     return true;
+}
+
+void Accumulator::join(Arrivals const& arrivals, Arrivals::Record const& first, Arrivals::Run& run,
+                       Duration to_timestamp)
+{
+    ProducerBatch* const last = batch_to_join(first);
+    if (last == nullptr || !last->deltas.empty() || last->number(last->records) != first.number)
+        return run.cut(0);
+    StickyPartitioner& sticky = topics_[first.topic].sticky;
+    std::uint32_t const bytes = bytes_in(*last, first, run.first + to_timestamp);
+    run.cut_to_room(bytes, std::min(std::int64_t{last->limit_bytes} - 1 - last->size_bytes,
+                                    sticky.stays_for()));
+    Arrivals::cut_to_one_size(run, last->records, last->base_timestamp.ms(), to_timestamp);
+    if (run.count == 0)
+        return;
+    last->add(arrivals, first, run, bytes, to_timestamp);
+    sticky.count(static_cast<std::int32_t>(bytes * run.count));
 }
 
 void Accumulator::close(ProducerBatch& batch)

@@ -54,6 +54,9 @@ public:
     // The same for a record that is like the one before, if it does no more than join its batch. If
     // it would, nothing has changed.
     bool join(Arrivals const& arrivals, Arrivals::Record const& record, Instant timestamp);
+    // The same for a run that begins with `first`: it is cut to those that have joined.
+    void join(Arrivals const& arrivals, Arrivals::Record const& first, Arrivals::Run& run,
+              Duration to_timestamp);
     // The queue that the last record went to.
     std::uint32_t last_appended() const { return last_appended_; }
     // Bytes that a new batch for this record takes of buffer.memory.
@@ -151,6 +154,7 @@ private:
         std::uint32_t generation{0};
     };
     bool all_full(Queue const& queue) const;
+    ProducerBatch* batch_to_join(Arrivals::Record const& record);
     std::uint32_t bytes_in_last(Queue const& queue, Arrivals::Record const& record,
                                 Instant timestamp);
     Appended append_chosen(Env const& env, ClusterView const& view, Arrivals const& arrivals,
@@ -173,6 +177,9 @@ private:
     std::size_t incomplete_{0};
     std::uint64_t rearranged_{0};
     std::vector<NodeSeen> nodes_;
+    // Of choose(), for their room.
+    PartitionLoad load_;
+    std::vector<std::int32_t> available_;
 };
 
 }  // namespace odradek::kafka

@@ -275,6 +275,58 @@ void Arrivals::take()
     ++next_;
 }
 
+Arrivals::Run Arrivals::run_alike(std::size_t ahead, std::uint64_t most) const
+{
+    Schedule const& schedule = schedule_.back();
+    Duration const step = schedule.kind == Kind::closed_loop ? send_call_ : schedule.step;
+    std::uint64_t const number = next_ + ahead;
+    constexpr Duration longest_step{1'000'000'000};  // No product of it overflows.
+    if (!alike_ || stopped_ || draws_ || step <= Duration{} || step > longest_step ||
+        (limit_ && number + 1 >= *limit_))
+        return {};
+    Run run{limit_ ? std::min(most, *limit_ - 1 - number) : most, due(ahead), step};
+    run.cut(stop_);
+    return run;
+}
+
+void Arrivals::take(Run const& run)
+{
+    before_ = run.last();
+    loop_at_ =
+        std::max(std::max(loop_at_, run.first) + send_call_ * static_cast<std::int64_t>(run.count),
+                 run.last() + send_call_);
+    next_ += run.count;
+}
+
+void Arrivals::cut_to_one_size(Run& run, std::int32_t offset_delta, std::int64_t base_ms,
+                               Duration to_wall)
+{
+    // Where the varint of a delta takes one more byte.
+    auto const longer_from = [](std::int64_t delta) {
+        return std::int64_t{64} << 7 * (delta_bytes(delta) - 1);
+    };
+    std::int64_t const delta_ms = (run.first + to_wall).ms() - base_ms;
+    if (delta_ms < 0 || delta_ms > INT32_MAX || base_ms < 0)
+        return run.cut(0);  // Its clock was set.
+    run.cut(static_cast<std::uint64_t>(longer_from(offset_delta) - offset_delta));
+    run.cut(
+        Instant{(base_ms + std::min<std::int64_t>(longer_from(delta_ms), INT32_MAX)) * 1'000'000} -
+        to_wall);
+}
+
+Arrivals::Run Arrivals::run_of(std::uint64_t number, std::uint64_t count,
+                               std::vector<ArrivalRun> const& runs) const
+{
+    Schedule const& schedule = schedule_of(number + count - 1);
+    if (schedule.first > number)
+        return {};
+    if (schedule.kind == Kind::closed_loop && runs.size() == 1)
+        return {count, due_of(number, runs), send_call_};
+    if (schedule.step != Duration{})
+        return {count, steady_due(schedule, number), schedule.step};
+    return {};
+}
+
 Arrivals::Schedule const& Arrivals::schedule_of(std::uint64_t number) const
 {
     auto it = schedule_.rbegin();

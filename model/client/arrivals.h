@@ -57,6 +57,29 @@ public:
         std::uint64_t key{0};
     };
 
+    // Records like each other that come equally far apart: they are taken as one.
+    struct Run {
+        std::uint64_t count{0};
+        Instant first;  // It is due.
+        Duration step;
+
+        Instant last() const { return first + step * static_cast<std::int64_t>(count - 1); }
+        // To no more than that; to those that have room, at so many bytes each; to those that are
+        // due before then.
+        void cut(std::uint64_t most) { count = std::min(count, most); }
+        void cut_to_room(std::uint32_t each, std::int64_t room)
+        {
+            cut(static_cast<std::uint32_t>(std::max<std::int64_t>(room, 0)) / each);
+        }
+        void cut(Instant before)
+        {
+            if (count != 0 && last() >= before)
+                count = before <= first
+                            ? 0
+                            : static_cast<std::uint64_t>(((before - first).ns - 1) / step.ns) + 1;
+        }
+    };
+
     // `sender` is what values name, `send_call` what one send() takes on its machine.
     Arrivals(ProducerWorkload const& workload, Instant stop, std::string sender = {},
              std::optional<Duration> send_call = {});
@@ -107,9 +130,13 @@ public:
         std::uint64_t const most = limit_ ? *limit_ - 1 - next_ - ahead : UINT64_MAX;
         return {&drawn_[ahead], std::min<std::size_t>(drawn_.size() - ahead, most)};
     }
+    // The same where nothing is drawn: at most so many from that place on. May be none.
+    Run run_alike(std::size_t ahead, std::uint64_t most) const;
     Instant stop() const { return stop_; }
     // send() is called for the next record.
     void take();
+    // ... and for all of a run that begins with the next; each call returns when it is due.
+    void take(Run const& run);
     // That call returned at `at`; a closed loop goes on from there.
     void returned(Instant at) { loop_at_ = std::max(loop_at_, at + send_call_); }
     // All records there will ever be are taken.
@@ -121,6 +148,9 @@ public:
 
     // When record `number`, taken before, was due; `runs` is what remember() was given.
     Instant due_of(std::uint64_t number, std::vector<ArrivalRun> const& runs) const;
+    // The same for so many whose numbers follow each other; none where they are not a run.
+    Run run_of(std::uint64_t number, std::uint64_t count,
+               std::vector<ArrivalRun> const& runs) const;
     void remember(Record const& record, std::vector<ArrivalRun>& runs) const;
 
     std::uint64_t next_number() const { return next_; }
@@ -139,6 +169,10 @@ public:
             record.own_bytes + delta_bytes(timestamp_delta_ms) + delta_bytes(offset_delta);
         return delta_bytes(body) + body;
     }
+    // The run is cut to those that take as many bytes as its first, which is at that place of a
+    // batch that began at `base_ms`. `to_wall`: from when a record is due to its timestamp.
+    static void cut_to_one_size(Run& run, std::int32_t offset_delta, std::int64_t base_ms,
+                                Duration to_wall);
 
 private:
     enum class Kind : std::uint8_t { steady, drawn, closed_loop };

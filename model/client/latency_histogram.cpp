@@ -53,6 +53,24 @@ void LatencyHistogram::record(sim::Duration latency)
     sum_us_ += us;
 }
 
+void LatencyHistogram::record(sim::Duration longest, sim::Duration step, std::uint64_t count)
+{
+    record(longest);
+    auto ns = static_cast<std::uint64_t>(longest.ns);
+    std::uint64_t us = ns / 1000;
+    std::uint64_t sum_us = 0;
+    std::uint64_t* const buckets = buckets_.data();  // The first has made room for all.
+    for (std::uint64_t i = 1; i < count; ++i) {
+        ns -= static_cast<std::uint64_t>(step.ns);
+        us = ns / 1000;
+        ++buckets[bucket_of(us)];
+        sum_us += us;
+    }
+    min_us_ = std::min(min_us_, us);
+    count_ += count - 1;
+    sum_us_ += sum_us;
+}
+
 void LatencyHistogram::add(LatencyHistogram const& other)
 {
     if (other.count_ == 0)

@@ -14,6 +14,8 @@ class LatencyHistogram {
 public:
     // Rounded down to whole microseconds; a negative latency counts as zero.
     void record(sim::Duration latency);
+    // The same for so many, each `step` shorter than the one before and none negative.
+    void record(sim::Duration longest, sim::Duration step, std::uint64_t count);
     // The same as recording everything that `other` recorded.
     void add(LatencyHistogram const& other);
 

@@ -121,6 +121,38 @@ void LookAhead::pass_drawn(Now const& now, Instant horizon, Arrivals::Record con
     due_ = seen;
 }
 
+// The same for records without keys that come equally far apart, run by run.
+void LookAhead::pass_run(Now const& now, Instant horizon, Arrivals::Record const& like, Tail& tail)
+{
+    std::uint64_t const next = now.arrivals.next_number();
+    std::uint64_t const end = next + std::min(look_ahead_max, now.plain);
+    std::int64_t& stuck = stuck_[like.topic];
+    std::int64_t const stays_for = now.sender.accumulator().sticky(like.topic).stays_for();
+    while (to_ < end && tail.open) {
+        Arrivals::Run run = now.arrivals.run_alike(to_ - next, end - to_);
+        if (run.count == 0 || run.first < now.last_return)
+            return;
+        std::uint32_t const bytes = Arrivals::record_size(
+            like, tail.records, (run.first + now.wall_offset).ms() - tail.base_ms);
+        run.cut_to_room(bytes, std::min(std::int64_t{tail.limit_bytes} - 1 - tail.size_bytes,
+                                        stays_for - stuck));
+        run.cut(horizon);
+        std::uint64_t const joining = run.count;
+        Arrivals::cut_to_one_size(run, tail.records, tail.base_ms, now.wall_offset);
+        if (run.count == 0)
+            return;
+        auto const all_bytes = static_cast<std::uint32_t>(bytes * run.count);
+        stuck += all_bytes;
+        tail.records += static_cast<std::int32_t>(run.count);
+        tail.raw_bytes += all_bytes;
+        tail.size_bytes += all_bytes;
+        due_ = run.last();
+        to_ += run.count;
+        if (run.count == joining)
+            return;
+    }
+}
+
 // Goes on to the first record that does more than join a batch with room; `record` has just done so
 // in that queue. Most records are like it.
 void LookAhead::pass_joining(Now const& now, Instant horizon, Arrivals::Record record,
@@ -137,6 +169,8 @@ void LookAhead::pass_joining(Now const& now, Instant horizon, Arrivals::Record r
     bool const sticks = accumulator.sticks(record);
     if (!sticks)
         pass_drawn(now, horizon, record);
+    else if (now.env.reckons)
+        pass_run(now, horizon, record, tails_[queue]);
     for (; to_ < end && arrivals.peek_alike(to_ - next, record); ++to_) {
         Instant const due = std::max(record.due, last_return);
         Tail& tail = tails_[sticks ? queue : accumulator.queue_of_key(record)];

@@ -38,6 +38,8 @@ public:
         std::int64_t const produced = produced_ + bytes;
         return (produced >= sticky_bytes_ && all_full) || produced >= 2 * sticky_bytes_;
     }
+    // So many more bytes change nothing while the last batch has room; may be negative.
+    std::int64_t stays_for() const { return 2 * sticky_bytes_ - 1 - produced_; }
     // That many bytes were appended to the partition.
     void count(std::int32_t bytes) { produced_ += bytes; }
     // Draws the next partition. `load` empty of partitions: adaptive partitioning is off or knows

@@ -218,15 +218,27 @@ void Producer::send_alike(Env const& env, Arrivals::Record record)
         return;
     Duration const to_timestamp = env.wall - env.now - behind_;
     while (arrivals_.peek_alike(0, record) && record.due <= env.now) {
-        Instant const at = std::max(record.due, last_return_);
-        if (at >= active_.until ||
-            !sender_.accumulator().join(arrivals_, record, at + to_timestamp))
+        Instant at = std::max(record.due, last_return_);
+        if (at >= active_.until)
             return;
-        arrivals_.take();
-        arrivals_.returned(at);
+        // Who was held up calls at once for all that are due: those are no run.
+        Arrivals::Run run =
+            at == record.due && env.reckons ? arrivals_.run_alike(0, 1 << 16) : Arrivals::Run{};
+        run.cut(std::min(env.now + Duration{1}, active_.until));
+        if (run.count != 0)
+            sender_.accumulator().join(arrivals_, record, run, to_timestamp);
+        if (run.count != 0) {
+            arrivals_.take(run);
+            at = run.last();
+        } else if (sender_.accumulator().join(arrivals_, record, at + to_timestamp)) {
+            arrivals_.take();
+            arrivals_.returned(at);
+        } else {
+            return;
+        }
         last_return_ = at;
         last_sent_[record.topic] = at;
-        ++statistics_.records_accepted;
+        statistics_.records_accepted += std::max<std::uint64_t>(run.count, 1);
     }
 }
 

@@ -53,6 +53,30 @@ void ProducerBatch::add(Arrivals const& arrivals_of, Arrivals::Record const& rec
     ++records;
 }
 
+void ProducerBatch::add(Arrivals const& arrivals_of, Arrivals::Record const& first,
+                        Arrivals::Run const& run, std::uint32_t bytes, Duration to_timestamp)
+{
+    auto const count = static_cast<std::int32_t>(run.count);
+    Instant const begins = run.first + to_timestamp;
+    std::int64_t last_ms = times.empty() ? base_timestamp.ms() : times.back().ms;
+    for (std::int64_t i = 0; i < count;) {
+        std::int64_t const ms = (begins + run.step * i).ms();
+        if (ms != last_ms) {
+            if (times.empty())
+                times.push_back({0, last_ms});
+            times.push_back({records + static_cast<std::int32_t>(i), ms});
+            last_ms = ms;
+        }
+        i = ((ms + 1) * 1'000'000 - begins.ns - 1) / run.step.ns + 1;  // The first of a later ms.
+    }
+    max_timestamp = std::max(max_timestamp, run.last() + to_timestamp);
+    value_bytes += static_cast<std::uint64_t>(std::max(first.value_bytes, 0)) * run.count;
+    arrivals_of.remember(first, arrivals);
+    raw_bytes += bytes * run.count;
+    size_bytes = estimated_bytes();
+    records += count;
+}
+
 CompressionRatio ProducerBatch::close()
 {
     closed = true;

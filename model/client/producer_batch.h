@@ -96,6 +96,10 @@ struct ProducerBatch {
     // Appends a record; the caller has seen to it that it fits.
     void add(Arrivals const& arrivals_of, Arrivals::Record const& record, std::uint32_t bytes,
              Instant timestamp);
+    // The same for a run that begins with `first`, goes on where the batch's numbers end and has no
+    // keys; each takes `bytes`.
+    void add(Arrivals const& arrivals_of, Arrivals::Record const& first, Arrivals::Run const& run,
+             std::uint32_t bytes, Duration to_timestamp);
     // Takes no more records; its size is known from here on. Answers with how well they were
     // compressed.
     CompressionRatio close();

@@ -152,17 +152,27 @@ void Sender::succeed(Turn const& at, BatchId id, Offset base_offset)
         accumulator_.release_if_idle(id);
         return;
     }
-    std::uint64_t sum_us = 0;
-    std::uint64_t max_us = 0;
-    for (std::int32_t i = 0; i < batch.records; ++i) {
-        Duration const latency = at.env.now - at.arrivals.due_of(batch.number(i), batch.arrivals);
-        auto const us = static_cast<std::uint64_t>(std::max<std::int64_t>(latency.us(), 0));
-        at.statistics.latency.record(latency);
-        sum_us += us;
-        max_us = std::max(max_us, us);
-    }
     auto const records = static_cast<std::uint64_t>(batch.records);
-    at.statistics.acknowledged(at.env.now, records, batch.value_bytes, sum_us, max_us);
+    LatencyHistogram& latencies = at.statistics.latency;
+    std::uint64_t const sum_before = latencies.sum_us();
+    Duration longest;
+    Arrivals::Run const run = batch.deltas.empty() && at.env.reckons
+                                  ? at.arrivals.run_of(batch.first_number, records, batch.arrivals)
+                                  : Arrivals::Run{};
+    if (run.count != 0 && run.last() <= at.env.now) {
+        longest = at.env.now - run.first;
+        latencies.record(longest, run.step, run.count);
+    } else {
+        for (std::int32_t i = 0; i < batch.records; ++i) {
+            Duration const latency =
+                at.env.now - at.arrivals.due_of(batch.number(i), batch.arrivals);
+            latencies.record(latency);
+            longest = std::max(longest, latency);
+        }
+    }
+    at.statistics.acknowledged(at.env.now, records, batch.value_bytes,
+                               latencies.sum_us() - sum_before,
+                               static_cast<std::uint64_t>(longest.us()));
     at.out.observe(RecordsAcknowledged{at.client, partition_of(batch), batch.freeze(at.client),
                                        base_offset, static_cast<std::int16_t>(at.config.acks)});
     accumulator_.settle(id);
