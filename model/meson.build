@@ -71,6 +71,7 @@ model_sources = [
   'check/migration.cpp',
   'check/offset_ranges.cpp',
   'check/open_transactions.cpp',
+  'check/outcome_digest.cpp',
   'check/polls.cpp',
   'check/quorum.cpp',
   'check/quotas.cpp',

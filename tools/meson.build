@@ -192,6 +192,7 @@ tools_sources = [
   'run/one_run.cpp',
   'run/outage_numbers.cpp',
   'run/outcome_figures.cpp',
+  'run/reckoning.cpp',
   'run/result_json.cpp',
   'run/result_numbers.cpp',
   'run/result_text.cpp',

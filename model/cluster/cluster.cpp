@@ -130,6 +130,7 @@ void Cluster::mend(NodeId from, NodeId to)
 
 // -- Running
 
+void Cluster::allow_reckoning(bool allowed) { engine_->allow_reckoning(allowed); }
 void Cluster::allow_parking(bool allowed) { engine_->network().allow_parking(allowed); }
 void Cluster::unmount_disks() { engine_->unmount_disks(); }
 

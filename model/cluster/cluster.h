@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/check/judges.h"
@@ -71,6 +72,12 @@ public:
     void keep_history() { judges_.keep_history(); }
     // As operations, for `odradek check` and any judge of Jepsen's format.
     history::History history() const;
+    // Is given every fact that the judges are; not copied with the cluster either.
+    using FactListener = std::function<void(check::Fact const&)>;
+    void listen_to_facts(FactListener listener) { ear_.of_facts = std::move(listener); }
+    // Without it every round of a fetch is made and records are taken one by one (model/README.md),
+    // and all comes to the same. Say it before the first step.
+    void allow_reckoning(bool allowed);
     // For tests that compare: whether idle fetches may be parked (model/README.md). Say it before
     // the first step.
     void allow_parking(bool allowed);
@@ -130,6 +137,7 @@ private:
     // A listener that a copy does not have.
     struct Ear {
         Listener listener;
+        FactListener of_facts;
 
         Ear() = default;
         Ear(Ear const&) {}
@@ -137,6 +145,7 @@ private:
         Ear& operator=(Ear other) noexcept
         {
             listener.swap(other.listener);
+            of_facts.swap(other.of_facts);
             return *this;
         }
         ~Ear() = default;

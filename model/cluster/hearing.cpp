@@ -173,6 +173,7 @@ void Cluster::give_observations(NodeId node)
         return;
     Parts& parts = *parts_;
     std::string const& process = engine_->name_of_node(node);
+    sim::Instant const time = engine_->now();
     parts.speaker = node;
     bool said_before = false;
     for (Observation const& observation : observations) {
@@ -187,11 +188,14 @@ void Cluster::give_observations(NodeId node)
             names_.add_topic(created->topic, created->name);
         if (holds_alternative<BrokerUnfenced>(observation))
             start_admin_when_ready();
-        parts.figures.see(now(), observation, result_);
-        parts.availability.see(now(), observation);
-        judges_.see({now(), engine_->last().event.seq, &process, observation}, names_);
+        parts.figures.see(time, observation, result_);
+        parts.availability.see(time, observation);
+        check::Fact const fact{time, engine_->last().event.seq, &process, observation};
+        judges_.see(fact, names_);
+        if (ear_.of_facts)
+            ear_.of_facts(fact);
         parts.watches.see(observation, names_);
-        parts.ambushes.see(observation, names_, now());
+        parts.ambushes.see(observation, names_, time);
     }
     check_conditions();
 }

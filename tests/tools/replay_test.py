@@ -186,6 +186,13 @@ class Determinism(Case):
         self.assertIn("2 run twice, event by event", done.stdout)
         self.exits(64, "run", "quiet.json", "--check-determinism", "150%")
 
+    def test_a_run_comes_to_the_same_when_nothing_of_it_is_reckoned(self):
+        idle = "run", "quiet.json", "--set", "/workloads/payments/records=5", "--check-reckoning"
+        run = self.loads(0, *idle, "--format", "json")["variants"][0]["runs"][0]
+        self.assertGreater(run["eventsUnreckoned"], run["counts"]["events"])
+        self.assertIn(f"outcome digest {run['outcomeDigest']}, the same in ",
+                      self.exits(0, *idle).stdout)
+
     def test_of_a_sweep_a_share_can_be_run_twice(self):
         sweep = "sweep", "quiet.json", "--seeds", "4", "--check-determinism"
         self.assertIn("2 run twice, event by event", self.exits(0, *sweep, "50%").stdout)
@@ -200,6 +207,8 @@ class Determinism(Case):
                           env={"LD_PRELOAD": library})
         self.assertRegex(done.stdout, "not deterministic: (after )?event [0-9]+ of the run")
         self.assertIn("NOT DETERMINISTIC", done.stdout)
+        done = self.exits(3, "run", "--check-reckoning", "quiet.json", env={"LD_PRELOAD": library})
+        self.assertIn("event by event the run comes to something else", done.stdout)
 
 
 class Typed:

@@ -37,7 +37,7 @@ void refuse_other_options(RunArguments const& arguments)
         bool given;
         char const* instead;
     };
-    for (Other const& other : std::array<Other, 8>{{
+    for (Other const& other : std::array<Other, 9>{{
              {"--until", !arguments.until.empty(), "--set /run/duration=10s makes it shorter"},
              {"--story", arguments.story, "what happens is told while it does"},
              {"--backend", !arguments.backend.empty(), "real servers have files of their own"},
@@ -46,6 +46,7 @@ void refuse_other_options(RunArguments const& arguments)
              {"--jobs", !arguments.jobs.empty(), "the simulated seeds take all cores"},
              {"--check-determinism", !arguments.check_determinism.empty(),
               "no two real runs are the same"},
+             {"--check-reckoning", arguments.check_reckoning, "real servers reckon nothing"},
              {"--print-resolved", arguments.print_resolved, "it shows a scenario without --real"},
          }})
         if (other.given)

@@ -22,6 +22,7 @@ struct RunArguments : ScenarioArguments {
     std::string real;                  // A release or a folder of Kafka; empty: only simulated.
     // Empty when it was not asked for; an empty text is the default share.
     std::vector<std::string> check_determinism;
+    bool check_reckoning{false};
 };
 
 // Of a line that repeats a run, without the name of the program; UserError if it calls another

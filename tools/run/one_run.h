@@ -57,6 +57,12 @@ struct GroupTotals {
     sim::Duration without_owner{};  // Of partitions, added up over all of them.
 };
 
+// The same run with nothing reckoned, where it came to the same.
+struct UnreckonedRun {
+    std::string outcome_digest;
+    std::uint64_t events{0};
+};
+
 struct RunRecord {
     std::size_t variant{0};  // Among those that are run.
     std::uint64_t seed{0};
@@ -70,6 +76,7 @@ struct RunRecord {
     std::string storage_failure;
     bool run_twice{false};   // By --check-determinism;
     std::string divergence;  // the first event that was another one, in words. Empty: none was.
+    std::optional<UnreckonedRun> unreckoned;  // By --check-reckoning.
     std::int64_t cpu_us{0};  // What the run cost; differs from run to run and decides nothing.
 };
 

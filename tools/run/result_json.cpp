@@ -259,6 +259,10 @@ Json run_json(RunRecord const& run, std::string const& command)
         json["inconclusiveBecause"] = result.inconclusive_because;
     json["notices"] = notices_json(result);
     json["digest"] = result.digest;
+    if (run.unreckoned) {
+        json["outcomeDigest"] = run.unreckoned->outcome_digest;
+        json["eventsUnreckoned"] = run.unreckoned->events;
+    }
     json["endNs"] = result.end.ns;
     json["violations"] = violations_json(run);
     json["expectations"] = Json::array();

@@ -117,6 +117,24 @@ std::string vacuous_text(std::vector<RunRecord const*> const& runs, bool verbose
     return text;
 }
 
+std::string outcome_digest_text(std::vector<RunRecord const*> const& runs)
+{
+    std::uint64_t reckoned = 0;
+    std::uint64_t made = 0;
+    sim::Digest digest;
+    for (RunRecord const* run : runs) {
+        if (!run->unreckoned)
+            return {};
+        reckoned += run->result.events;
+        made += run->unreckoned->events;
+        digest.add(std::string_view{run->unreckoned->outcome_digest});
+    }
+    return fmt::format("    outcome digest {}{}, the same in {} events as reckoned in {}\n",
+                       runs.size() == 1 ? "" : "of all ",
+                       runs.size() == 1 ? runs.front()->unreckoned->outcome_digest : digest.text(),
+                       made, reckoned);
+}
+
 std::string digest_text(std::vector<RunRecord const*> const& runs)
 {
     if (runs.size() == 1)
@@ -182,7 +200,8 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
                             sum(&RunResult::faults_skipped));
     text += "\n";
     return text + clients_text(runs) + perf_text(runs, verbose) + groups_text(runs, verbose) +
-           sometimes_text(runs) + vacuous_text(runs, verbose) + digest_text(runs) + "\n";
+           sometimes_text(runs) + vacuous_text(runs, verbose) + digest_text(runs) +
+           outcome_digest_text(runs) + "\n";
 }
 
 }  // namespace odradek::cli

@@ -21,6 +21,7 @@
 #include "tools/run/jobs.h"
 #include "tools/run/load.h"
 #include "tools/run/named_run.h"
+#include "tools/run/reckoning.h"
 #include "tools/run/result_json.h"
 #include "tools/run/result_text.h"
 #include "tools/run/story_choice.h"
@@ -48,6 +49,7 @@ struct RunOptions {
     std::optional<sim::Instant> until;
     unsigned jobs{1};
     std::optional<sim::Ratio> run_twice;  // Which share of the runs.
+    bool check_reckoning{false};
     std::vector<ReportFile> reports;
     StoryChoice story;
 };
@@ -78,6 +80,7 @@ RunOptions read_run_options(RunArguments const& arguments)
     options.jobs = read_jobs(arguments.jobs);
     if (!arguments.check_determinism.empty())
         options.run_twice = read_share("--check-determinism", arguments.check_determinism.front());
+    options.check_reckoning = arguments.check_reckoning;
     if (!arguments.real.empty() && !arguments.reports.empty())
         throw usage_error("--report is of simulated runs; --real has none",
                           "leave one of them out");
@@ -268,6 +271,8 @@ private:
         record.variant = number;
         if (options_.run_twice && is_in_share(run, *options_.run_twice))
             run_twice(record, request, watch_.interrupted);
+        if (options_.check_reckoning)
+            check_reckoning(record, request, watch_.interrupted);
         try {
             if (folder)
                 folder->finish(one_run_json(sweep_, record), record);
@@ -472,6 +477,9 @@ static void run_options(Options& options, RunArguments& a)
         "--check-determinism", a.check_determinism, "[SHARE]",
         "Run twice at the same time, with memory laid out otherwise, and compare each "
         "event: every run, or a share of them such as 5%.");
+    options.flag("--check-reckoning", a.check_reckoning,
+                 "Run it also with every idle fetch made and every record taken by itself, and "
+                 "compare the digests of what came of both.");
 }
 
 RunArguments run_arguments_of(std::vector<std::string> const& words)
