@@ -140,9 +140,12 @@ private:
             return delta.partitions;
         std::vector<TopicPartition> own = image.replicas_of(self).list();
         for_each_replica([&](TopicPartition const partition) { own.push_back(partition); });
-        std::erase_if(own, [&](TopicPartition partition) { return !delta.changes(partition); });
+        std::erase_if(own, [&](TopicPartition partition) {
+            return partition < delta.partitions.front() || delta.partitions.back() < partition;
+        });
         std::sort(own.begin(), own.end());
         own.erase(std::unique(own.begin(), own.end()), own.end());
+        std::erase_if(own, [&](TopicPartition partition) { return !delta.changes(partition); });
         return own;
     }
 
@@ -163,9 +166,7 @@ private:
     template <class F>
     void for_each_replica(F f) const
     {
-        for (std::uint32_t slot = 0; slot < replicas.partitions().slots(); ++slot)
-            if (Partition const* const partition = replicas.partitions().at(slot))
-                f(partition->id());
+        replicas.partitions().for_each_id(f);
     }
 
     // -- Dynamic configuration ----------------------------------------------------------------

@@ -47,6 +47,7 @@ public:
     void go_on_with_resets();
 
 private:
+    bool needs_healing() const;
     template <class Fact>
     void note(Fact const& fact)
     {

@@ -95,9 +95,29 @@ void Cluster::Hands::take_back(Done const& done)
         std::visit(TakeBack{*this}, undo);
 }
 
+bool Cluster::Hands::needs_healing() const
+{
+    if (!parts_.under_way.empty() || parts_.links.any())
+        return true;
+    for (std::size_t i = 0; i < engine_.node_count(); ++i) {
+        NodeId const node{static_cast<std::uint16_t>(i)};
+        Broker const* const broker = engine_.process(node).as<Broker>();
+        if (!engine_.has_power(engine_.host_of(node)) ||
+            engine_.state(node) == sim::ProcessState::paused ||
+            (roster_.is_server(node) && !engine_.running(node)) ||
+            (broker != nullptr && broker->replicas().directories().any_offline()))
+            return true;
+    }
+    return false;
+}
+
 void Cluster::Hands::heal_everything()
 {
-    disturb();
+    // Else what is parked stays so.
+    if (needs_healing())
+        disturb();
+    else
+        parts_.figures.outages().disturbed(engine_.now());
     parts_.figures.outages().heal();
     parts_.script.timeline().close();
     parts_.restarts.stop();

@@ -39,7 +39,13 @@ std::uint64_t wire_size(Message const& message)
 void add_to(sim::Digest& digest, Message const& message)
 {
     digest.add(message.index());
-    visit([&](auto const& m) { sim::add_to(digest, m); }, message);
+    visit(
+        [&](auto const& m) {
+            sim::Digest at_hand = digest;  // No field can be it, so it stays in registers.
+            sim::add_to(at_hand, m);
+            digest = at_hand;
+        },
+        message);
 }
 
 }  // namespace odradek::kafka

@@ -1,12 +1,9 @@
 // What records change, for whoever follows an image from batch to batch.
 #include <algorithm>
-#include <cstddef>
-#include <iterator>
-#include <utility>
+#include <vector>
 
 #include "model/metadata/image.h"
 #include "model/metadata/records.h"
-#include "model/search_near.h"
 
 namespace odradek::kafka {
 
@@ -18,32 +15,6 @@ void insert_sorted(std::vector<T>& list, T const& value)
     auto const at = std::lower_bound(list.begin(), list.end(), value);
     if (at == list.end() || *at != value)
         list.insert(at, value);
-}
-
-// Both ascend. Who catches up adds a hundred small batches to thousands of partitions, and mostly
-// has theirs already.
-void insert_all(std::vector<TopicPartition>& list, std::vector<TopicPartition> const& more)
-{
-    if (more.empty() || list.empty() || list.back() < more.front()) {
-        list.insert(list.end(), more.begin(), more.end());
-        return;
-    }
-    std::vector<std::pair<std::ptrdiff_t, TopicPartition>> missing;  // Each before which place.
-    std::size_t place = 0;
-    for (TopicPartition const partition : more) {
-        place = search_from(list, place, [&](TopicPartition known) { return known < partition; });
-        if (place == list.size() || list[place] != partition)
-            missing.emplace_back(static_cast<std::ptrdiff_t>(place), partition);
-    }
-    // From the end, so that what lies between two is moved once, and as a whole.
-    std::ptrdiff_t unmoved = std::ssize(list);
-    list.resize(list.size() + missing.size());
-    auto to = list.end();
-    for (auto one = missing.rbegin(); one != missing.rend(); ++one) {
-        to = std::copy_backward(list.begin() + one->first, list.begin() + unmoved, to);
-        *--to = one->second;
-        unmoved = one->first;
-    }
 }
 
 }  // namespace
@@ -59,7 +30,21 @@ bool MetadataDelta::changes(TopicPartition partition) const
     return std::binary_search(partitions.begin(), partitions.end(), partition);
 }
 
-void MetadataDelta::add(TopicPartition partition) { insert_sorted(partitions, partition); }
+void MetadataDelta::add(TopicPartition partition)
+{
+    if (gathers)
+        partitions.push_back(partition);
+    else
+        insert_sorted(partitions, partition);
+}
+
+void MetadataDelta::put_in_order()
+{
+    gathers = false;
+    if (!std::is_sorted(partitions.begin(), partitions.end()))
+        std::sort(partitions.begin(), partitions.end());
+    partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
+}
 
 void MetadataDelta::add(RecordBatch const& batch)
 {
@@ -99,7 +84,9 @@ void MetadataDelta::add(RecordBatch const& batch)
     Collect collect{*this};
     for (std::uint32_t const place : contents.others)
         std::visit(collect, contents.records[place]);
-    insert_all(partitions, contents.partitions);
+    partitions.insert(partitions.end(), contents.partitions.begin(), contents.partitions.end());
+    if (!gathers)
+        put_in_order();
 }
 
 }  // namespace odradek::kafka

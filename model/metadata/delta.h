@@ -22,6 +22,9 @@ struct MetadataDelta {
     std::vector<TopicId> topics_deleted;
     std::vector<std::string> configs;  // Resources: "topic orders".
     bool features{false};              // Some finalized feature level.
+    // Until put_in_order() `partitions` are as they came, some of them twice: for who adds a
+    // hundred batches before anybody looks.
+    bool gathers{false};
 
     bool empty() const;
     bool changes(TopicPartition partition) const;
@@ -29,6 +32,7 @@ struct MetadataDelta {
     // image can tell.
     void add(RecordBatch const& batch);
     void add(TopicPartition partition);
+    void put_in_order();
     // Of two images of one history.
     static MetadataDelta between(MetadataImage const& before, MetadataImage const& after);
 };

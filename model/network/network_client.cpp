@@ -107,8 +107,8 @@ Instant NetworkClient::retry_at(Env const& env, NodeId node) const
     return std::max(env.now, connection->retry_at);
 }
 
-std::int32_t NetworkClient::send(Env const& env, NodeId node, Message message, std::uint64_t cookie,
-                                 Out& out, Duration timeout)
+std::int32_t NetworkClient::send(Env const& env, NodeId node, Message&& message,
+                                 std::uint64_t cookie, Out& out, Duration timeout)
 {
     Connection* connection = find(node);
     ENSURE(connection != nullptr && connection->state == State::open,

@@ -67,8 +67,8 @@ public:
     Instant retry_at(Env const& env, NodeId node) const;
     // The connection must be ready. Returns the correlation number.
     // `timeout`: of this request alone; nothing: request_timeout.
-    std::int32_t send(Env const& env, NodeId node, Message message, std::uint64_t cookie, Out& out,
-                      Duration timeout = {});
+    std::int32_t send(Env const& env, NodeId node, Message&& message, std::uint64_t cookie,
+                      Out& out, Duration timeout = {});
     // A request without a response (acks=0): is over as soon as it is handed to the connection.
     std::int32_t send_and_forget(Env const& env, NodeId node, Message message, Out& out);
     std::size_t in_flight(NodeId node) const;

@@ -91,6 +91,7 @@ public:
     std::vector<Untold> untold(PartitionTable const& partitions) const;
 
 private:
+    void begin_response();
     // What one request has come to while its partitions are read.
     struct Reading {
         FetchRequest const& fetch;

@@ -29,7 +29,8 @@ FetchManager::Arrival FetchManager::arrive_in_session(ReplicaContext const& at,
 {
     FetchSession& session = sessions_[index];
     bool const unchanged = !full && message.partitions.empty() && message.forgotten.empty();
-    session.asks_again = unchanged && session.answered_empty;
+    bool const follows_full = message.session_epoch == next_session_epoch(initial_session_epoch);
+    session.asks_again = unchanged && (session.answered_empty || follows_full);
     session.answered_empty = false;
     session.fetched = at.env.now;
     session.fetched_wall = at.env.wall;
@@ -41,6 +42,15 @@ FetchManager::Arrival FetchManager::arrive_in_session(ReplicaContext const& at,
     return {index, full, reading.urgent, reading.bytes};
 }
 
+// What was drafted for a fetch that then waited has left its room.
+void FetchManager::begin_response()
+{
+    std::vector<FetchPartitionResponse> room = std::move(response_.partitions);
+    room.clear();
+    response_ = {};
+    response_.partitions = std::move(room);
+}
+
 // Only what may have something to tell is read, in the order of its turns; the rest would be read
 // in vain.
 FetchManager::Reading FetchManager::read_session(ReplicaContext const& at,
@@ -49,7 +59,7 @@ FetchManager::Reading FetchManager::read_session(ReplicaContext const& at,
                                                  FetchSessions::Index index,
                                                  Listener const* listener)
 {
-    response_ = {};
+    begin_response();
     sessions_.take_attention(index, drafted_);
     response_.partitions.resize(drafted_.size());
     Reading reading = begin_reading(at, fetch, listener);
@@ -174,6 +184,8 @@ void FetchManager::wake_session(ReplicaContext const& at, PartitionTable const& 
 // A session that ended while its request waits cannot answer it: it learns that there is none.
 void FetchManager::answer_orphans(ReplicaContext const& at, PartitionTable& partitions)
 {
+    if (!sessions_.has_orphans())
+        return answer_ready(at, partitions);
     for (WaitId const id : sessions_.take_orphans())
         if (FetchPurgatory::Waiting* const waiting = purgatory_.find(id)) {
             waiting->in = {};

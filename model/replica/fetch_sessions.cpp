@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/ensure.h"
+#include "sim/partition_point.h"
 
 namespace odradek::kafka {
 
@@ -14,6 +15,19 @@ constexpr sim::Site session_id_site("fetch-session.id");
 
 // -- The cache ----------------------------------------------------------------------------------
 
+FetchSessions::Ids::const_iterator FetchSessions::place_of(std::int32_t id) const
+{
+    return by_id_.begin() +
+           static_cast<std::ptrdiff_t>(sim::partition_point(
+               by_id_.data(), by_id_.size(), [id](auto const& known) { return known.first < id; }));
+}
+
+FetchSessions::Index FetchSessions::index_of(std::int32_t id) const
+{
+    auto const at = place_of(id);
+    return at != by_id_.end() && at->first == id ? at->second : none;
+}
+
 FetchSessions::Index FetchSessions::create(Env const& env, FetchRequest const& request,
                                            PartitionTable& partitions)
 {
@@ -21,7 +35,7 @@ FetchSessions::Index FetchSessions::create(Env const& env, FetchRequest const& r
     if (!make_room(env, privileged, request.partitions.size(), partitions))
         return none;
     std::int32_t id = no_fetch_session;
-    while (id == no_fetch_session || by_id_.count(id) != 0)
+    while (id == no_fetch_session || index_of(id) != none)
         id = static_cast<std::int32_t>(env.below(session_id_site, INT32_MAX)) + 1;
     Index index{};
     if (free_.empty()) {
@@ -39,7 +53,7 @@ FetchSessions::Index FetchSessions::create(Env const& env, FetchRequest const& r
     session.replica_epoch = request.replica_epoch;
     session.created = session.last_used = env.now;
     session.parts.reserve(request.partitions.size());
-    by_id_[id] = index;
+    by_id_.insert(place_of(id), {id, index});
     for (FetchPartition const& asked : request.partitions)
         put(index, asked, partitions);
     return index;
@@ -48,10 +62,9 @@ FetchSessions::Index FetchSessions::create(Env const& env, FetchRequest const& r
 Error FetchSessions::resume(Env const& env, FetchRequest const& request, PartitionTable& partitions,
                             Index& index)
 {
-    auto const known = by_id_.find(request.session);
-    if (known == by_id_.end())
+    index = index_of(request.session);
+    if (index == none)
         return Error::fetch_session_id_not_found;
-    index = known->second;
     FetchSession& session = sessions_[index];
     if (session.epoch != request.session_epoch)
         return Error::invalid_fetch_session_epoch;
@@ -93,9 +106,8 @@ Error FetchSessions::resume(Env const& env, FetchRequest const& request, Partiti
 
 void FetchSessions::close(Env const& env, std::int32_t id, PartitionTable& partitions)
 {
-    auto const known = by_id_.find(id);
-    if (known != by_id_.end())
-        remove(env, known->second, partitions);
+    if (Index const index = index_of(id); index != none)
+        remove(env, index, partitions);
 }
 
 void FetchSessions::remove(Env const& env, Index index, PartitionTable& partitions)
@@ -106,7 +118,7 @@ void FetchSessions::remove(Env const& env, Index index, PartitionTable& partitio
             drop(env, index, part, partitions);
     if (session.waiting)
         orphans_.push_back(*session.waiting);
-    by_id_.erase(session.id);
+    by_id_.erase(place_of(session.id));
     session = {};
     free_.push_back(index);
 }
@@ -223,9 +235,10 @@ void FetchSessions::take_attention(Index index, std::vector<std::uint32_t>& take
     for (std::uint32_t const part : taken)
         session.parts[part].attended = false;
     std::erase_if(taken, [&](std::uint32_t part) { return !session.parts[part].in_use; });
-    std::sort(taken.begin(), taken.end(), [&](std::uint32_t a, std::uint32_t b) {
-        return session.parts[a].turn < session.parts[b].turn;
-    });
+    if (taken.size() > 1)
+        std::sort(taken.begin(), taken.end(), [&](std::uint32_t a, std::uint32_t b) {
+            return session.parts[a].turn < session.parts[b].turn;
+        });
 }
 
 void FetchSessions::rest(Index index, std::uint32_t part, PartitionTable& partitions)

@@ -13,7 +13,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -56,7 +55,7 @@ struct FetchSession {
     // answered emptily and sent again, round by round (sim/network.h).
     std::optional<WaitId> waiting;
     bool answered_empty{false};  // The last answer had nothing in it, after all of the wait ...
-    bool asks_again{false};      // ... and what waits now is the same again.
+    bool asks_again{false};      // ... or was the session's first; what waits asks the same again.
     bool parked{false};
     RequestId parked_request;
 
@@ -85,12 +84,14 @@ public:
     void close(Env const& env, std::int32_t id, PartitionTable& partitions);
 
     // Requests that waited in sessions that are closed.
+    bool has_orphans() const { return !orphans_.empty(); }
     std::vector<WaitId> take_orphans() { return std::exchange(orphans_, {}); }
 
     FetchSession& operator[](Index index) { return sessions_[index]; }
     std::size_t size() const { return by_id_.size(); }
-    // Ids in use, with their places.
-    std::map<std::int32_t, Index> const& by_id() const { return by_id_; }
+    // Ids in use, ascending, with their places.
+    using Ids = std::vector<std::pair<std::int32_t, Index>>;
+    Ids const& by_id() const { return by_id_; }
     FetchSession const& at(Index index) const { return sessions_[index]; }
 
     // -- Attention ----------------------------------------------------------------------------
@@ -131,6 +132,9 @@ public:
     static void unpark(Env const& env, FetchSession& session);
 
 private:
+    // Where that id is, or would be.
+    Ids::const_iterator place_of(std::int32_t id) const;
+    Index index_of(std::int32_t id) const;
     void put(Index index, FetchPartition const& asked, PartitionTable const& partitions);
     void drop(Env const& env, Index index, std::uint32_t part, PartitionTable& partitions);
     void remove(Env const& env, Index index, PartitionTable& partitions);
@@ -145,7 +149,7 @@ private:
     bool caches_epochs_;  // KAFKA-9338
     std::vector<FetchSession> sessions_;
     std::vector<Index> free_;
-    std::map<std::int32_t, Index> by_id_;
+    Ids by_id_;
     std::vector<std::vector<Watch>> by_slot_;
     std::vector<WaitId> orphans_;
     std::vector<Watch> homeless_;  // Parts of which this broker has no replica.

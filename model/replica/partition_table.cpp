@@ -43,10 +43,12 @@ std::uint32_t PartitionTable::add(Partition partition)
     if (free_.empty()) {
         slot = slots();
         slots_.emplace_back(std::move(partition));
+        ids_.push_back(id);
     } else {
         slot = free_.back();
         free_.pop_back();
         slots_[slot] = std::move(partition);
+        ids_[slot] = id;
     }
     index_.set(id, slot);
     return slot;
@@ -58,6 +60,7 @@ void PartitionTable::remove(TopicPartition partition)
     if (slot == none)
         return;
     index_.set(partition, none);
+    ids_[slot].partition = -1;
     slots_[slot].reset();
     free_.push_back(slot);
 }

@@ -29,6 +29,14 @@ public:
     {
         return slots_[slot] ? &*slots_[slot] : nullptr;
     }
+    // Calls visit(TopicPartition) for each, by slot, and looks at none of them.
+    template <class Visit>
+    void for_each_id(Visit&& visit) const
+    {
+        for (TopicPartition const id : ids_)
+            if (id.partition >= 0)
+                visit(id);
+    }
     // The one whose log has that segment file, if any.
     std::uint32_t slot_of_file(sim::FileId file) const;
 
@@ -46,6 +54,7 @@ public:
 
 private:
     sim::Chunks<std::optional<Partition>> slots_;
+    std::vector<TopicPartition> ids_;  // By slot; of a free one partition -1.
     std::vector<std::uint32_t> free_;
     SlotIndex index_;
     std::set<TopicPartition> offline_;

@@ -42,7 +42,7 @@ void MetadataLoader::apply(BatchRef const& batch, std::optional<Epoch> leads, Ou
     if (before_)
         return image_.apply(*batch);
     if (!delta_)
-        delta_.emplace();
+        delta_.emplace().gathers = true;
     image_.apply(*batch, &*delta_);
 }
 
@@ -92,8 +92,10 @@ std::optional<MetadataDelta> MetadataLoader::take_delta()
         delta_ = MetadataDelta::between(*before_, image_);
         before_.reset();
     }
-    if (delta_)
+    if (delta_) {
+        delta_->put_in_order();
         told_ = image_;
+    }
     return std::exchange(delta_, {});
 }
 

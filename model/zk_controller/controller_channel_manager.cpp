@@ -104,7 +104,7 @@ std::size_t ControllerChannelManager::waiting() const
 void ControllerChannelManager::go_on(Env const& env, Queue& queue, Out& out)
 {
     if (!queue.requests.empty() && network_.make_ready(env, queue.node, out))
-        network_.send(env, queue.node, queue.requests.front().request, 0, out);
+        network_.send(env, queue.node, Message(queue.requests.front().request), 0, out);
 }
 
 std::optional<ControllerEvent>

@@ -32,6 +32,7 @@ public:
     void end(Engine& engine, Fault const& fault);
     // Mends what touches these hosts (none: everything), of that step only if one is named.
     void heal(Engine& engine, std::vector<HostId> const& of, std::optional<std::uint32_t> step);
+    bool any() const { return !faults_.empty(); }
 
 private:
     static void mend(Engine& engine, Fault const& fault);

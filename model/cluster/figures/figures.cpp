@@ -3,15 +3,25 @@
 #include <algorithm>
 
 #include "model/cluster/process.h"
+#include "model/observations/clients.h"
 #include "model/observations/controller.h"
+#include "model/observations/quorum.h"
 #include "model/observations/replicas.h"
 
 namespace odradek::kafka {
 
 void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
 {
-    groups_.see(now, fact);
+    // Most facts by far are these, which no figure is made of.
+    if (holds_alternative<RecordsAppended>(fact) || holds_alternative<FetchSessionUsed>(fact) ||
+        holds_alternative<RecordsSent>(fact) || holds_alternative<RecordsAcknowledged>(fact) ||
+        holds_alternative<MetadataAppended>(fact) ||
+        holds_alternative<MetadataHighWatermarkAdvanced>(fact))
+        return;
     outages_.see(now, fact);
+    if (holds_alternative<HighWatermarkAdvanced>(fact))
+        return;
+    groups_.see(now, fact);
     receipts_.see(fact);
     failures_.see(fact);
     transactions_.see(now, fact);

@@ -1,0 +1,91 @@
+// What is reckoned comes to the same as what is done one by one: the outcome digest says so.
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "model/check/outcome_digest.h"
+#include "tests/support/model_cluster.h"
+
+namespace odradek::tests::reckoning_test {
+
+using kafka::check::OutcomeDigest;
+using kafka::test::ModelCluster;
+
+struct Outcome {
+    OutcomeDigest digest;
+    kafka::LatencyHistogram latencies;
+    std::uint64_t events{0};
+};
+
+Outcome outcome_of(std::vector<std::string> const& set, bool reckons, std::uint64_t seed = 7)
+{
+    Outcome outcome;
+    ModelCluster cluster(set, seed);
+    cluster.is.allow_reckoning(reckons);
+    cluster.is.listen_to_facts([&](kafka::check::Fact const& fact) { outcome.digest.see(fact); });
+    outcome.events = cluster.finish().events;
+    outcome.latencies = cluster.producer().statistics().latency;
+    return outcome;
+}
+
+TEST_CASE(
+    "under chaos a cluster whose idle fetches are reckoned comes to the same, in fewer events")
+{
+    std::vector<std::string> const set{"/workloads/payments/rate=20/m", "/run/duration=40s",
+                                       R"(/chaos={"profile":"moderate","until":"35s"})"};
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+        CAPTURE(seed);
+        Outcome const reckoned = outcome_of(set, true, seed);
+        Outcome const made = outcome_of(set, false, seed);
+        CHECK(reckoned.digest == made.digest);
+        CHECK(reckoned.events < made.events);
+    }
+}
+
+TEST_CASE("runs of equal records make the same batches and latencies as single records")
+{
+    std::string const of = "/workloads/payments/";
+    for (std::vector<std::string> set : std::vector<std::vector<std::string>>{
+             {of + "rate=10000/s", of + "value/size=1024"},
+             // Deltas of offsets and of times grow by a byte, and so does a record's length.
+             {of + "rate=50000/s", of + "value/size=56", of + "config/batch.size=1000000",
+              of + "config/linger.ms=300"},
+             {of + "rate=200/s", of + "config/batch.size=1000000", of + "config/linger.ms=9000"},
+             {of + "rate=10000/s", of + "config/buffer.memory=50000",
+              R"(/timeline=[{"at":"6s","do":"pause","target":"broker:1","for":"1s"}])"},
+             {of + "rate=10000/s",
+              R"(/timeline=[{"at":"6s","do":"clock","target":"clients","with":{"skew":"-1s"}}])"},
+             {of + "rate=unlimited"},
+         }) {
+        CAPTURE(sim::print(set));
+        set.insert(set.end(), {of + "records=20000", "/run/duration=20s", "/run/settle=10s"});
+        Outcome const in_runs = outcome_of(set, true);
+        Outcome const singly = outcome_of(set, false);
+        REQUIRE(in_runs.latencies.count() > 2000);
+        CHECK(in_runs.digest == singly.digest);
+        CHECK(in_runs.latencies == singly.latencies);
+    }
+}
+
+TEST_CASE("the outcome digest is another one when an acknowledgement comes a moment later")
+{
+    std::vector<std::string> set{"/workloads/payments/records=1", "/run/duration=10s"};
+    Outcome const one = outcome_of(set, true);
+    set.emplace_back("/workloads/payments/start=5000001us");
+    Outcome const later = outcome_of(set, true);
+    CHECK(one.digest.facts() == later.digest.facts());
+    CHECK(one.digest.text() != later.digest.text());
+}
+
+TEST_CASE("where nothing is to be healed, what is parked stays so when the run begins to settle")
+{
+    ModelCluster cluster({"/workloads/payments/records=5", "/run/duration=20s"});
+    REQUIRE_FALSE(cluster.run_until(19, [] { return false; }));
+    REQUIRE(cluster.is.engine().network().parked_count() == 2);
+    CHECK_FALSE(
+        cluster.run_until(25, [&] { return cluster.is.engine().network().parked_count() != 2; }));
+}
+
+}  // namespace odradek::tests::reckoning_test
