@@ -14,6 +14,7 @@ sim_sources = files(
   'digest.cpp',
   'disk.cpp',
   'disk_faults.cpp',
+  'disk_paths.cpp',
   'disk_power_loss.cpp',
   'distribution.cpp',
   'engine_failure.cpp',
