@@ -12,11 +12,12 @@ namespace odradek::tests::long_logs_test {
 using kafka::test::ModelCluster;
 
 // All that is said of it, and what its judges have looked at.
-std::string told(std::vector<std::string> const& set)
+std::string told(std::vector<std::string> const& set, bool is_put_away)
 {
     ModelCluster cluster(set);
     cluster.listen();
     kafka::RunResult const result = cluster.finish();
+    REQUIRE((cluster.is.state().replicas.back().batches.put_away() != 0) == is_put_away);
     std::string text = result.digest + cluster.story();
     for (kafka::check::Violation const& violation : result.violations)
         text += fmt::format("{} {} {}\n", violation.what, violation.count,
@@ -41,9 +42,9 @@ TEST_CASE("a run, its story and its verdicts are the same when nearly all of its
          }) {
         CAPTURE(set.back());
         set.emplace_back("/run/duration=25s");
-        std::string const at_hand = told(set);
+        std::string const at_hand = told(set, false);
         test::ShortPacks const short_packs;
-        CHECK(told(set) == at_hand);
+        CHECK(told(set, true) == at_hand);
     }
 }
 
