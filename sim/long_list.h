@@ -1,6 +1,6 @@
 // A list that grows with what a run writes: batches of a log, extents of a file, what a judge knows
 // of each. While it is short it is a std::vector. Of a long one all but the last items are packed
-// and put away (shelf.h), so a run's memory does not grow with its records. Nothing is lost or
+// and put away (shelf.h), so a run's memory hardly grows with its records. Nothing is lost or
 // summed up: an older item is unpacked when somebody looks at it.
 //
 // As of a vector, a reference lasts until the list is changed; here also until let_go(). An item

@@ -1,6 +1,6 @@
 // Part of the program where mimalloc allocates for it: asks the system for pages of 2 MiB. A run
-// touches tens of megabytes all over; on the perf test they take 12 to 20 % off the CPU time. Where
-// the system has none (transparent_hugepage is "never") nothing changes.
+// touches tens of megabytes all over. Where the system has none (transparent_hugepage is "never")
+// nothing changes.
 //
 // And says what it is when memory runs out: mimalloc, being C, throws no std::bad_alloc but aborts.
 #include <cerrno>
