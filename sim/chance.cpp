@@ -27,12 +27,8 @@ std::uint64_t Chance::word(std::uint64_t seed, Site site, Actor actor, std::uint
     return Words(Words::at(Chance(seed).start_of(site, actor), ordinal)).next();
 }
 
-Chance::Asker& Chance::asker(Site site, Actor actor)
+[[gnu::noinline]] Chance::Asker& Chance::add_asker(std::uint64_t start)
 {
-    std::uint64_t const start = start_of(site, actor);
-    Asker& found = askers_[place_of(start)];
-    if (found.ordinal != 0)
-        return found;
     if ((askers_count_ + 1) * 2 > askers_.size())
         grow();
     ++askers_count_;
@@ -55,7 +51,7 @@ std::uint64_t Chance::asked(Site site, Actor actor) const
     return askers_[place_of(start_of(site, actor))].ordinal;
 }
 
-std::uint64_t Chance::below(Site site, Actor actor, std::uint64_t n)
+[[gnu::flatten]] std::uint64_t Chance::below(Site site, Actor actor, std::uint64_t n)
 {
     ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
     if (n == 1)
@@ -84,7 +80,8 @@ bool Chance::happens(Site site, Actor actor, Ratio probability)
     return taped_ ? settle(site, actor, ordinal, drawn, 0, 1) != 0 : drawn;
 }
 
-std::int64_t Chance::sample_int(Site site, Actor actor, Distribution const& distribution)
+[[gnu::flatten]] std::int64_t Chance::sample_int(Site site, Actor actor,
+                                                 Distribution const& distribution)
 {
     if (distribution.is_constant())
         return distribution.lowest();
@@ -125,8 +122,9 @@ auto key_of(Entry const& entry)
 }  // namespace
 
 // The final value of a decision while recording or overriding.
-std::int64_t Chance::settle(Site site, Actor actor, std::uint64_t ordinal, std::int64_t drawn,
-                            std::int64_t lowest, std::int64_t highest)
+[[gnu::noinline]] std::int64_t Chance::settle(Site site, Actor actor, std::uint64_t ordinal,
+                                              std::int64_t drawn, std::int64_t lowest,
+                                              std::int64_t highest)
 {
     std::tuple const wanted(site.key, actor, ordinal);
     auto const found = std::lower_bound(

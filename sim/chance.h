@@ -181,7 +181,13 @@ private:
             at = (at + 1) & mask;
         return at;
     }
-    Asker& asker(Site site, Actor actor);
+    Asker& asker(Site site, Actor actor)
+    {
+        std::uint64_t const start = start_of(site, actor);
+        Asker& found = *(askers_.data() + place_of(start));
+        return found.ordinal != 0 ? found : add_asker(start);
+    }
+    Asker& add_asker(std::uint64_t start);
     void grow();
     std::int64_t settle(Site site, Actor actor, std::uint64_t ordinal, std::int64_t drawn,
                         std::int64_t lowest, std::int64_t highest);

@@ -406,7 +406,8 @@ std::int64_t Distribution::sample(Words& words) const
 {
     if (is_constant())
         return lowest_;
-    std::int64_t const value = draw(words);
+    // What latencies mostly are.
+    std::int64_t const value = kind_ == Kind::lognormal ? at_word(words.next()) : draw(words);
     return std::min(std::max(value, lowest_), highest_);
 }
 
@@ -434,7 +435,7 @@ std::int64_t Distribution::at_word(std::uint64_t word) const
     }
 }
 
-std::int64_t Distribution::draw(Words& words) const
+[[gnu::noinline]] std::int64_t Distribution::draw(Words& words) const
 {
     switch (kind_) {
     case Kind::constant:

@@ -97,7 +97,7 @@ public:
         NodeId const id{static_cast<std::uint16_t>(nodes_.size())};
         network_.add_node(id, host);
         Process blueprint = process;
-        nodes_.emplace_back(host, std::move(name), std::move(blueprint), std::move(process));
+        nodes_.emplace_back(id, host, std::move(name), std::move(blueprint), std::move(process));
         return id;
     }
     // From its next start on its work takes time.
@@ -234,9 +234,9 @@ public:
         try {
             note_input(node, [&] { return std::string(what); });
             digest_.add(std::uint64_t{node.value} << 8 | called);
-            Env const env = env_of(node);
+            Env const env = env_of(n);
             handler(n.process, env, out_);
-            carry_out(node);
+            carry_out(n);
         } catch (BrokenLaw const& law) {
             fail(law);
         }
@@ -278,17 +278,25 @@ private:
         std::uint32_t timer{0};
         FileId file;
         DiskError error{};
+
+        bool is_message() const
+        {
+            return kind == Kind::network && (network.kind == NetworkInput::Kind::request ||
+                                             network.kind == NetworkInput::Kind::response);
+        }
     };
     // Each event looks at another one: what all of them need comes first.
     struct alignas(64) Node {
-        Node(HostId on, std::string known_as, Process initially, Process at_first)
-            : host(on),
+        Node(NodeId number, HostId on, std::string known_as, Process initially, Process at_first)
+            : id(number),
+              host(on),
               process(std::move(at_first)),
               blueprint(std::move(initially)),
               name(std::move(known_as))
         {
         }
 
+        NodeId id;
         HostId host;
         ProcessState state{ProcessState::down};
         bool has_begun{false};       // This incarnation has been given its start.
@@ -316,14 +324,13 @@ private:
         std::optional<Message> message;
     };
 
-    Env env_of(NodeId node)
+    [[gnu::always_inline]] Env env_of(Node const& n)
     {
-        Node const& n = nodes_[node.value];
         Host& host = hosts_[n.host.value];
         Clock const& clock = host.clock;
         bool const drifts = !clock.is_steady();
         Instant const monotonic = drifts ? clock.monotonic(now()) : clock.steady_monotonic(now());
-        return {.self = node,
+        return {.self = n.id,
                 .incarnation = n.incarnation,
                 .now = monotonic,
                 .wall = clock.wall_at(monotonic) + wall_begins_,
@@ -344,12 +351,17 @@ private:
             last_.what.clear();
     }
     template <class What>
-    void note_input(NodeId node, What&& what)
+    [[gnu::always_inline]] void note_input(NodeId node, What&& what)
     {
         last_.to_process = true;
         last_.node = node;
         if (out_.listening())
-            last_.what = what();
+            say_input(what);
+    }
+    template <class What>
+    [[gnu::noinline, gnu::cold]] void say_input(What& what)
+    {
+        last_.what = what();
     }
     void schedule_process(NodeId node, ProcessEvent event)
     {
@@ -357,18 +369,31 @@ private:
                          nodes_[node.value].incarnation);
     }
     void look_ahead() const;
-    void on_network(Event const& event);
+    [[gnu::always_inline]] inline void on_network(Event const& event);
     void on_process_event(Event const& event);
     void on_timer_event(Event const& event);
     void on_disk_event(Event const& event);
-    void give(NodeId node, Input const& input);
-    void handle(NodeId node, Input const& input);
-    void tell_work(NodeId node, Input const& input, Env& env);
-    void handle_network(NodeId node, Env const& env, NetworkInput const& input);
+    [[gnu::always_inline]] inline void give(Node& node, Input const& input);
+    void give_later(Node& node, Input const& input);
+    void handle(Node& node, Input const& input);
+    void handle_message(Node& node, NetworkInput const& input);
+    void handle_timer(Node& node, std::uint32_t number);
+    void tell_work(Node const& node, RequestId request, Env& env);
+    void handle_connection(Node& node, Env const& env, NetworkInput const& input);
     void forget(Input const& input);
     void schedule_disk(NodeId node, Wish const& wish, std::uint32_t incarnation, Instant at,
                        DiskError error);
-    void carry_out(NodeId node);
+    [[gnu::always_inline]] void carry_out(Node& node)
+    {
+        ++calls_;
+        if (!out_.wishes().empty())
+            carry_out_wishes(node);
+        free_dropped();
+    }
+    void carry_out_wishes(Node& node);
+    void carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits);
+    [[gnu::always_inline]] inline void send(Node const& node, Wish const& wish, Message& message,
+                                            Instant ready);
     bool carry_out_disk(NodeId node, Wish const& wish, Instant& ready, bool& waits);
     void carry_out_network(NodeId node, Wish const& wish, Message* message, Instant ready);
     void carry_out_parked(NodeId node, Wish const& wish);
@@ -384,25 +409,32 @@ private:
     void go_on_working(NodeId node);
     Arriving<Message> arriving(NodeId node, Input const& input) const;
     void stand(NodeId node, Wish const& wish, Instant until);
-    Instant leaves(NodeId node, Wish const& wish, Message const& message, std::uint64_t bytes,
+    Instant leaves(Node const& node, Wish const& wish, Message const& message, std::uint64_t bytes,
                    Instant ready);
-    void arm(NodeId node, Timer timer, Duration delay);
+    void arm(Node& node, Timer timer, Duration delay);
     void schedule_timer(NodeId node, std::uint32_t slot);
-    void schedule_timer(NodeId node, std::uint32_t slot, Instant when);
+    [[gnu::always_inline]] inline void schedule_timer(NodeId node, Timers::Slot& slot,
+                                                      std::uint32_t number, Instant when);
     void die(NodeId node);
     [[noreturn]] void fail(BrokenLaw const& law) const;
-    std::uint32_t keep(Message&& message)
+    [[gnu::noinline]] void add_free_message()
     {
-        if (free_messages_.empty()) {
-            messages_.push_back(std::move(message));
-            return static_cast<std::uint32_t>(messages_.size() - 1);
-        }
+        free_messages_.push_back(static_cast<std::uint32_t>(messages_.size()));
+        messages_.emplace_back();
+    }
+    [[gnu::always_inline]] std::uint32_t keep(Message&& message)
+    {
+        if (free_messages_.empty())
+            add_free_message();
         std::uint32_t const handle = free_messages_.back();
         free_messages_.pop_back();
-        messages_[handle] = std::move(message);
+        if constexpr (requires { message.take(message); })
+            messages_[handle].take(message);
+        else
+            messages_[handle] = std::move(message);
         return handle;
     }
-    void free_message(std::uint32_t handle)
+    [[gnu::always_inline]] void free_message(std::uint32_t handle)
     {
         if constexpr (requires { messages_[handle].reset(); })
             messages_[handle].reset();
@@ -410,11 +442,13 @@ private:
             messages_[handle] = Message{};
         free_messages_.push_back(handle);
     }
-    void free_dropped()
+    [[gnu::always_inline]] void free_dropped()
     {
-        std::vector<std::uint32_t>& dropped = network_.dropped();
-        if (dropped.empty())
-            return;
+        if (!network_.dropped().empty())
+            free_all(network_.dropped());
+    }
+    [[gnu::noinline]] void free_all(std::vector<std::uint32_t>& dropped)
+    {
         for (std::uint32_t const handle : dropped)
             free_message(handle);
         dropped.clear();

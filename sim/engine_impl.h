@@ -19,10 +19,9 @@ template <class Model>
 void Engine<Model>::step()
 {
     begin_output();
-    Event const event = agenda_.take();
-    if (nodes_.size() > Network::nodes_at_hand)
+    Event const& event = last_.event = agenda_.take();
+    if (network_.is_large())
         look_ahead();
-    last_.event = event;
     recent_.add(event);
     ++events_handled_;
     digest_.add(static_cast<std::uint64_t>(event.time.ns));
@@ -66,14 +65,19 @@ void Engine<Model>::look_ahead() const
         __builtin_prefetch(node + 64);
         if (event->kind == static_cast<std::uint8_t>(EventKind::network))
             network_.prefetch_connection(*event);
+        else
+            network_.prefetch_node(NodeId{event->node});
     }
     if (Event const* const event = agenda_.upcoming(near)) {
         Node const& node = nodes_[event->node];
         __builtin_prefetch(&hosts_[node.host.value]);
-        if (event->kind == static_cast<std::uint8_t>(EventKind::network))
-            network_.prefetch_answer(*event, chance_);
-        else if (event->kind == static_cast<std::uint8_t>(EventKind::timer))
+        if (event->kind == static_cast<std::uint8_t>(EventKind::network)) {
+            if (network_.prefetch_answer(*event, chance_))
+                node.timers.prefetch_index();
+        } else if (event->kind == static_cast<std::uint8_t>(EventKind::timer)) {
             node.timers.prefetch(static_cast<std::uint32_t>(event->payload >> 32));
+            network_.prefetch_dialed(node.id);
+        }
     }
 }
 
@@ -97,7 +101,7 @@ void Engine<Model>::on_network(Event const& event)
     bool const servers_end =
         input.network.kind == NetworkInput::Kind::disconnected && input.network.end == End::server;
     if (input.network.kind != NetworkInput::Kind::none && !servers_end)
-        give(input.network.to, input);
+        give(nodes_[input.network.to.value], input);
 }
 
 template <class Model>
@@ -116,10 +120,12 @@ void Engine<Model>::on_timer_event(Event const& event)
         schedule_timer(id, number);  // Moved away meanwhile, or the clock is slow.
         return;
     }
+    if (node.state == ProcessState::running && node.backlog.empty() && node.work == no_work)
+        return handle_timer(node, number);
     Input input;
     input.kind = Input::Kind::timer;
     input.timer = number;
-    give(id, input);
+    give_later(node, input);
 }
 
 template <class Model>
@@ -135,7 +141,7 @@ void Engine<Model>::on_disk_event(Event const& event)
                                             : Input::Kind::disk_error;
     input.file = FileId{static_cast<std::uint32_t>(event.payload)};
     input.error = static_cast<DiskError>(event.aux);
-    give(node, input);
+    give(nodes_[node.value], input);
 }
 
 template <class Model>
@@ -150,11 +156,11 @@ void Engine<Model>::on_process_event(Event const& event)
     switch (static_cast<ProcessEvent>(event.aux)) {
     case ProcessEvent::start:
         input.kind = Input::Kind::start;
-        give(id, input);
+        give(node, input);
         break;
     case ProcessEvent::shutdown:
         input.kind = Input::Kind::shutdown;
-        give(id, input);
+        give(node, input);
         break;
     case ProcessEvent::backlog:
         node.backlog_is_due = false;
@@ -177,23 +183,32 @@ void Engine<Model>::on_process_event(Event const& event)
 // Gives one input to a process, or keeps it while the process is paused or still has older ones
 // waiting.
 template <class Model>
-void Engine<Model>::give(NodeId id, Input const& input)
+void Engine<Model>::give(Node& node, Input const& input)
 {
-    Node& node = nodes_[id.value];
+    if (node.state != ProcessState::running || !node.backlog.empty() || node.work != no_work)
+        give_later(node, input);
+    else if (input.is_message())
+        handle_message(node, input.network);
+    else
+        handle(node, input);
+}
+
+template <class Model>
+void Engine<Model>::give_later(Node& node, Input const& input)
+{
     if (node.state == ProcessState::down)
         forget(input);
     else if (node.state == ProcessState::paused || !node.backlog.empty())
         node.backlog.push(input);
     else
-        work_on(id, input);
+        work_on(node.id, input);
 }
 
 // Frees what an input carries that nobody will see.
 template <class Model>
 void Engine<Model>::forget(Input const& input)
 {
-    if (input.kind == Input::Kind::network && (input.network.kind == NetworkInput::Kind::request ||
-                                               input.network.kind == NetworkInput::Kind::response))
+    if (input.is_message())
         free_message(input.network.handle);
 }
 
@@ -208,17 +223,52 @@ void tell_read(Process& process, Env const& env, FileId file, Out& out)
 }
 
 template <class Model>
-void Engine<Model>::handle(NodeId id, Input const& input)
+void Engine<Model>::handle_message(Node& node, NetworkInput const& in)
 {
-    Node& node = nodes_[id.value];
-    Env env = env_of(id);
-    tell_work(id, input, env);
-    if (input.kind == Input::Kind::timer) {
-        Timers::Slot& slot = node.timers[input.timer];
-        if (!slot.armed || env.now < slot.deadline)
-            return;  // Cancelled or moved away while it waited.
-        slot.armed = false;
-    }
+    Env env = env_of(node);
+    bool const is_request = in.kind == NetworkInput::Kind::request;
+    if (is_request && node.work != no_work)
+        tell_work(node, in.request, env);
+    digest_.add(std::uint64_t{node.id.value} << 8 |
+                static_cast<std::uint64_t>(Input::Kind::network));
+    Message& message = messages_[in.handle];  // None comes or goes while a handler runs.
+    Model::add_to(digest_, message);
+    note_input(node.id, [&] {
+        return fmt::format("{} from {}", Model::name_of(message), name_of_node(in.peer.node));
+    });
+    last_.is_message = true;
+    if (is_request)
+        node.process.on_request(env, in.request, std::move(message), out_);
+    else
+        node.process.on_response(env, in.peer, in.correlation, std::move(message), out_);
+    free_message(in.handle);
+    carry_out(node);
+}
+
+template <class Model>
+void Engine<Model>::handle_timer(Node& node, std::uint32_t number)
+{
+    Env const env = env_of(node);
+    Timers::Slot& slot = node.timers[number];
+    if (!slot.armed || env.now < slot.deadline)
+        return;  // Cancelled or moved away while it waited.
+    slot.armed = false;
+    digest_.add(std::uint64_t{node.id.value} << 8 | static_cast<std::uint64_t>(Input::Kind::timer));
+    Timer const timer = slot.timer;
+    note_input(node.id, [&] { return fmt::format("timer {}", Model::timer_name(timer)); });
+    node.process.on_timer(env, timer, out_);
+    carry_out(node);
+}
+
+template <class Model>
+void Engine<Model>::handle(Node& node, Input const& input)
+{
+    if (input.is_message())
+        return handle_message(node, input.network);
+    if (input.kind == Input::Kind::timer)
+        return handle_timer(node, input.timer);
+    NodeId const id = node.id;
+    Env const env = env_of(node);
     digest_.add(std::uint64_t{id.value} << 8 | static_cast<std::uint64_t>(input.kind));
     switch (input.kind) {
     case Input::Kind::start:
@@ -227,14 +277,10 @@ void Engine<Model>::handle(NodeId id, Input const& input)
         node.process.on_start(env, out_);
         break;
     case Input::Kind::network:
-        handle_network(id, env, input.network);
+        handle_connection(node, env, input.network);
         break;
-    case Input::Kind::timer: {
-        Timer const timer = node.timers[input.timer].timer;
-        note_input(id, [&] { return fmt::format("timer {}", Model::timer_name(timer)); });
-        node.process.on_timer(env, timer, out_);
+    case Input::Kind::timer:
         break;
-    }
     case Input::Kind::flushed:
         note_input(id, [&] {
             return fmt::format("{} is on disk", hosts_[node.host.value].disk.path(input.file));
@@ -259,7 +305,7 @@ void Engine<Model>::handle(NodeId id, Input const& input)
         node.process.on_shutdown(env, out_);
         break;
     }
-    carry_out(id);
+    carry_out(node);
 }
 
 // Process types that have nothing to do with parked requests need no handlers for them.
@@ -278,11 +324,14 @@ void tell_unparked(Process& process, Env const& env, Which which, ParkedRound co
 }
 
 template <class Model>
-void Engine<Model>::handle_network(NodeId id, Env const& env, NetworkInput const& in)
+void Engine<Model>::handle_connection(Node& node, Env const& env, NetworkInput const& in)
 {
-    Process& process = nodes_[id.value].process;
+    NodeId const id = node.id;
+    Process& process = node.process;
     switch (in.kind) {
     case NetworkInput::Kind::none:
+    case NetworkInput::Kind::request:
+    case NetworkInput::Kind::response:
         break;
     case NetworkInput::Kind::connected:
         note_input(id, [&] { return fmt::format("connected to {}", name_of_node(in.peer.node)); });
@@ -295,29 +344,6 @@ void Engine<Model>::handle_network(NodeId id, Env const& env, NetworkInput const
         });
         process.on_disconnected(env, in.peer, in.reason, out_);
         break;
-    case NetworkInput::Kind::request: {
-        Message& message = messages_[in.handle];  // None comes or goes while a handler runs.
-        Model::add_to(digest_, message);
-        note_input(id, [&] {
-            return fmt::format("{} from {}", Model::name_of(message),
-                               name_of_node(in.request.client));
-        });
-        last_.is_message = true;
-        process.on_request(env, in.request, std::move(message), out_);
-        free_message(in.handle);
-        break;
-    }
-    case NetworkInput::Kind::response: {
-        Message& message = messages_[in.handle];
-        Model::add_to(digest_, message);
-        note_input(id, [&] {
-            return fmt::format("{} from {}", Model::name_of(message), name_of_node(in.peer.node));
-        });
-        last_.is_message = true;
-        process.on_response(env, in.peer, in.correlation, std::move(message), out_);
-        free_message(in.handle);
-        break;
-    }
     case NetworkInput::Kind::parked:
         note_input(id,
                    [&] { return fmt::format("request parked by {}", name_of_node(in.peer.node)); });
@@ -361,9 +387,8 @@ void Engine<Model>::disturb(std::function<void(NodeId)> const& told)
 // -- Timers
 
 template <class Model>
-void Engine<Model>::arm(NodeId id, Timer timer, Duration delay)
+void Engine<Model>::arm(Node& node, Timer timer, Duration delay)
 {
-    Node& node = nodes_[id.value];
     std::uint32_t const number = node.timers.slot_of(timer);
     Timers::Slot& slot = node.timers[number];
     slot.armed = true;
@@ -371,24 +396,24 @@ void Engine<Model>::arm(NodeId id, Timer timer, Duration delay)
     Clock const& clock = hosts_[node.host.value].clock;
     slot.deadline = clock.monotonic(now()) + delay;
     if (clock.is_steady() && slot.deadline != Instant::never())
-        schedule_timer(id, number, now() + delay);
+        schedule_timer(node.id, slot, number, now() + delay);
     else
-        schedule_timer(id, number);
+        schedule_timer(node.id, number);
 }
 
 // Sees to it that an event looks at an armed timer not later than at its deadline.
 template <class Model>
 void Engine<Model>::schedule_timer(NodeId id, std::uint32_t number)
 {
-    Node const& node = nodes_[id.value];
-    schedule_timer(id, number,
-                   hosts_[node.host.value].clock.when(now(), node.timers[number].deadline));
+    Node& node = nodes_[id.value];
+    Timers::Slot& slot = node.timers[number];
+    schedule_timer(id, slot, number, hosts_[node.host.value].clock.when(now(), slot.deadline));
 }
 
 template <class Model>
-void Engine<Model>::schedule_timer(NodeId id, std::uint32_t number, Instant when)
+void Engine<Model>::schedule_timer(NodeId id, Timers::Slot& slot, std::uint32_t number,
+                                   Instant when)
 {
-    Timers::Slot& slot = nodes_[id.value].timers[number];
     if (when == Instant::never())
         return;  // The clock stands still; clock_changed() comes here again.
     if (slot.pending && slot.scheduled <= when)
@@ -423,9 +448,7 @@ void Engine<Model>::check_messages() const
     std::vector<std::uint32_t> handles = free_messages_;
     network_.list_handles(handles);
     auto const list = [&](Input const& input) {
-        if (input.kind == Input::Kind::network &&
-            (input.network.kind == NetworkInput::Kind::request ||
-             input.network.kind == NetworkInput::Kind::response))
+        if (input.is_message())
             handles.push_back(input.network.handle);
     };
     for (Node const& node : nodes_)

@@ -68,7 +68,7 @@ void Engine<Model>::work_on(NodeId id, Input const& input)
             }
         }
     }
-    handle(id, input);
+    handle(nodes_[id.value], input);
 }
 
 template <class Model>
@@ -114,12 +114,10 @@ Arriving<typename Model::Message> Engine<Model>::arriving(NodeId id, Input const
 }
 
 template <class Model>
-void Engine<Model>::tell_work(NodeId id, Input const& input, Env& env)
+void Engine<Model>::tell_work(Node const& node, RequestId request, Env& env)
 {
-    if constexpr (requires(Machine machine) { machine.worked(input.network.request); })
-        if (input.network.kind == NetworkInput::Kind::request)
-            if (Machine* const its = machine(id))
-                env.worked = its->worked(input.network.request);
+    if constexpr (requires(Machine machine) { machine.worked(request); })
+        env.worked = works_[node.work].machine.worked(request);
 }
 
 template <class Model>
@@ -134,7 +132,7 @@ void Engine<Model>::schedule_work(NodeId id, std::uint32_t task)
 template <class Model>
 void Engine<Model>::on_worked(NodeId id, std::uint32_t task)
 {
-    Node const& node = nodes_[id.value];
+    Node& node = nodes_[id.value];
     auto& work = works_[node.work];
     if (work[task].is_forgotten)
         work.take(task);
@@ -143,7 +141,7 @@ void Engine<Model>::on_worked(NodeId id, std::uint32_t task)
     else if (now() < work[task].done)
         schedule_work(id, task);  // The process stood still meanwhile.
     else
-        handle(id, work.take(task).input);
+        handle(node, work.take(task).input);
 }
 
 // After a pause: nothing was done in it.
@@ -175,17 +173,15 @@ void Engine<Model>::stand(NodeId id, Wish const& wish, Instant until)
 
 // When a message that may leave at `ready` does: its machine has to send it.
 template <class Model>
-Instant Engine<Model>::leaves(NodeId id, Wish const& wish, Message const& message,
+Instant Engine<Model>::leaves(Node const& node, Wish const& wish, Message const& message,
                               std::uint64_t bytes, Instant ready)
 {
     if constexpr (has_machines) {
-        if (std::uint32_t const place = nodes_[id.value].work; place != no_work) {
-            bool const is_answer = wish.kind != WishKind::send;
-            look_beside(works_[place]);
-            Instant const sent = works_[place].machine.sends(
-                now(), Sending<Message>{is_answer, wish.peer, wish.request, message, bytes});
-            return ready + std::max(sent - now(), Duration{});
-        }
+        bool const is_answer = wish.kind != WishKind::send;
+        look_beside(works_[node.work]);
+        Instant const sent = works_[node.work].machine.sends(
+            now(), Sending<Message>{is_answer, wish.peer, wish.request, message, bytes});
+        return ready + std::max(sent - now(), Duration{});
     }
     return ready;
 }

@@ -12,9 +12,9 @@
 namespace odradek::sim {
 
 template <class Model>
-void Engine<Model>::carry_out(NodeId node)
+void Engine<Model>::carry_out_wishes(Node& of)
 {
-    ++calls_;
+    NodeId const node = of.id;
     Instant ready = now();  // When the disk work so far is complete ...
     bool waits = false;     // ... if it is not held by a stall.
     failed_files_.clear();
@@ -22,10 +22,10 @@ void Engine<Model>::carry_out(NodeId node)
     for (Wish const& wish : out_.wishes()) {
         switch (wish.kind) {
         case WishKind::arm:
-            arm(node, wish.timer, wish.delay);
+            arm(of, wish.timer, wish.delay);
             break;
         case WishKind::cancel:
-            nodes_[node.value].timers.cancel(wish.timer);
+            of.timers.cancel(wish.timer);
             break;
         case WishKind::park:
         case WishKind::unpark:
@@ -55,29 +55,56 @@ void Engine<Model>::carry_out(NodeId node)
         case WishKind::exit:
             die(node);
             return;
-        case WishKind::connect:
-        case WishKind::close:
         case WishKind::send:
         case WishKind::reply:
         case WishKind::tell:
-        case WishKind::finish:
-        case WishKind::hang_up: {
-            std::optional<Wish> changed;
-            if (!failed_files_.empty() && !survives_disk_error(changed.emplace(wish)))
+            if (!waits && failed_files_.empty() && stalled_.empty()) {
+                send(of, wish, out_.messages()[wish.index], ready);
                 break;
-            Wish const& meant = changed ? *changed : wish;
-            bool const carries = meant.kind == WishKind::send || meant.kind == WishKind::reply ||
-                                 meant.kind == WishKind::tell;
-            Message* const message = carries ? &out_.messages()[meant.index] : nullptr;
-            if (waits || (!stalled_.empty() && waits_in_line(node, meant)))
-                stall(node, meant, 0, message);
-            else
-                carry_out_network(node, meant, message, ready);
+            }
+            [[fallthrough]];
+        case WishKind::connect:
+        case WishKind::close:
+        case WishKind::finish:
+        case WishKind::hang_up:
+            carry_out_after_disk(node, wish, ready, waits);
             break;
         }
-        }
     }
-    free_dropped();
+}
+
+// A wish to the network, where the disk may have failed or stand still.
+template <class Model>
+void Engine<Model>::carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits)
+{
+    if (!failed_files_.empty() && !survives_disk_error(wish))
+        return;
+    bool const carries =
+        wish.kind == WishKind::send || wish.kind == WishKind::reply || wish.kind == WishKind::tell;
+    Message* const message = carries ? &out_.messages()[wish.index] : nullptr;
+    if (waits || (!stalled_.empty() && waits_in_line(node, wish)))
+        stall(node, wish, 0, message);
+    else
+        carry_out_network(node, wish, message, ready);
+}
+
+template <class Model>
+void Engine<Model>::send(Node const& node, Wish const& wish, Message& message, Instant ready)
+{
+    std::uint64_t const bytes = Model::wire_size(message);
+    if (node.work != no_work)
+        ready = leaves(node, wish, message, bytes, ready);
+    std::uint32_t const handle = keep(std::move(message));
+    bool taken = false;
+    if (wish.kind == WishKind::send)
+        taken = network_.send(agenda_, chance_, node.id, wish.peer, wish.correlation, handle, bytes,
+                              ready);
+    else if (wish.kind == WishKind::reply)
+        taken = network_.reply(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
+    else
+        taken = network_.tell(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
+    if (!taken)
+        free_message(handle);
 }
 
 template <class Model>
@@ -93,31 +120,11 @@ void Engine<Model>::carry_out_network(NodeId node, Wish const& wish, Message* me
         forget_unread(node, wish);
         network_.close(agenda_, chance_, node, wish.peer, ready);
         break;
-    case WishKind::send: {
-        std::uint64_t const bytes = Model::wire_size(*message);
-        ready = leaves(node, wish, *message, bytes, ready);
-        std::uint32_t const handle = keep(std::move(*message));
-        if (!network_.send(agenda_, chance_, node, wish.peer, wish.correlation, handle, bytes,
-                           ready))
-            free_message(handle);
+    case WishKind::send:
+    case WishKind::reply:
+    case WishKind::tell:
+        send(nodes_[node.value], wish, *message, ready);
         break;
-    }
-    case WishKind::reply: {
-        std::uint64_t const bytes = Model::wire_size(*message);
-        ready = leaves(node, wish, *message, bytes, ready);
-        std::uint32_t const handle = keep(std::move(*message));
-        if (!network_.reply(agenda_, chance_, node, wish.request, handle, bytes, ready))
-            free_message(handle);
-        break;
-    }
-    case WishKind::tell: {
-        std::uint64_t const bytes = Model::wire_size(*message);
-        ready = leaves(node, wish, *message, bytes, ready);
-        std::uint32_t const handle = keep(std::move(*message));
-        if (!network_.tell(agenda_, chance_, node, wish.request, handle, bytes, ready))
-            free_message(handle);
-        break;
-    }
     case WishKind::finish:
         network_.reply(agenda_, chance_, node, wish.request, Network::no_handle, 0, ready);
         break;

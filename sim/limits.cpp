@@ -49,8 +49,8 @@ void Network::find_limits(Connection& connection)
 }
 
 // Cards, link and window move a message at the same time, so what counts is who needs longest.
-void Network::hold_back(Instant now, Connection& connection, End sender, Segment& segment,
-                        std::uint64_t bytes)
+[[gnu::noinline]] void Network::hold_back(Instant now, Connection& connection, End sender,
+                                          Segment& segment, std::uint64_t bytes)
 {
     LaneDetails& lane = connection.details[at(sender)];
     lane.latency = segment.arrival - segment.left;

@@ -51,7 +51,7 @@ Duration TcpRules::connect_retry_after(int retries) const
     return doubled(connect_retry_first, retries + 1, Duration::forever() / 2) - connect_retry_first;
 }
 
-Instant Wire::reserve_in_gaps(Instant now, Instant earliest, Duration length)
+[[gnu::noinline]] Instant Wire::reserve_in_gaps(Instant now, Instant earliest, Duration length)
 {
     std::vector<Busy>& busy = before_.get();
     busy.push_back(last_);
@@ -160,7 +160,7 @@ Duration Link::latency(Chance& chance, LinkQuality const& own)
     return std::max(has_odds_ ? latency_with_faults(chance, drawn) : drawn, Duration{0});
 }
 
-Duration Link::latency_with_faults(Chance& chance, Duration own) const
+[[gnu::noinline]] Duration Link::latency_with_faults(Chance& chance, Duration own) const
 {
     Duration total = own;
     for (ActiveFault const& active : odds_->faults) {
@@ -190,9 +190,9 @@ Link::Crossing Link::cross(Chance& chance, TcpRules const& rules, LinkQuality co
     return crossing;
 }
 
-Link::Crossing Link::cross_against_odds(Chance& chance, TcpRules const& rules,
-                                        LinkQuality const& own, Instant now, Instant departure,
-                                        std::uint64_t bytes)
+[[gnu::noinline]] Link::Crossing Link::cross_against_odds(Chance& chance, TcpRules const& rules,
+                                                          LinkQuality const& own, Instant now,
+                                                          Instant departure, std::uint64_t bytes)
 {
     Odds const& odds = *odds_;
     Crossing crossing;

@@ -37,6 +37,7 @@ void Network::add_node(NodeId node, HostId host)
 {
     topology_.add_node(node, host);
     nodes_.emplace_back();
+    is_large_ = nodes_.size() > nodes_at_hand;
 }
 
 HostId Network::host_of(NodeId node) const { return topology_.host_of(node); }
@@ -140,7 +141,7 @@ std::uint32_t Network::add_connection(NodeId client, Peer server)
     return index;
 }
 
-void Network::free_connection(std::uint32_t index)
+[[gnu::noinline]] void Network::free_connection(std::uint32_t index)
 {
     forget_dialed(index);
     Connection& connection = connections_[index];
@@ -188,19 +189,21 @@ void Network::connect(Agenda& agenda, Chance& chance, NodeId client, Peer server
                 connections_[index].first_syn);
 }
 
-bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer server,
-                   std::int32_t correlation, std::uint32_t handle, std::uint64_t bytes,
-                   Instant earliest)
+[[gnu::flatten]] bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer server,
+                                    std::int32_t correlation, std::uint32_t handle,
+                                    std::uint64_t bytes, Instant earliest)
 {
     Dialed const* const dialed = dialed_to(client, server);
     if (dialed == nullptr)
         return false;
-    if (nodes_.size() > nodes_at_hand)
+    if (is_large_)
         topology_.prefetch(dialed->link, client, server.node, chance);
     std::uint32_t const index = dialed->connection;
-    if (connections_[index].ends[at(End::client)] != EndState::open)
+    Connection const& connection = connections_[index];
+    if (connection.ends[at(End::client)] != EndState::open)
         return false;
-    end_parking(agenda, chance, index);  // It waits behind the request that is parked.
+    if (is_parked(connection))
+        end_parking(agenda, chance, index);  // It waits behind the request that is parked.
     ++messages_sent_;
     bytes_sent_ += bytes;
     send_message(agenda, chance, index, End::client, Segment::Kind::message, handle, correlation,
@@ -208,8 +211,9 @@ bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer server,
     return true;
 }
 
-bool Network::reply(Agenda& agenda, Chance& chance, NodeId server, RequestId request,
-                    std::uint32_t handle, std::uint64_t bytes, Instant earliest)
+[[gnu::flatten]] bool Network::reply(Agenda& agenda, Chance& chance, NodeId server,
+                                     RequestId request, std::uint32_t handle, std::uint64_t bytes,
+                                     Instant earliest)
 {
     std::uint32_t const index = find_request(server, request);
     if (index == nil)
@@ -222,7 +226,8 @@ bool Network::reply(Agenda& agenda, Chance& chance, NodeId server, RequestId req
         free_connection(index);
         return false;
     }
-    end_parking(agenda, chance, index);
+    if (is_parked(connection))
+        end_parking(agenda, chance, index);
     connection.reads_on_at = std::max({agenda.now(), earliest, connection.reads_on_at});
     if (handle != no_handle) {
         ++messages_sent_;

@@ -176,8 +176,17 @@ public:
     void allow_parking(bool allowed) { parking_allowed_ = allowed; }
 
     // -- Events --------------------------------------------------------------------------------
+    bool is_large() const { return is_large_; }  // More than nodes_at_hand.
+    // A process may send something soon: asks for its memory, and then for its connections'.
+    void prefetch_node(NodeId node) const { __builtin_prefetch(nodes_.data() + node.value); }
+    void prefetch_dialed(NodeId node) const
+    {
+        char const* const dialed = reinterpret_cast<char const*>(nodes_[node.value].dialed.data());
+        __builtin_prefetch(dialed);
+        __builtin_prefetch(dialed + 64);
+    }
     // An event of kind `network` comes soon: asks for the memory of its connection, and then for
-    // what an answer needs.
+    // what an answer needs. False: it is no request.
     void prefetch_connection(Event const& event) const
     {
         char const* const connection = reinterpret_cast<char const*>(
@@ -185,14 +194,20 @@ public:
         __builtin_prefetch(connection);
         __builtin_prefetch(connection + 64);
     }
-    void prefetch_answer(Event const& event, Chance const& chance) const
+    bool prefetch_answer(Event const& event, Chance const& chance) const
     {
-        if (event.aux != static_cast<std::uint8_t>(Step::arrival_at_server))
-            return;
+        if (event.aux > static_cast<std::uint8_t>(Step::arrival_at_client))
+            return false;
         Connection const& connection = connections_[static_cast<std::uint32_t>(event.payload)];
+        if (SegmentList const& under_way = connection.lanes[event.aux].under_way;
+            !under_way.empty())
+            segments_.prefetch(under_way.first);
+        if (event.aux != static_cast<std::uint8_t>(Step::arrival_at_server))
+            return false;
         topology_.prefetch(connection.lanes[at(End::server)].link,
                            connection.nodes[at(End::server)], connection.nodes[at(End::client)],
                            chance);
+        return true;
     }
     // Handles an event of kind `network`; at most one input for a process comes out of each.
     NetworkInput on_event(Agenda&, Chance&, Event const&);
@@ -344,7 +359,7 @@ private:
         std::uint32_t connection;
         std::uint32_t generation;
     };
-    struct Node {
+    struct alignas(64) Node {
         bool is_running{false};
         bool is_paused{false};
         bool computes{false};
@@ -357,6 +372,12 @@ private:
     static constexpr End other(End end) { return end == End::client ? End::server : End::client; }
     static constexpr std::size_t at(End end) { return static_cast<std::size_t>(end); }
     static bool is_alive(EndState state);
+    // Its server reads nothing from it now.
+    static bool is_muted(Instant now, Connection const& connection)
+    {
+        return connection.is_serving || !connection.unread.empty() ||
+               now < connection.reads_on_at || connection.is_waiting;
+    }
     static NetworkInput disconnected(Connection const& connection, End end,
                                      DisconnectReason reason);
 
@@ -403,6 +424,8 @@ private:
     void admit_waiting(Agenda&, Chance&, NodeId server);
     void forget_waiting(NodeId server);
 
+    bool is_read_at_once(Instant now, Connection const& connection, End sender) const;
+    NetworkInput on_unusual(Agenda&, Chance&, Step step, std::uint32_t index);
     NetworkInput on_step(Agenda&, Chance&, Step step, std::uint32_t index);
     NetworkInput on_arrival(Agenda&, Chance&, std::uint32_t index, End sender);
     NetworkInput on_lost(Agenda&, std::uint32_t index, End sender);
@@ -419,7 +442,11 @@ private:
     NetworkInput read_message(std::uint32_t index, End reader, std::uint32_t segment);
     NetworkInput read_end(std::uint32_t index, End reader, std::uint32_t segment);
     // parked.cpp
-    bool is_parked(std::uint32_t index) const;
+    bool is_parked(std::uint32_t index) const { return is_parked(connections_[index]); }
+    bool is_parked(Connection const& connection) const
+    {
+        return connection.rounds != nil && rounds_[connection.rounds].is_on;
+    }
     LinkId pair_of(Connection const& connection) const;
     void catch_up(Instant now, Chance&, std::uint32_t index);
     void go_on(Chance&, Rounds& rounds);
@@ -451,6 +478,7 @@ private:
     std::vector<std::uint32_t> parked_on_;  // By the first of two links: the first that is parked.
     std::size_t parked_{0};
     bool parking_allowed_{true};
+    bool is_large_{false};
     std::size_t waiting_{0};  // At all servers.
     std::vector<Unheard> unheard_;
 };

@@ -351,15 +351,18 @@ public:
     // Keeps the capacity: in steady state nothing is allocated.
     void clear()
     {
-        wishes_.clear();
-        messages_.clear();
-        blobs_.clear();
-        notes_.clear();
+        if (!wishes_.empty()) {  // Each message and blob is of one.
+            wishes_.clear();
+            messages_.clear();
+            blobs_.clear();
+        }
+        if (!notes_.empty())
+            notes_.clear();
         observations_.clear();
     }
 
 private:
-    Wish& add(WishKind kind)
+    [[gnu::flatten]] Wish& add(WishKind kind)
     {
         Wish& wish = wishes_.emplace_back();
         wish.kind = kind;

@@ -29,6 +29,7 @@ struct Kind {
     void (*copy)(void* to, void const* from){nullptr};
     void (*move)(void* to, void* from){nullptr};
     void (*destroy)(void* at){nullptr};
+    void (*relocate)(void* to, void* from){nullptr};  // Both at once.
 };
 
 // The same number for a type in every file: its name, hashed (FNV-1a). Kinds<...> makes sure that
@@ -91,6 +92,14 @@ public:
         return *this;
     }
     ~OneOf() { reset(); }
+    // The value of another one, which is empty then.
+    void take(OneOf& other)
+    {
+        reset();
+        kind_ = std::exchange(other.kind_, nullptr);
+        if (kind_ != nullptr)
+            kind_->relocate(bytes_.data(), other.bytes_.data());
+    }
 
     std::uint32_t index() const { return kind_->index; }
     void const* value() const { return bytes_.data(); }
@@ -179,6 +188,10 @@ private:
         Kind kind{kind_id<T>, index};
         kind.copy = [](void* to, void const* from) { ::new (to) T(*static_cast<T const*>(from)); };
         kind.move = [](void* to, void* from) { ::new (to) T(std::move(*static_cast<T*>(from))); };
+        kind.relocate = [](void* to, void* from) {
+            ::new (to) T(std::move(*static_cast<T*>(from)));
+            static_cast<T*>(from)->~T();
+        };
         if constexpr (!std::is_trivially_destructible_v<T>)
             kind.destroy = [](void* at) { static_cast<T*>(at)->~T(); };
         return kind;

@@ -72,12 +72,6 @@ void Network::park(Agenda& agenda, Chance& chance, NodeId server, RequestId requ
     schedule(agenda, agenda.now(), Step::parked, index, End::client);
 }
 
-bool Network::is_parked(std::uint32_t index) const
-{
-    std::uint32_t const place = connections_[index].rounds;
-    return place != nil && rounds_[place].is_on;
-}
-
 void Network::stop_rounds(std::uint32_t index)
 {
     Rounds& rounds = rounds_[connections_[index].rounds];
@@ -108,7 +102,7 @@ void Network::unpark_at(Instant now, Chance& chance, std::uint32_t index)
     connection.details[at(sender)].unnamed_left = rounds.left;
 }
 
-void Network::end_parking(Agenda& agenda, Chance& chance, std::uint32_t index)
+[[gnu::noinline]] void Network::end_parking(Agenda& agenda, Chance& chance, std::uint32_t index)
 {
     if (!is_parked(index))
         return;
@@ -188,7 +182,7 @@ LinkId Network::pair_of(Connection const& connection) const
 }
 
 // Whatever is parked on the two links of this connection comes to where it would be now.
-void Network::catch_up(Instant now, Chance& chance, std::uint32_t index)
+[[gnu::noinline]] void Network::catch_up(Instant now, Chance& chance, std::uint32_t index)
 {
     Connection const& connection = connections_[index];
     LinkId const pair = pair_of(connection);

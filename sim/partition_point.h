@@ -11,14 +11,15 @@ namespace odradek::sim {
 template <class T, class IsBefore>
 std::size_t partition_point(T const* items, std::size_t count, IsBefore is_before)
 {
-    std::size_t at = 0;
-    while (count > 0) {
+    if (count == 0)
+        return 0;
+    T const* at = items;
+    while (count > 1) {
         std::size_t const half = count / 2;
-        bool const is_behind = is_before(items[at + half]);
-        at = is_behind ? at + half + 1 : at;
-        count = is_behind ? count - half - 1 : half;
+        at = is_before(at[half]) ? at + half : at;
+        count -= half;
     }
-    return at;
+    return static_cast<std::size_t>(at - items) + (is_before(*at) ? 1 : 0);
 }
 
 }  // namespace odradek::sim

@@ -67,7 +67,7 @@ Queue::Place Queue::first_place() const
     return {level, word * 64 + bit};
 }
 
-void Queue::add_block(Slot& slot, Place place)
+[[gnu::noinline]] void Queue::add_block(Slot& slot, Place place)
 {
     if (free_ == no_block)
         grow();
@@ -243,7 +243,7 @@ void Queue::sort_into_front(Batch const& batch)
 
 // A push before `end_`: few, because the front is short, and mostly at its beginning, because what
 // happens at once or soon is common in a simulation.
-void Queue::insert_into_front(Event const& event)
+[[gnu::noinline]] void Queue::insert_into_front(Event const& event)
 {
     std::uint32_t const at =
         front_begin_ + static_cast<std::uint32_t>(partition_point(

@@ -149,7 +149,7 @@ private:
     // A message mostly arrives before all timers, and behind few other messages.
     bool is_among_first(Event const& event) const
     {
-        constexpr std::uint32_t few = 4;
+        constexpr std::uint32_t few = 8;
         return front_begin_ != 0 &&
                (front_end_ - front_begin_ <= few || event.time < front_[front_begin_ + few].time);
     }

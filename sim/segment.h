@@ -10,7 +10,7 @@
 
 namespace odradek::sim {
 
-struct Segment {
+struct alignas(64) Segment {
     static constexpr std::uint32_t no_handle = 0xffffffff;
 
     enum class Kind : std::uint8_t {
@@ -50,16 +50,17 @@ public:
     Segment& operator[](std::uint32_t place) { return pool_[place]; }
     Segment const& operator[](std::uint32_t place) const { return pool_[place]; }
 
+    void prefetch(std::uint32_t place) const { __builtin_prefetch(pool_.data() + place); }
+
     // A place for a new segment, in no list yet. It is filled in there: a copy of what was just
     // written would wait for it.
     std::uint32_t add()
     {
-        if (free_ == SegmentList::nil) {
-            pool_.emplace_back();
-            return static_cast<std::uint32_t>(pool_.size() - 1);
-        }
+        if (free_ == SegmentList::nil)
+            grow();
         std::uint32_t const place = std::exchange(free_, pool_[free_].next);
-        pool_[place] = Segment{};
+        static constexpr Segment fresh;  // One that is made here would have to be waited for.
+        pool_[place] = fresh;
         return place;
     }
     std::uint32_t add(Segment const& segment)
@@ -113,6 +114,12 @@ public:
     std::vector<std::uint32_t> const& dropped() const { return dropped_; }
 
 private:
+    [[gnu::noinline]] void grow()
+    {
+        pool_.emplace_back();
+        free(static_cast<std::uint32_t>(pool_.size() - 1));
+    }
+
     std::vector<Segment> pool_;
     std::uint32_t free_{SegmentList::nil};  // A list through Segment::next.
     std::vector<std::uint32_t> dropped_;

@@ -54,9 +54,11 @@ void Network::send_packet(Agenda& agenda, Chance& chance, std::uint32_t index, E
     put_under_way(agenda, index, sender, segments_.add(segment));
 }
 
-void Network::send_message(Agenda& agenda, Chance& chance, std::uint32_t index, End sender,
-                           Segment::Kind kind, std::uint32_t handle, std::int32_t correlation,
-                           std::uint64_t bytes, Instant earliest)
+[[gnu::flatten, gnu::noinline]] void Network::send_message(Agenda& agenda, Chance& chance,
+                                                           std::uint32_t index, End sender,
+                                                           Segment::Kind kind, std::uint32_t handle,
+                                                           std::int32_t correlation,
+                                                           std::uint64_t bytes, Instant earliest)
 {
     Connection& connection = connections_[index];
     Lane& lane = connection.lanes[at(sender)];
@@ -117,15 +119,44 @@ void Network::close_end(Agenda& agenda, Chance& chance, std::uint32_t index, End
 
 // -- Events --
 
-NetworkInput Network::on_event(Agenda& agenda, Chance& chance, Event const& event)
+[[gnu::flatten]] NetworkInput Network::on_event(Agenda& agenda, Chance& chance, Event const& event)
 {
     auto const index = static_cast<std::uint32_t>(event.payload);
-    if (connections_[index].generation != event.payload >> 32)
+    Connection& connection = connections_[index];
+    if (connection.generation != event.payload >> 32)
         return {};
+    auto const step = static_cast<Step>(event.aux);
+    End const sender = step == Step::arrival_at_server ? End::client : End::server;
+    if (step > Step::arrival_at_client || !is_read_at_once(agenda.now(), connection, sender))
+        return on_unusual(agenda, chance, step, index);
+    return read_message(index, other(sender),
+                        segments_.pop(connection.lanes[at(sender)].under_way));
+}
+
+// Header prediction (Jacobson, 1990): nearly always a message has come and nothing is in its way.
+// Then on_arrival() would do nothing but have it read.
+bool Network::is_read_at_once(Instant now, Connection const& connection, End sender) const
+{
+    Lane const& lane = connection.lanes[at(sender)];
+    if (waiting_ != 0 || lane.under_way.empty() || lane.parked ||
+        connection.ends[at(other(sender))] != EndState::open)
+        return false;
+    Segment const& segment = segments_[lane.under_way.first];
+    if (segment.kind != Segment::Kind::message || segment.arrival > now ||
+        (sender == End::client && is_muted(now, connection)))
+        return false;
+    return !topology_.has_obstacles() ||
+           (passes(connection, sender) && passes(connection, other(sender)) &&
+            !topology_.link(lane.link).is_held());
+}
+
+[[gnu::noinline]] NetworkInput Network::on_unusual(Agenda& agenda, Chance& chance, Step step,
+                                                   std::uint32_t index)
+{
     if (waiting_ == 0)
-        return on_step(agenda, chance, static_cast<Step>(event.aux), index);
+        return on_step(agenda, chance, step, index);
     NodeId const server = connections_[index].nodes[at(End::server)];
-    NetworkInput const input = on_step(agenda, chance, static_cast<Step>(event.aux), index);
+    NetworkInput const input = on_step(agenda, chance, step, index);
     admit_waiting(agenda, chance, server);
     return input;
 }
@@ -288,9 +319,7 @@ NetworkInput Network::deliver_content(Agenda& agenda, Chance& chance, std::uint3
     std::uint32_t const segment = segments_.pop(lane.under_way);
     if (receiver == End::client)
         return read(index, receiver, segment);
-    bool const is_muted = connection.is_serving || !connection.unread.empty() ||
-                          agenda.now() < connection.reads_on_at || connection.is_waiting;
-    if (!is_muted)
+    if (!is_muted(agenda.now(), connection))
         return read(index, receiver, segment);
     segments_.append(connection.unread, segment);
     if (!connection.is_serving && !connection.is_waiting)
@@ -308,8 +337,8 @@ NetworkInput Network::on_reset(Instant now, std::uint32_t index, End receiver)
     // arrived outlives the reset.
     Lane& lane = connection.lanes[at(receiver)];
     bool const still_writes = now < lane.last_departure;
-    bool const is_muted = connection.is_serving || (!connection.unread.empty() && !still_writes);
-    if (receiver == End::server && is_muted) {
+    bool const is_busy = connection.is_serving || (!connection.unread.empty() && !still_writes);
+    if (receiver == End::server && is_busy) {
         connection.was_reset = true;
         segments_.drop_all(lane.under_way);
         lane.parked = lane.unacknowledged = lane.retrying = false;
@@ -379,7 +408,7 @@ NetworkInput Network::on_next_request(Agenda& agenda, std::uint32_t index)
     return read(index, End::server, segments_.pop(connection.unread));
 }
 
-void Network::schedule_next_request(Agenda& agenda, std::uint32_t index)
+[[gnu::noinline]] void Network::schedule_next_request(Agenda& agenda, std::uint32_t index)
 {
     Connection& connection = connections_[index];
     if (std::exchange(connection.reads_on, true))

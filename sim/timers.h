@@ -32,11 +32,7 @@ public:
         auto const at = place_of(key);
         if (at != index_.end() && at->key == key)
             return at->slot;
-        std::uint32_t const slot = static_cast<std::uint32_t>(slots_.size());
-        index_.insert(at, Entry{key, slot});
-        slots_.push_back(Slot{});
-        slots_.back().timer = timer;
-        return slot;
+        return add(at, timer);
     }
     void cancel(Timer timer)
     {
@@ -45,6 +41,11 @@ public:
             slots_[*slot].armed = false;
     }
     void prefetch(std::uint32_t slot) const { __builtin_prefetch(slots_.data() + slot); }
+    void prefetch_index() const
+    {
+        for (std::size_t at = 0; at < std::min<std::size_t>(index_.size(), 16); at += 4)
+            __builtin_prefetch(index_.data() + at);
+    }
     Slot& operator[](std::uint32_t slot) { return slots_[slot]; }
     Slot const& operator[](std::uint32_t slot) const { return slots_[slot]; }
     std::size_t size() const { return slots_.size(); }
@@ -68,6 +69,14 @@ private:
         return index_.begin() + static_cast<std::ptrdiff_t>(partition_point(
                                     index_.data(), index_.size(),
                                     [key](Entry const& entry) { return entry.key < key; }));
+    }
+    [[gnu::noinline]] std::uint32_t add(std::vector<Entry>::const_iterator at, Timer timer)
+    {
+        std::uint32_t const slot = static_cast<std::uint32_t>(slots_.size());
+        index_.insert(at, Entry{key_of(timer), slot});
+        slots_.push_back(Slot{});
+        slots_.back().timer = timer;
+        return slot;
     }
     std::optional<std::uint32_t> find(Timer timer) const
     {
