@@ -1,5 +1,5 @@
-// A batch as a long list puts it away (sim/packing.h): by how it differs from the one before it,
-// which is mostly of the same producer and ends where this one begins.
+// A batch as a long list puts it away (sim/packed_blobs.h): by how it differs from the one before
+// it, which is mostly of the same producer and ends where this one begins.
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -112,9 +112,7 @@ std::vector<TimeRun>& own_times(RecordBatch& batch)
 {
     if (!batch.times.sole())
         batch.times = sim::share<RecordTimes>(std::vector<TimeRun>{});
-    std::vector<TimeRun>& runs = const_cast<RecordTimes&>(*batch.times).runs;
-    runs.clear();
-    return runs;
+    return const_cast<RecordTimes&>(*batch.times).runs;
 }
 
 void become_sequel(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacker)
@@ -132,6 +130,7 @@ void become_sequel(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacke
         return;
     }
     std::vector<TimeRun>& runs = own_times(batch);
+    runs.clear();
     runs.reserve(times);
     std::int64_t const base_ms = batch.base_timestamp.ms();
     while (runs.size() != times) {

@@ -21,19 +21,36 @@ class Unpacker;
 // Immutable content of a stretch of a file; made into bytes only when asked.
 class Blob : public Shared {
 public:
+    Blob() = default;
+    Blob(Blob const& other) : Shared(other) {}
+    Blob& operator=(Blob const& /*other*/)
+    {
+        forget_pack();
+        return *this;
+    }
+    ~Blob() override = default;
+
     virtual std::uint64_t size() const = 0;  // Bytes; never changes.
     // Appends exactly size() bytes.
     virtual void write_to(std::string& bytes) const = 0;
     // Of what processes write, none.
     virtual Damage damage() const { return Damage::none; }
 
-    // -- For long lists (packing.h); a blob that does not pack stays in memory as it is.
+    // -- For long lists (packed_blobs.h); a blob that does not pack stays in memory as it is.
     virtual bool packs() const { return false; }
     // Says how it differs from `before`, which is of its type and packs ...
     virtual void pack_after(Blob const& /*before*/, Packer& /*packer*/) const {}
     // A copy of that one, which nobody else has, becomes this one again.
     virtual Ref<Blob> copy() const { return {}; }
     virtual void become_next(Unpacker& /*unpacker*/) {}
+    // It is no longer what was packed (own()).
+    void forget_pack() { pack_ = {}; }
+
+private:
+    friend class PackedBlobs;
+    // Where it was packed last, or comes from. No run can tell.
+    mutable std::uint32_t place_{0};
+    mutable Ref<Shared> pack_;
 };
 
 // A stretch of a file. `valid` < blob->size() when only a part survived (a torn write): the bytes

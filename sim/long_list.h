@@ -57,6 +57,11 @@ public:
     }
     // So many of the first items are packed.
     std::size_t put_away() const { return older_ ? older_->size() : 0; }
+    // So many of the first items of both are known to be equal without a look; more may be.
+    std::size_t packed_alike(LongList const& other) const
+    {
+        return older_ && other.older_ ? older_->packed_alike(*other.older_) : 0;
+    }
 
     // -- Changing
     T& change(std::size_t index)
@@ -225,7 +230,7 @@ private:
     std::size_t older_;
     T item_{};
     std::size_t shown_{SIZE_MAX};
-    std::optional<Unpacker> unpacker_;
+    std::optional<ItemUnpacker> unpacker_;
     std::size_t next_{0};  // That the unpacker tells.
 };
 

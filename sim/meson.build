@@ -27,6 +27,7 @@ sim_sources = files(
   'node.cpp',
   'note.cpp',
   'one_line.cpp',
+  'packed_blobs.cpp',
   'packing.cpp',
   'page_cache.cpp',
   'parked.cpp',

@@ -10,7 +10,7 @@
 #include <span>
 #include <vector>
 
-#include "sim/packing.h"
+#include "sim/packed_items.h"
 #include "sim/rare.h"
 #include "sim/shelf.h"
 
@@ -30,7 +30,7 @@ public:
         if (!pack.open) {
             std::vector<T> items;
             items.reserve(pack_size());
-            unpack(*pack.bytes, unpacked_, items);
+            ItemUnpacker::unpack(pack.packed, pack_size(), items);
             pack.open.get().items = std::move(items);
             open_.push_back(index >> bits_);
         }
@@ -45,9 +45,18 @@ public:
         return pack.open ? &pack.open->items[index & (pack_size() - 1)] : nullptr;
     }
     // ... and is read from its first item on.
-    void begin_pack(std::size_t index, std::optional<Unpacker>& unpacker) const
+    void begin_pack(std::size_t index, std::optional<ItemUnpacker>& unpacker) const
     {
-        unpacker.emplace(*packs_[index >> bits_].bytes, unpacked_);
+        unpacker.emplace(packs_[index >> bits_].packed);
+    }
+    std::size_t packed_alike(OlderItems const& other) const
+    {
+        auto const alike = [](Pack const& a, Pack const& b) {
+            return a.packed == b.packed && !a.open && !b.open;
+        };
+        auto const parting = std::mismatch(packs_.begin(), packs_.end(), other.packs_.begin(),
+                                           other.packs_.end(), alike);
+        return static_cast<std::size_t>(parting.first - packs_.begin()) << bits_;
     }
 
     // Takes whole packs from the front of `items`, and leaves it at least so many. What nobody has
@@ -58,7 +67,7 @@ public:
         taken_at_ = looks_;
         std::size_t taken = 0;
         for (; items.size() - taken >= left + pack_size(); taken += pack_size())
-            packs_.push_back({pack<T>({&items[taken], pack_size()}, unpacked_), {}});
+            packs_.push_back({packed({&items[taken], pack_size()}), {}});
         items.erase(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(taken));
         size_ += taken;
     }
@@ -71,7 +80,7 @@ public:
             if (one.open)
                 all.insert(all.end(), one.open->items.begin(), one.open->items.end());
             else
-                unpack(*one.bytes, unpacked_, all);
+                ItemUnpacker::unpack(one.packed, pack_size(), all);
         all.insert(all.end(), std::make_move_iterator(items.begin()),
                    std::make_move_iterator(items.end()));
         items = std::move(all);
@@ -95,10 +104,14 @@ private:
         bool changed{false};
     };
     struct Pack {
-        Ref<ShelvedBytes> bytes;
+        PackedItems packed;
         Rare<Open> open;
     };
 
+    PackedItems packed(std::span<T const> items) const
+    {
+        return ItemPacker::pack(items, packs_.empty() ? PackedItems{} : packs_.back().packed);
+    }
     void close_before(std::uint64_t look)
     {
         std::erase_if(open_, [&](std::size_t number) {
@@ -106,7 +119,7 @@ private:
             if (one.open->looked_at >= look)
                 return false;
             if (one.open->changed)
-                one.bytes = pack<T>(one.open->items, unpacked_);
+                one.packed = packed(one.open->items);
             one.open = {};
             return true;
         });
@@ -116,7 +129,6 @@ private:
     unsigned bits_{shelving.pack_bits};
     std::vector<Pack> packs_;
     std::vector<std::size_t> open_;  // Of packs_.
-    Unpacked unpacked_;
     std::uint64_t looks_{0};
     std::uint64_t taken_at_{0};  // Of looks_.
 };

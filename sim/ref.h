@@ -84,7 +84,10 @@ T& own(Ref<T>& ref)
         ref = share<T>();
     else if (!ref.sole())
         ref = share<T>(*ref);
-    return const_cast<T&>(*ref);
+    T& object = const_cast<T&>(*ref);
+    if constexpr (requires { object.forget_pack(); })
+        object.forget_pack();
+    return object;
 }
 
 }  // namespace odradek::sim

@@ -322,7 +322,8 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
             while (compacted && at < list.size() && list[at]->base_offset < to)
                 ++at;
         };
-        for (std::size_t i = 0, j = 0; i < ours.size() && j < theirs.size() && what.empty();
+        std::size_t const alike = first->batches.packed_alike(replica.batches);
+        for (std::size_t i = alike, j = alike; i < ours.size() && j < theirs.size() && what.empty();
              ++i, ++j) {
             skip(ours, i, theirs[j]->base_offset);
             if (i == ours.size())

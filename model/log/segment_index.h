@@ -17,7 +17,7 @@
 #include "model/types.h"
 #include "sim/describe.h"
 #include "sim/long_list.h"
-#include "sim/packing.h"
+#include "sim/packed_items.h"
 
 namespace odradek::kafka {
 
@@ -51,12 +51,11 @@ DESCRIBE(TimeIndexEntry, timestamp_ms, relative_offset)
 template <class Entry>
 class IndexPage final : public sim::Blob {
 public:
-    explicit IndexPage(std::vector<Entry> const& list) : size_(list.size() * Entry::bytes)
+    explicit IndexPage(std::vector<Entry> const& list)
+        : count_(list.size()), packed_(sim::ItemPacker::pack<Entry>(list).numbers)
     {
-        sim::Unpacked nothing;
-        packed_ = sim::pack<Entry>(list, nothing);
     }
-    std::uint64_t size() const override { return size_; }
+    std::uint64_t size() const override { return count_ * Entry::bytes; }
     void write_to(std::string& out) const override
     {
         for (Entry const& entry : entries())
@@ -65,12 +64,12 @@ public:
     std::vector<Entry> entries() const
     {
         std::vector<Entry> list;
-        sim::unpack(*packed_, {}, list);
+        sim::ItemUnpacker::unpack({packed_, {}}, count_, list);
         return list;
     }
 
 private:
-    std::uint64_t size_;
+    std::size_t count_;
     sim::Ref<sim::ShelvedBytes> packed_;
 };
 

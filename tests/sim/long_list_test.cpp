@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <doctest/doctest.h>
@@ -21,9 +22,10 @@ using test::ShortPacks;
 class Numbered final : public sim::Blob {
 public:
     static inline std::size_t alive = 0;
+    static inline std::size_t packed = 0;
 
-    explicit Numbered(std::int64_t is) : number(is) { ++alive; }
-    Numbered(Numbered const&) = delete;
+    explicit Numbered(std::int64_t is = 0) : number(is) { ++alive; }
+    Numbered(Numbered const& other) : Blob(other), number(other.number) { ++alive; }
     Numbered& operator=(Numbered const&) = delete;
     ~Numbered() override { --alive; }
 
@@ -32,6 +34,7 @@ public:
     bool packs() const override { return number % 2 == 0; }
     void pack_after(Blob const& before, sim::Packer& packer) const override
     {
+        ++packed;
         packer.difference(number, static_cast<Numbered const&>(before).number);
     }
     Ref<Blob> copy() const override { return sim::share<Numbered>(number); }
@@ -169,6 +172,80 @@ TEST_CASE("a copy of a long list is changed by itself")
     copy.truncate(50);
     CHECK(copy[3].wide == -1);
     CHECK(list == even_numbers(100));
+}
+
+namespace {
+
+using Blobs = std::vector<Ref<Numbered>>;
+
+Blobs even_blobs(std::int64_t count)
+{
+    Blobs blobs;
+    for (std::int64_t i = 0; i < count; ++i)
+        blobs.push_back(sim::share<Numbered>(2 * i));
+    return blobs;
+}
+
+LongList<Ref<Numbered>> list_of(Blobs const& blobs)
+{
+    LongList<Ref<Numbered>> list;
+    for (Ref<Numbered> const& blob : blobs)
+        list.push_back(blob);
+    return list;
+}
+
+bool holds(LongList<Ref<Numbered>> const& list, Blobs const& blobs)
+{
+    return std::equal(list.begin(), list.end(), blobs.begin(), blobs.end(),
+                      [](auto const& a, auto const& b) { return a->number == b->number; });
+}
+
+}  // namespace
+
+TEST_CASE("blobs that several long lists have in the same order are packed once")
+{
+    ShortPacks const short_packs;
+    Blobs const blobs = even_blobs(100);
+    LongList<Ref<Numbered>> const first = list_of(blobs);
+    Numbered::packed = 0;
+    LongList<Item> second;
+    LongList<Ref<Numbered>> third;
+    for (Ref<Numbered> const& blob : blobs)
+        second.push_back({blob->number, 0, blob});
+    for (Item const& item : second.one_by_one()) {
+        REQUIRE(item.blob->number == item.wide);
+        third.push_back(item.blob);
+    }
+    CHECK(Numbered::packed == 0);
+    CHECK(first.packed_alike(third) == first.put_away());
+    CHECK(first.put_away() > 80);
+    CHECK(holds(third, blobs));
+}
+
+TEST_CASE("a long list that differs from another in one old blob has its own")
+{
+    ShortPacks const short_packs;
+    Blobs blobs = even_blobs(100);
+    LongList<Ref<Numbered>> const first = list_of(blobs);
+    SUBCASE("another one") { blobs[41] = sim::share<Numbered>(1000); }
+    SUBCASE("two in each other's place") { std::swap(blobs[41], blobs[42]); }
+    SUBCASE("one of the same place in another pack") { blobs[41] = blobs[45]; }
+    SUBCASE("one that was changed") { sim::own(blobs[41]).number = 1000; }
+    LongList<Ref<Numbered>> const second = list_of(blobs);
+    CHECK(first.packed_alike(second) == 40);
+    CHECK(holds(second, blobs));
+    CHECK(holds(first, even_blobs(100)));
+}
+
+TEST_CASE("an old item that was changed is not taken for what it was")
+{
+    ShortPacks const short_packs;
+    LongList<Ref<Numbered>> const first = list_of(even_blobs(100));
+    LongList<Ref<Numbered>> second = first;
+    second.change(41) = sim::share<Numbered>(1000);
+    CHECK(first.packed_alike(second) == 40);
+    second.let_go(0);
+    CHECK(first.packed_alike(second) == 40);
 }
 
 }  // namespace odradek::tests::long_list_test

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/packing.h"
+#include "sim/packed_items.h"
 #include "tests/model/record_bytes/made_batches.h"
 
 namespace odradek::tests::packing_test {
@@ -50,10 +50,9 @@ TEST_CASE("a batch that was put away is the same to the byte, whichever came bef
         batches.push_back(sim::share<kafka::RecordBatch>(next));
     }
 
-    sim::Unpacked unpacked;
-    sim::Ref<sim::ShelvedBytes> const packed = sim::pack<BatchRef>(batches, unpacked);
+    sim::PackedItems const packed = sim::ItemPacker::pack<BatchRef>(batches);
     std::vector<BatchRef> back;
-    sim::unpack(*packed, unpacked, back);
+    sim::ItemUnpacker::unpack(packed, batches.size(), back);
     REQUIRE(back.size() == batches.size());
     for (std::size_t i = 0; i < batches.size(); ++i) {
         CAPTURE(i);
