@@ -178,7 +178,7 @@ Duration Arrivals::scaled_gap(std::uint64_t gap) const
     if (!rate_)
         return {};
     Wide const product = static_cast<Wide>(gap) * rate_->per.ns;
-    return {static_cast<std::int64_t>(product / rate_->events / unit_mean)};
+    return {static_cast<std::int64_t>(product / unit_mean / rate_->events)};
 }
 
 std::uint64_t Arrivals::draw_gap(Env const& env)
@@ -187,8 +187,9 @@ std::uint64_t Arrivals::draw_gap(Env const& env)
         --burst_;
         return 0;
     }
-    auto const gap = static_cast<std::uint64_t>(
-        env.chance->sample_int(gap_site, env.self.value, sim::Exponential{unit_mean}));
+    static sim::Distribution const gaps = sim::Exponential{unit_mean};
+    auto const gap =
+        static_cast<std::uint64_t>(env.chance->sample_int(gap_site, env.self.value, gaps));
     if (arrival_ != Arrival::bursty)
         return gap;
     // As long as its records would have taken one by one.

@@ -132,6 +132,10 @@ public:
     }
     // The same where nothing is drawn: at most so many from that place on. May be none.
     Run run_alike(std::size_t ahead, std::uint64_t most) const;
+    // So many from the next one on have their draws.
+    std::size_t drawn() const { return drawn_.size(); }
+    // All records are of one topic and one size; known once a record was looked at.
+    bool all_alike() const { return alike_; }
     Instant stop() const { return stop_; }
     // send() is called for the next record.
     void take();

@@ -29,7 +29,49 @@ bool can_send(Sender const& sender, Env const& env)
            });
 }
 
+// The first record for one of these makes the Sender ask who leads it.
+bool any_would_ask(Sender const& sender)
+{
+    ClusterView const& view = sender.metadata().view();
+    std::vector<Accumulator::Queue> const& queues = sender.accumulator().queues();
+    return std::any_of(queues.begin(), queues.end(), [&](Accumulator::Queue const& queue) {
+        return queue.batches.empty() && !view.leader_node(queue.partition);
+    });
+}
+
+// When the last record comes that is looked at, or the last of all, if that is before `horizon`.
+Instant end_of_sight(LookAhead::Now const& now, Instant horizon)
+{
+    Arrivals::Record record;
+    for (std::size_t ahead = std::clamp<std::size_t>(now.arrivals.drawn(), 1, look_ahead_max) - 1;
+         now.arrivals.peek(now.env, ahead, record); ++ahead) {
+        Instant const due = std::max(record.due, now.last_return);
+        if (due >= horizon || ahead + 1 == look_ahead_max || now.arrivals.is_last(record.number))
+            return std::min(due, horizon);
+    }
+    return horizon;
+}
+
 }  // namespace
+
+// Nothing can be sent. Would all that are looked at only fill batches, whichever keys they have?
+bool LookAhead::all_find_room(Now const& now, bool asks_metadata)
+{
+    Accumulator const& accumulator = now.sender.accumulator();
+    Arrivals::Record record;
+    if (!now.env.reckons || now.config.compression != Codec::none || now.plain != SIZE_MAX ||
+        !now.arrivals.peek(now.env, 0, record) || !now.arrivals.all_alike() ||
+        record.batch_bound > static_cast<std::uint32_t>(now.config.max_request_size) ||
+        !accumulator.knows(record.topic) || !accumulator.queue_for(record) ||
+        now.sender.has_forgotten(now.config, now.last_sent[record.topic]) ||
+        (asks_metadata && any_would_ask(now.sender)))
+        return false;
+    std::uint64_t const allocation = accumulator.allocation(record);
+    std::uint64_t const least_in_batch =
+        (allocation - batch_header_bytes) / (record.batch_bound - batch_header_bytes);
+    std::uint64_t const batches = accumulator.queues().size() + look_ahead_max / least_in_batch;
+    return static_cast<std::int64_t>(batches * allocation) <= accumulator.memory_free();
+}
 
 // Is what was seen still to come, or in its batches? Nothing can be sent.
 bool LookAhead::goes_on(Now const& now, bool asks_metadata) const
@@ -41,13 +83,7 @@ bool LookAhead::goes_on(Now const& now, bool asks_metadata) const
     if (std::any_of(now.last_sent.begin(), now.last_sent.end(),
                     [&](Instant const last) { return now.sender.has_forgotten(now.config, last); }))
         return false;
-    // The first record for one of these makes the Sender ask who leads it.
-    ClusterView const& view = now.sender.metadata().view();
-    std::vector<Accumulator::Queue> const& queues = accumulator.queues();
-    return !asks_metadata ||
-           std::none_of(queues.begin(), queues.end(), [&](Accumulator::Queue const& queue) {
-               return queue.batches.empty() && !view.leader_node(queue.partition);
-           });
+    return !asks_metadata || !any_would_ask(now.sender);
 }
 
 void LookAhead::begin(Now const& now)
@@ -204,6 +240,10 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
     bool const only_fills = now.arrivals.keyed() && !config.partitioner_ignore_keys &&
                             transactions == nullptr && !can_send(now.sender, now.env);
     std::uint64_t const next = now.arrivals.next_number();
+    if (only_fills && all_find_room(now, asks_metadata)) {
+        stands_ = false;
+        return end_of_sight(now, horizon);
+    }
     if (!only_fills || !goes_on(now, asks_metadata))
         begin(now);
     else if (due_ >= horizon)

@@ -7,7 +7,7 @@
 //
 // While nothing can be sent, because no leader is reached or there is no producer id yet, arrivals
 // only fill batches. Then the next look goes on where the last one ended, and a producer that waits
-// for long looks at each record once.
+// for long looks at each record once; or at none, where there is room for all of them anyway.
 #pragma once
 
 #include <cstddef>
@@ -59,6 +59,7 @@ private:
     };
 
     bool goes_on(Now const& now, bool asks_metadata) const;
+    static bool all_find_room(Now const& now, bool asks_metadata);
     void begin(Now const& now);
     Tail& tail_of(Now const& now, std::uint32_t queue);
     void pass_joining(Now const& now, Instant horizon, Arrivals::Record record,

@@ -27,10 +27,11 @@ ProducerWorkload keyed(std::int32_t value_bytes)
 }
 
 struct Waiting {
-    explicit Waiting(std::uint64_t seed, std::int32_t value_bytes = 300)
-        : config(resolve_producer_config({4, 0}, {{"buffer.memory", "400000"}})),
+    explicit Waiting(std::uint64_t seed, ProducerWorkload const& load = keyed(300),
+                     std::int64_t memory = 400'000, Instant stop = Instant::never())
+        : config(resolve_producer_config({4, 0}, {{"buffer.memory", std::to_string(memory)}})),
           chance(seed),
-          arrivals(keyed(value_bytes), Instant::never()),
+          arrivals(load, stop),
           sender(0, config, {"orders"}, test::nodes(1), {}, {})
     {
         Out out;
@@ -43,6 +44,7 @@ struct Waiting {
         Env env;
         env.now = env.wall = now;
         env.chance = &chance;
+        env.reckons = reckons;
         return env;
     }
     // send() is called for all that have come. False: buffer.memory is used up.
@@ -74,6 +76,7 @@ struct Waiting {
     std::vector<Instant> last_sent{Instant{}};
     Instant last_return;
     Instant now;
+    bool reckons{true};
 };
 
 }  // namespace
@@ -104,7 +107,7 @@ TEST_CASE("a look that goes on where the last one ended finds what one from the 
 
 TEST_CASE("as long as nothing can be sent, each record to come is looked at once")
 {
-    Waiting producer(1, 10);
+    Waiting producer(1, keyed(10), 100'000);
     LookAhead look;
     for (int step = 1; step <= 100; ++step) {
         producer.next_change(look, producer.now + 1_s);
@@ -115,6 +118,34 @@ TEST_CASE("as long as nothing can be sent, each record to come is looked at once
     look.forget();
     producer.next_change(look, producer.now + 1_s);
     CHECK(look.begun() == 2);
+}
+
+TEST_CASE(
+    "where all records to come find room none is looked at, and the producer wakes as if each were")
+{
+    for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+        CAPTURE(seed);
+        sim::Words words(seed);
+        ProducerWorkload load = keyed(300);
+        if (seed % 3 == 0)
+            load.records = 1 + words.below(4000);
+        Instant const stop = seed % 4 == 0 ? Instant{} + 2500_ms : Instant::never();
+        Waiting producer(seed, load, 1'400'000, stop);
+        LookAhead reckoned;
+        for (int step = 0; step < 25; ++step) {
+            CAPTURE(step);
+            Instant const horizon =
+                producer.now + sim::Duration{static_cast<std::int64_t>(words.below(4'000'000'000))};
+            producer.reckons = true;
+            Instant const wakes = producer.next_change(reckoned, horizon);
+            producer.reckons = false;
+            LookAhead each;
+            REQUIRE(wakes == producer.next_change(each, horizon));
+            if (step == 0)
+                CHECK(reckoned.begun() == 0);
+            REQUIRE(producer.go_on_to(producer.now + 140_ms));
+        }
+    }
 }
 
 }  // namespace odradek::tests::look_ahead_test
