@@ -48,7 +48,11 @@ std::size_t search_from(List const& list, std::size_t from, IsBefore is_before)
 template <class List, class IsBefore>
 std::size_t search_back(List const& list, IsBefore is_before)
 {
-    return search_from(list, list.size(), is_before);
+    std::size_t const size = list.size();
+    if (size == 0 || is_before(list.back()))
+        return size;
+    return size == 1 || is_before(list[size - 2]) ? size - 1
+                                                  : search_from(list, size - 2, is_before);
 }
 
 }  // namespace odradek::kafka

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/ensure.h"
+
 namespace odradek::sim {
 
 // A reference lasts until the next one is added.
@@ -14,8 +16,12 @@ template <class T>
 class Chunks {
 public:
     std::size_t size() const { return size_; }
-    T& operator[](std::size_t i) { return chunks_[i / chunk_size][i % chunk_size]; }
-    T const& operator[](std::size_t i) const { return chunks_[i / chunk_size][i % chunk_size]; }
+    T& operator[](std::size_t i) { return const_cast<T&>(std::as_const(*this)[i]); }
+    T const& operator[](std::size_t i) const
+    {
+        ENSURE(i < size_, "only what is in a list is looked at");  // For both steps.
+        return *((chunks_.data() + i / chunk_size)->data() + i % chunk_size);
+    }
 
     template <class... Arguments>
     void emplace_back(Arguments&&... arguments)

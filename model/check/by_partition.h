@@ -16,12 +16,9 @@ public:
     T& operator[](TopicPartition id)
     {
         auto const number = static_cast<std::size_t>(id.partition);
-        if (topics_.size() <= id.topic.value)
-            topics_.resize(id.topic.value + 1);
-        std::vector<T>& partitions = topics_[id.topic.value];
-        if (partitions.size() <= number)
-            partitions.resize(number + 1);
-        return partitions[number];
+        if (id.topic.value < topics_.size() && number < topics_[id.topic.value].size())
+            return topics_[id.topic.value][number];
+        return make(id.topic.value, number);
     }
     // Calls visit(TopicPartition, T&) in order; also for those never met before the last of their
     // topic.
@@ -37,6 +34,13 @@ public:
     }
 
 private:
+    [[gnu::noinline]] T& make(std::size_t topic, std::size_t number)
+    {
+        if (topics_.size() <= topic)
+            topics_.resize(topic + 1);
+        topics_[topic].resize(number + 1);
+        return topics_[topic][number];
+    }
     template <class Topics, class Visit>
     static void visit_all(Topics& topics, Visit& visit)
     {

@@ -8,6 +8,7 @@
 #include "model/check/fates.h"
 #include "model/observations/controller.h"
 #include "model/observations/groups.h"
+#include "sim/partition_point.h"
 
 namespace odradek::kafka::check {
 
@@ -33,10 +34,13 @@ void KeyOrderLaws::see(Fact const& fact)
             return;
         auto& keys = sent_to_[sent->partition.topic];
         std::pair const who{sent->client, *key};
-        if (auto const known = keys.find(who); known == keys.end()) {
+        auto const known = keys.begin() + static_cast<std::ptrdiff_t>(sim::partition_point(
+                                              keys.data(), keys.size(),
+                                              [&](SentTo const& one) { return one.who < who; }));
+        if (known == keys.end() || known->who != who) {
             if (keys.size() < watched)
-                keys.emplace(who, sent->partition.partition);
-        } else if (known->second != sent->partition.partition) {
+                keys.insert(known, {who, sent->partition.partition});
+        } else if (known->partition != sent->partition.partition) {
             spread_.insert(sent->partition.topic);
         }
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {

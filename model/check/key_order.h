@@ -48,9 +48,14 @@ private:
     void judge(ReaderName const& reader, Polls const& polls, ByKey const& keys, Names const& names,
                Verdicts& verdicts) const;
 
+    struct SentTo {
+        std::pair<std::uint32_t, std::uint64_t> who;  // Producer and key.
+        std::int32_t partition{0};
+    };
+
     Readers<Polls> polls_;
-    // Of topics: where the first keys that were sent there went.
-    std::map<TopicId, std::map<std::pair<std::uint32_t, std::uint64_t>, std::int32_t>> sent_to_;
+    // Of topics: where the first keys that were sent there went; by who.
+    std::map<TopicId, std::vector<SentTo>> sent_to_;
     std::set<TopicId> spread_;  // A key went to several partitions there, or will.
     std::map<TopicId, std::int32_t> partitions_;
 };

@@ -17,6 +17,9 @@ static FetchRequest request_of(ConsumerConfig const& config)
     return request;
 }
 
+// Of no_broker: beyond all.
+static std::size_t bit_of(BrokerId broker) { return static_cast<std::uint32_t>(broker.value); }
+
 void FetchRequestManager::forget()
 {
     buffer_.clear();
@@ -52,10 +55,10 @@ void FetchRequestManager::mark_buffered(ReaderTurn const& at)
                 busy.push_back(*node);
     }
     std::sort(busy.begin(), busy.end());
-    round_.busy_leaders.clear();
+    round_.busy_leaders.reset();
     for (NodeId const node : busy)
-        round_.busy_leaders.push_back(at.metadata.view().broker_at(node));
-    std::sort(round_.busy_leaders.begin(), round_.busy_leaders.end());
+        if (std::size_t const id = bit_of(at.metadata.view().broker_at(node)); id < Round::ids)
+            round_.busy_leaders[id] = true;
 }
 
 // One fetch to every replica that has none under way, for the partitions of which nothing is
@@ -72,7 +75,6 @@ void FetchRequestManager::send_fetches(ReaderTurn const& at)
 void FetchRequestManager::find_asks(ReaderTurn const& at)
 {
     std::vector<NodeId> const& busy = round_.busy;
-    std::vector<BrokerId> const& busy_leaders = round_.busy_leaders;
     std::vector<NodeId>& targets = round_.targets;
     targets.clear();
     round_.asks.clear();
@@ -83,9 +85,8 @@ void FetchRequestManager::find_asks(ReaderTurn const& at)
         std::size_t const place = std::exchange(next, next + 1 == count ? 0 : next + 1);
         AssignedPartition& partition = partitions[place];
         // Mostly its leader has a fetch: that is seen first.
-        BrokerId const leader = partition.position.leader.leader;
-        if (leader != no_broker && partition.preferred == no_broker &&
-            std::binary_search(busy_leaders.begin(), busy_leaders.end(), leader))
+        std::size_t const leader = bit_of(partition.position.leader.leader);
+        if (leader < Round::ids && round_.busy_leaders[leader] && partition.preferred == no_broker)
             continue;
         if (!partition.fetchable() || at.env.now < partition.retry_at || partition.buffered)
             continue;

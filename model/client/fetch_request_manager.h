@@ -4,6 +4,7 @@
 // FetchRequestManager, Fetcher, FetchCollector, CompletedFetch}.
 #pragma once
 
+#include <bitset>
 #include <cstdint>
 #include <deque>
 #include <utility>
@@ -68,8 +69,10 @@ private:
     };
     // What send_fetches() writes on; kept, so that a round allocates nothing.
     struct Round {
-        std::vector<NodeId> busy;  // Not to be asked now; ascending.
-        std::vector<BrokerId> busy_leaders;
+        static constexpr std::size_t ids = 1024;
+
+        std::vector<NodeId> busy;       // Not to be asked now; ascending.
+        std::bitset<ids> busy_leaders;  // The same by broker id, of those that have a low one.
         std::vector<NodeId> targets;
         std::vector<std::pair<NodeId, std::size_t>> asks;  // Whom, for which of the positions.
         std::vector<TopicPartition> wanted;

@@ -135,7 +135,8 @@ void Cluster::after_event()
     }
     if (!engine_->running(node) && roster_.is_broker(node))
         parts_->figures.outages().disturbed(now());
-    give_observations(node);
+    if (!engine_->observations().empty())
+        give_observations(node);
     if (!engine_->notes().empty())
         tell(engine_->name_of_node(node), last.what, engine_->notes());
     // There nobody states it when a broker hears of the others.
@@ -169,8 +170,6 @@ void Cluster::keep_halt(NodeId node)
 void Cluster::give_observations(NodeId node)
 {
     std::vector<Observation> const& observations = engine_->observations();
-    if (observations.empty())
-        return;
     Parts& parts = *parts_;
     std::string const& process = engine_->name_of_node(node);
     sim::Instant const time = engine_->now();
@@ -195,7 +194,8 @@ void Cluster::give_observations(NodeId node)
         if (ear_.of_facts)
             ear_.of_facts(fact);
         parts.watches.see(observation, names_);
-        parts.ambushes.see(observation, names_, time);
+        if (parts.ambushes.any())
+            parts.ambushes.see(observation, names_, time);
     }
     check_conditions();
 }
@@ -216,8 +216,10 @@ void Cluster::happened(WorldEvent const& event)
 
 void Cluster::check_conditions()
 {
-    parts_->ambushes.spring(*engine_, parts_->script, parts_->speaker, metrics());
-    parts_->watches.check(*engine_, parts_->script, parts_->speaker, metrics());
+    if (parts_->ambushes.any())
+        parts_->ambushes.spring(*engine_, parts_->script, parts_->speaker, metrics());
+    if (!parts_->watches.is_quiet())
+        parts_->watches.check(*engine_, parts_->script, parts_->speaker, metrics());
 }
 
 void Cluster::start_admin_when_ready()

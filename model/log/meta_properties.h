@@ -17,8 +17,8 @@ namespace odradek::kafka {
 
 class MetaPropertiesFile final : public TextFile {
 public:
-    MetaPropertiesFile(std::string of, BrokerId id, DirectoryId directory)
-        : cluster(std::move(of)), node(id), id(directory)
+    MetaPropertiesFile(std::string of, BrokerId broker, DirectoryId directory)
+        : cluster(std::move(of)), node(broker), id(directory)
     {
     }
     std::string text() const override;

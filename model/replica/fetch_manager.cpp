@@ -215,14 +215,13 @@ void FetchManager::count_throttled(ReplicaContext const& at, FetchRequest const&
 void FetchManager::wake(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot)
 {
     touch(at, partitions, slot);
-    purgatory_.check(slot, partitions, hold(at), ready_);
+    if (purgatory_.watched(slot))
+        purgatory_.check(slot, partitions, hold(at), ready_);
     answer_ready(at, partitions);
 }
 
-void FetchManager::answer_ready(ReplicaContext const& at, PartitionTable& partitions)
+void FetchManager::answer_all_ready(ReplicaContext const& at, PartitionTable& partitions)
 {
-    if (ready_.empty())
-        return;
     // The answer to a fetch that arrives now may be in the making.
     FetchResponse kept = std::exchange(response_, {});
     drafted_.swap(drafted_aside_);

@@ -62,7 +62,11 @@ public:
     void touch(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
     // The same, and answers who waited for it.
     void wake(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t slot);
-    void answer_ready(ReplicaContext const& at, PartitionTable& partitions);
+    void answer_ready(ReplicaContext const& at, PartitionTable& partitions)
+    {
+        if (!ready_.empty())
+            answer_all_ready(at, partitions);
+    }
     // A replica has come into it.
     void slot_taken(std::uint32_t slot, TopicPartition partition)
     {
@@ -91,6 +95,7 @@ public:
     std::vector<Untold> untold(PartitionTable const& partitions) const;
 
 private:
+    void answer_all_ready(ReplicaContext const& at, PartitionTable& partitions);
     void begin_response();
     // What one request has come to while its partitions are read.
     struct Reading {

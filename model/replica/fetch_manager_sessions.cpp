@@ -45,10 +45,11 @@ FetchManager::Arrival FetchManager::arrive_in_session(ReplicaContext const& at,
 // What was drafted for a fetch that then waited has left its room.
 void FetchManager::begin_response()
 {
-    std::vector<FetchPartitionResponse> room = std::move(response_.partitions);
-    room.clear();
-    response_ = {};
-    response_.partitions = std::move(room);
+    auto& [error, session, partitions, throttle_time] = response_;
+    error = Error::none;
+    session = no_fetch_session;
+    partitions.clear();
+    throttle_time = {};
 }
 
 // Only what may have something to tell is read, in the order of its turns; the rest would be read
@@ -61,11 +62,12 @@ FetchManager::Reading FetchManager::read_session(ReplicaContext const& at,
 {
     begin_response();
     sessions_.take_attention(index, drafted_);
-    response_.partitions.resize(drafted_.size());
+    response_.partitions.reserve(drafted_.size());
     Reading reading = begin_reading(at, fetch, listener);
-    for (std::size_t i = 0; i < drafted_.size(); ++i) {
-        SessionPartition const& part = sessions_[index].parts[drafted_[i]];
-        read_one(at, partitions, part.asked, part.slot, reading, response_.partitions[i]);
+    for (std::uint32_t const drafted : drafted_) {
+        SessionPartition const& part = sessions_[index].parts[drafted];
+        read_one(at, partitions, part.asked, part.slot, reading,
+                 response_.partitions.emplace_back());
     }
     return reading;
 }

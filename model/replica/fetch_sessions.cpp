@@ -223,18 +223,22 @@ void FetchSessions::drop(Env const& env, Index index, std::uint32_t part,
 
 void FetchSessions::keep(Index index, std::uint32_t part)
 {
-    if (!std::exchange(sessions_[index].parts[part].attended, true))
-        sessions_[index].attention.push_back(part);
+    FetchSession& session = sessions_[index];
+    if (!std::exchange(session.parts[part].attended, true))
+        session.attention.push_back(part);
 }
 
 void FetchSessions::take_attention(Index index, std::vector<std::uint32_t>& taken)
 {
     FetchSession& session = sessions_[index];
     taken.clear();
-    std::swap(taken, session.attention);
-    for (std::uint32_t const part : taken)
-        session.parts[part].attended = false;
-    std::erase_if(taken, [&](std::uint32_t part) { return !session.parts[part].in_use; });
+    for (std::uint32_t const number : session.attention) {
+        SessionPartition& part = session.parts[number];
+        part.attended = false;
+        if (part.in_use)
+            taken.push_back(number);
+    }
+    session.attention.clear();
     if (taken.size() > 1)
         std::sort(taken.begin(), taken.end(), [&](std::uint32_t a, std::uint32_t b) {
             return session.parts[a].turn < session.parts[b].turn;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "model/replica/partition.h"
@@ -24,10 +25,14 @@ public:
     Partition const* find(TopicPartition partition) const;
     // Slots are numbered from 0; one may be free.
     std::uint32_t slots() const { return static_cast<std::uint32_t>(slots_.size()); }
-    Partition* at(std::uint32_t slot) { return slots_[slot] ? &*slots_[slot] : nullptr; }
+    Partition* at(std::uint32_t slot)
+    {
+        return const_cast<Partition*>(std::as_const(*this).at(slot));
+    }
     Partition const* at(std::uint32_t slot) const
     {
-        return slots_[slot] ? &*slots_[slot] : nullptr;
+        std::optional<Partition> const& hosted = slots_[slot];
+        return hosted ? &*hosted : nullptr;
     }
     // Calls visit(TopicPartition) for each, by slot, and looks at none of them.
     template <class Visit>

@@ -30,6 +30,7 @@ class Ambushes {
 public:
     // None, until they are laid. The chaos outlives them.
     void lay(Chaos const& chaos, std::uint32_t first_fault, sim::Chance& chance);
+    bool any() const { return !ambushes_.empty(); }
 
     // What was before the time of one has come does not count for it.
     void see(Observation const& fact, Names const& names, sim::Instant now);

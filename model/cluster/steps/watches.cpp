@@ -47,8 +47,9 @@ void Watches::see(WorldEvent const& event)
 void Watches::check(Engine& engine, Script& script, std::optional<NodeId> there,
                     MetricSource const& metrics)
 {
-    if (!std::exchange(has_news_, false) && only_events_)
+    if (is_quiet())
         return;
+    has_news_ = false;
     sim::Instant const now = engine.now();
     for (auto& [step, condition] : awaited_) {
         if (script.timeline().waits_for_condition(step) && condition.became_true(now, metrics))

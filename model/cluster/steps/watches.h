@@ -31,6 +31,8 @@ public:
             show(fact, names);
     }
     void see(WorldEvent const& event);
+    // check() would do nothing.
+    bool is_quiet() const { return only_events_ && !has_news_; }
     // Something has changed. `there`: whose doing it was.
     void check(Engine& engine, Script& script, std::optional<NodeId> there,
                MetricSource const& metrics);
