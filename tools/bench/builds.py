@@ -61,7 +61,7 @@ def bench_of(root: pathlib.Path, target: str) -> pathlib.Path:
 
 
 def engine_of(root: pathlib.Path) -> pathlib.Path:
-    return bench_of(root, "engine_bench_O2")
+    return bench_of(root, "engine_bench_O3")
 
 
 def ns3() -> pathlib.Path | None:

@@ -2,7 +2,7 @@
 # program names.
 
 if benchmark_dep.found()
-  # All of sim/, so that what is measured is built alike; the linker takes what a program needs.
+  # With all of sim/ as one file, as tools/odradek builds it.
   foreach row : [
     ['chance', files('chance_bench.cpp')],
     ['engine', files('engine_bench.cpp')],
@@ -12,11 +12,11 @@ if benchmark_dep.found()
     foreach level : ['2', '3']
       benchmark(row[0] + '-O' + level,
         executable(row[0] + '_bench_O' + level,
-          row[1], sim_sources,
+          sim_sources, row[1],
           include_directories: include_directories('../..'),
           dependencies: [benchmark_dep, fmt_dep, dl_dep],
           implicit_include_directories: false,
-          override_options: ['optimization=' + level],
+          override_options: ['optimization=' + level, 'unity=on', 'unity_size=1000'],
           build_by_default: false,
         ),
         timeout: 600,
