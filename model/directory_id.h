@@ -31,7 +31,8 @@ std::string to_string(DirectoryId directory);
 
 // How messages and records that hold one are printed, digested and measured (sim/describe.h).
 inline void print_to(std::string& out, DirectoryId directory) { out += to_string(directory); }
-inline void add_to(sim::Digest& digest, DirectoryId directory)
+template <class Sum>
+void add_to(Sum& digest, DirectoryId directory)
 {
     digest.add(directory.most);
     digest.add(directory.least);

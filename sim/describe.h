@@ -146,9 +146,9 @@ std::string print(T const& value)
     return out;
 }
 
-// -- Digest: every field, in order.
-template <class T>
-void add_to(Digest& digest, T const& value)
+// -- Digest: every field, in order. `Sum` is a Digest or a Fingerprint.
+template <class Sum, class T>
+void add_to(Sum& digest, T const& value)
 {
     if constexpr (Described<T>)
         describe_fields(value, [&](char const*, auto const& field) { add_to(digest, field); });

@@ -10,6 +10,26 @@
 
 namespace odradek::sim {
 
+// Gives them to what takes words: how many they are, then eight at a time.
+template <class Sum>
+void add_bytes(Sum& sum, std::string_view bytes)
+{
+    sum.add(bytes.size());
+    std::uint64_t word = 0;
+    int shift = 0;
+    for (char const c : bytes) {
+        word |= std::uint64_t{static_cast<unsigned char>(c)} << shift;
+        shift += 8;
+        if (shift == 64) {
+            sum.add(word);
+            word = 0;
+            shift = 0;
+        }
+    }
+    if (shift != 0)
+        sum.add(word);
+}
+
 class Digest {
 public:
     [[gnu::always_inline]] void add(std::uint64_t word)
@@ -17,23 +37,7 @@ public:
         low_ = fold(low_ ^ word, 0x9e3779b97f4a7c15);
         high_ = fold(high_ + word, 0xd6e8feb86659fd93);
     }
-    void add(std::string_view bytes)
-    {
-        add(bytes.size());
-        std::uint64_t word = 0;
-        int shift = 0;
-        for (char const c : bytes) {
-            word |= std::uint64_t{static_cast<unsigned char>(c)} << shift;
-            shift += 8;
-            if (shift == 64) {
-                add(word);
-                word = 0;
-                shift = 0;
-            }
-        }
-        if (shift != 0)
-            add(word);
-    }
+    void add(std::string_view bytes) { add_bytes(*this, bytes); }
 
     std::uint64_t low() const { return low_; }
     std::uint64_t high() const { return high_; }

@@ -1,5 +1,9 @@
 #include "model/messages/any.h"
 
+#include <type_traits>
+
+#include "sim/fingerprint.h"
+
 #include "sim/describe.h"
 
 namespace odradek::kafka {
@@ -24,6 +28,36 @@ static constexpr bool have_answers(sim::Kinds<Each...>)
 }
 static_assert(have_answers(AllMessages{}));
 
+template <class One>
+static std::uint64_t fields_of(One const& message)
+{
+    sim::Fingerprint fingerprint;
+    fingerprint.add(sim::kind_id<One>);
+    sim::add_to(fingerprint, message);
+    return fingerprint.word();
+}
+
+// Nearly all messages of a run are these four: no call is made for their fields.
+template <class One>
+static constexpr bool is_frequent =
+    std::is_same_v<One, FetchRequest> || std::is_same_v<One, FetchResponse> ||
+    std::is_same_v<One, ProduceRequest> || std::is_same_v<One, ProduceResponse>;
+
+template <class One>
+[[gnu::flatten]] static std::uint64_t fields_of_frequent(One const& message)
+{
+    return fields_of(message);
+}
+
+template <class One>
+static std::uint64_t fingerprint_of(One const& message)
+{
+    if constexpr (is_frequent<One>)
+        return fields_of_frequent(message);
+    else
+        return fields_of(message);
+}
+
 sim::Kind const& Message::kind(std::uint32_t id) { return AllMessages::find(id); }
 
 char const* name_of(Message const& message)
@@ -38,14 +72,7 @@ std::uint64_t wire_size(Message const& message)
 
 void add_to(sim::Digest& digest, Message const& message)
 {
-    digest.add(message.index());
-    visit(
-        [&](auto const& m) {
-            sim::Digest at_hand = digest;  // No field can be it, so it stays in registers.
-            sim::add_to(at_hand, m);
-            digest = at_hand;
-        },
-        message);
+    digest.add(visit([](auto const& m) { return fingerprint_of(m); }, message));
 }
 
 }  // namespace odradek::kafka

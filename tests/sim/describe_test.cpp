@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+#include "sim/fingerprint.h"
+
 #include "sim/property.h"
 #include "sim/ref.h"
 
@@ -49,6 +51,13 @@ Digest digest_of(Parcel const& parcel)
     return digest;
 }
 
+std::uint64_t fingerprint_of(Parcel const& parcel)
+{
+    Fingerprint fingerprint;
+    add_to(fingerprint, parcel);
+    return fingerprint.word();
+}
+
 TEST_CASE("a described struct is printed with the names of its fields")
 {
     Parcel parcel;
@@ -62,7 +71,7 @@ TEST_CASE("a described struct is printed with the names of its fields")
     CHECK(std::string(describe_name(&parcel)) == "Parcel");
 }
 
-TEST_CASE("every field counts in the digest, absent is not zero")
+TEST_CASE("every field counts in the digest and in a fingerprint, absent is not zero")
 {
     Digest const plain = digest_of({});
     CHECK(digest_of({}) == plain);
@@ -76,6 +85,7 @@ TEST_CASE("every field counts in the digest, absent is not zero")
     SUBCASE("stamp") { parcel.stamp = share<Stamp>(0); }
     SUBCASE("posted") { parcel.posted = {}; }
     CHECK(digest_of(parcel) != plain);
+    CHECK(fingerprint_of(parcel) != fingerprint_of({}));
     CHECK(plain.text().size() == 32);
 }
 
