@@ -14,11 +14,11 @@ import tempfile
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
-# 20,000 batches in one partition.
+# 90,000 batches in one partition.
 LONG = ["run", str(HERE / "quiet.json"), "--format", "json",
         "--set", "/topics/orders/partitions=1",
         "--set", "/workloads/payments/config/batch.size=1",
-        "--set", "/workloads/payments/rate=500/s", "--set", "/run/duration=40s"]
+        "--set", "/workloads/payments/rate=500/s", "--set", "/run/duration=180s"]
 
 
 class Shelf(unittest.TestCase):
