@@ -1,5 +1,5 @@
-// Many words as one, for a digest (digest.h): a message has forty fields, and each takes a quarter
-// of the work here. Two lists of words that differ in one place never have the same fingerprint.
+// Many words as one, for a digest (digest.h): a message has dozens of fields, and here each takes
+// one multiplication. Two lists of words that differ in one place never have the same fingerprint.
 #pragma once
 
 #include <bit>

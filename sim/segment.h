@@ -59,7 +59,7 @@ public:
         if (free_ == SegmentList::nil)
             grow();
         std::uint32_t const place = std::exchange(free_, pool_[free_].next);
-        static constexpr Segment fresh;  // One that is made here would have to be waited for.
+        static constexpr Segment fresh;  // A copy of a new one would wait for its parts.
         pool_[place] = fresh;
         return place;
     }
