@@ -298,14 +298,9 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none) {
-        by_path_.erase(by_path_.begin() + place_of(file.path()).index);
-        PathPlace const place = place_of(path);
+        by_path_.erase(file.path(), files_);
         file.rename(std::string(path));
-        auto const at = by_path_.begin() + place.index;
-        if (place.file)
-            at->file = id;  // Instead of one that was removed.
-        else
-            by_path_.insert(at, {place.hash, id});
+        by_path_.put(id, files_);  // Perhaps instead of one that was removed.
         renamed_ = true;
         changed(now, id);
         enter(id, false);

@@ -37,6 +37,7 @@
 #include "sim/id.h"
 #include "sim/long_list.h"
 #include "sim/page_cache.h"
+#include "sim/path_index.h"
 #include "sim/ratio.h"
 #include "sim/ref.h"
 #include "sim/time.h"
@@ -185,6 +186,8 @@ public:
     std::uint64_t size(FileId file) const;  // Bytes, in the page cache.
     // What a process reads back: the page cache's view, in order.
     LongList<Extent> const& extents(FileId file) const;
+    // False: none of those is torn.
+    bool may_be_torn(FileId id) const { return file(id).may_be_torn(); }
     // Of those; false where there is no such extent.
     bool is_torn(FileId id, std::size_t extent) const
     {
@@ -271,11 +274,6 @@ public:
     std::optional<FileId> first_difference() const;
 
 private:
-    // Paths of one disk are long and alike, and lie all over memory: their hashes are searched.
-    struct Listed {
-        std::uint32_t hash;
-        FileId file;
-    };
     // A flush under way: the file's first `changes` changes are durable at `at`.
     struct Flush {
         Instant at;
@@ -362,13 +360,6 @@ private:
     void note_new_name(FileId id);
     void free_path(std::string_view path);
     void list_paths();
-    // Where in by_path_ that path is, or would be.
-    struct PathPlace {
-        std::ptrdiff_t index;
-        std::uint32_t hash;
-        std::optional<FileId> file;
-    };
-    PathPlace place_of(std::string_view path) const;
     std::uint64_t journal_end() const { return journal_begin_ + journal_.size(); }
     void force_journal(std::uint64_t end);
     Instant due(Dirty const& dirty) const;
@@ -382,7 +373,7 @@ private:
     DiskQuality quality_;
     BackendOwner backend_;
     Chunks<CachedFile> files_;        // Indexed by FileId.
-    std::vector<Listed> by_path_;     // By hash, then path; of two with one path that which exists.
+    PathIndex by_path_;               // Of two files with one path it has that which exists.
     std::vector<NewName> new_names_;  // In the order in which they were made.
     bool renamed_{false};             // Some file was, since the last power loss.
     std::uint64_t used_{0};           // Bytes of all files in the page cache.

@@ -31,6 +31,7 @@ sim_sources = files(
   'packing.cpp',
   'page_cache.cpp',
   'parked.cpp',
+  'path_index.cpp',
   'plugin_backend.cpp',
   'posix_backend.cpp',
   'posix_directory.cpp',

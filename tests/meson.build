@@ -38,6 +38,7 @@ sim_tests = files(
   'sim/network_life_test.cpp',
   'sim/network_test.cpp',
   'sim/page_cache_test.cpp',
+  'sim/path_index_test.cpp',
   'sim/posix_backend_test.cpp',
   'sim/posix_verify_test.cpp',
   'sim/queue_test.cpp',
