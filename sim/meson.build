@@ -39,6 +39,7 @@ sim_sources = files(
   'posix_verify.cpp',
   'posix_window.cpp',
   'queue.cpp',
+  'retransmission.cpp',
   'shelf.cpp',
   'story.cpp',
   'tcp.cpp',

@@ -100,7 +100,7 @@ void RelayLane::forget_all()
 
 void RelayLane::retry_later(sim::Instant now) { retry_at_ = now + tcp.retransmit_after(retries_); }
 
-// As Network::on_retransmission() in sim/tcp.cpp has it.
+// As Network::on_retransmission() in sim/retransmission.cpp has it.
 void RelayLane::retry(sim::Instant now)
 {
     retry_at_.reset();
