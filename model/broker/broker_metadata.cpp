@@ -10,6 +10,7 @@
 #include "model/client_quota_entity.h"
 #include "model/config/keys.h"
 #include "model/config/reconfiguration.h"
+#include "model/search_near.h"
 #include "model/words/broker.h"
 
 namespace odradek::kafka {
@@ -76,7 +77,8 @@ struct Broker::MetadataPublisher {
         if (!delta.brokers.empty())
             publish_brokers(delta.brokers);
         publish_partitions(delta);
-        publish_configs(delta.configs);
+        if (!delta.configs.empty())
+            publish_configs(delta.configs);
         for (TopicId const deleted : delta.topics_deleted)
             replicas.on_topic_deleted(deleted);
     }
@@ -116,6 +118,7 @@ private:
     std::vector<PartitionState> states_of(std::vector<TopicPartition> const& partitions) const
     {
         std::vector<PartitionState> states;
+        states.reserve(partitions.size());
         std::optional<TopicView> topic;  // Of the last partition, with its configuration.
         sim::Ref<TopicConfig> config;
         for (TopicPartition const partition : partitions) {
@@ -132,21 +135,36 @@ private:
         return states;
     }
 
-    // What has changed of those that are here or are to be, and perhaps of others: of ours and the
-    // delta's the fewer are looked at.
-    std::vector<TopicPartition> of_interest(MetadataDelta const& delta) const
+    // Those that are here or are to be, ascending.
+    std::vector<TopicPartition> own_partitions() const
     {
-        if (delta.partitions.size() <= replicas.partitions().slots())
-            return delta.partitions;
+        PartitionTable const& table = replicas.partitions();
         std::vector<TopicPartition> own = image.replicas_of(self).list();
-        for_each_replica([&](TopicPartition const partition) { own.push_back(partition); });
-        std::erase_if(own, [&](TopicPartition partition) {
-            return partition < delta.partitions.front() || delta.partitions.back() < partition;
+        auto const here = std::count_if(own.begin(), own.end(), [&](TopicPartition partition) {
+            return table.slot_of(partition) != PartitionTable::none;
         });
+        if (static_cast<std::size_t>(here) == table.size())
+            return own;
+        for_each_replica([&](TopicPartition const partition) { own.push_back(partition); });
         std::sort(own.begin(), own.end());
         own.erase(std::unique(own.begin(), own.end()), own.end());
-        std::erase_if(own, [&](TopicPartition partition) { return !delta.changes(partition); });
         return own;
+    }
+
+    // What has changed of those; where little has, of others too.
+    std::vector<TopicPartition> of_interest(MetadataDelta const& delta) const
+    {
+        std::vector<TopicPartition> const& changed = delta.partitions;
+        if (changed.size() <= replicas.partitions().size() / 8)
+            return changed;
+        std::vector<TopicPartition> both;
+        std::size_t at = 0;
+        for (TopicPartition const own : own_partitions()) {
+            at = search_from(changed, at, [own](TopicPartition one) { return one < own; });
+            if (at < changed.size() && changed[at] == own)
+                both.push_back(own);
+        }
+        return both;
     }
 
     void publish_partitions(MetadataDelta const& delta)

@@ -17,7 +17,13 @@ std::int64_t to_millis(Instant wall) { return wall.ns / 1'000'000; }
 
 std::string LogSegment::path(PartitionName const& directory, Offset base, std::string_view suffix)
 {
-    return fmt::format("{}/{:020}{}", directory.text, base.value, suffix);
+    constexpr std::size_t digits = 20;
+    fmt::format_int const number(base.value);
+    std::string made;
+    made.reserve(directory.text.size() + 1 + digits + suffix.size());
+    made.append(directory.text).append(1, '/').append(digits - number.size(), '0');
+    made.append(number.data(), number.size()).append(suffix);
+    return made;
 }
 
 std::string_view to_string(SegmentSuffix suffix)

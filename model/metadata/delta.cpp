@@ -1,5 +1,7 @@
 // What records change, for whoever follows an image from batch to batch.
 #include <algorithm>
+#include <bit>
+#include <utility>
 #include <vector>
 
 #include "model/metadata/image.h"
@@ -15,6 +17,28 @@ void insert_sorted(std::vector<T>& list, T const& value)
     auto const at = std::lower_bound(list.begin(), list.end(), value);
     if (at == list.end() || *at != value)
         list.insert(at, value);
+}
+
+// Ascending and each once, in time that grows as they do: a bit for each partition of a topic.
+void sort_by_marks(std::vector<TopicPartition>& partitions)
+{
+    constexpr std::size_t bits = 64;
+    std::vector<std::vector<std::uint64_t>> topics;
+    for (TopicPartition const id : partitions) {
+        auto const number = static_cast<std::size_t>(id.partition);
+        if (topics.size() <= id.topic.value)
+            topics.resize(id.topic.value + std::size_t{1});
+        std::vector<std::uint64_t>& marks = topics[id.topic.value];
+        if (marks.size() <= number / bits)
+            marks.resize(number / bits + 1);
+        marks[number / bits] |= std::uint64_t{1} << number % bits;
+    }
+    partitions.clear();
+    for (std::uint32_t topic = 0; topic < topics.size(); ++topic)
+        for (std::size_t word = 0; word < topics[topic].size(); ++word)
+            for (std::uint64_t left = topics[topic][word]; left != 0; left &= left - 1)
+                partitions.push_back({TopicId{topic}, static_cast<std::int32_t>(word * bits) +
+                                                          std::countr_zero(left)});
 }
 
 }  // namespace
@@ -41,8 +65,14 @@ void MetadataDelta::add(TopicPartition partition)
 void MetadataDelta::put_in_order()
 {
     gathers = false;
-    if (!std::is_sorted(partitions.begin(), partitions.end()))
+    if (std::exchange(came_in_order, 0) == partitions.size())
+        return;
+    constexpr std::size_t many = 256;
+    if (!std::is_sorted(partitions.begin(), partitions.end())) {
+        if (partitions.size() >= many)
+            return sort_by_marks(partitions);
         std::sort(partitions.begin(), partitions.end());
+    }
     partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
 }
 
@@ -84,6 +114,9 @@ void MetadataDelta::add(RecordBatch const& batch)
     Collect collect{*this};
     for (std::uint32_t const place : contents.others)
         std::visit(collect, contents.records[place]);
+    if (came_in_order == partitions.size() && (partitions.empty() || contents.partitions.empty() ||
+                                               partitions.back() < contents.partitions.front()))
+        came_in_order += contents.partitions.size();
     partitions.insert(partitions.end(), contents.partitions.begin(), contents.partitions.end());
     if (!gathers)
         put_in_order();

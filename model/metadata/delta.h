@@ -1,6 +1,7 @@
 // What brokers are told of the metadata: not the image alone, but where it changed.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,7 @@ struct MetadataDelta {
     // Until put_in_order() `partitions` are as they came, some of them twice: for who adds a
     // hundred batches before anybody looks.
     bool gathers{false};
+    std::size_t came_in_order{0};  // So many of the first of them; more may have.
 
     bool empty() const;
     bool changes(TopicPartition partition) const;

@@ -12,34 +12,45 @@ LogCheckpoints::LogCheckpoints(std::size_t directories)
       cleaned_{&LogDirectory::cleaned, {}}
 {
     for (Written* const kind : {&high_watermarks_, &recovery_points_, &log_starts_, &cleaned_})
-        kind->entries.resize(directories);
+        kind->contents.resize(directories);
 }
 
 void LogCheckpoints::write(Written& before, LogDirs const& dirs, PartitionTable const& partitions,
                            OffsetOf offset_of, Out& out)
 {
-    std::vector<std::vector<OffsetCheckpoint::Entry>> entries(dirs.all().size());
-    for (std::size_t i = 0; i < entries.size(); ++i)
-        entries[i].reserve(before.entries[i].size());
+    // Mostly nothing is written; then no name is looked at.
+    struct Line {
+        TopicPartition partition;
+        Offset offset;
+        Log const* log;
+    };
+    std::vector<std::vector<Line>> of_directory(dirs.all().size());
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
         if (Partition const* const partition = partitions.at(slot))
             if (std::optional<Offset> const offset = offset_of(*partition))
-                entries[partition->log().files().directory].push_back(
-                    {partition->id(), *offset, partition->log().shared_name()});
-    auto const ascends = [](auto const& a, auto const& b) { return a.partition < b.partition; };
-    auto const same = [](auto const& a, auto const& b) {
+                of_directory[partition->log().files().directory].push_back(
+                    {partition->id(), *offset, &partition->log()});
+    auto const ascends = [](Line const& a, Line const& b) { return a.partition < b.partition; };
+    auto const same = [](Line const& a, OffsetCheckpoint::Entry const& b) {
         return a.partition == b.partition && a.offset == b.offset;
     };
-    for (std::uint32_t i = 0; i < entries.size(); ++i) {
+    for (std::uint32_t i = 0; i < of_directory.size(); ++i) {
         if (!dirs[i].online)
             continue;
-        std::vector<OffsetCheckpoint::Entry>& last = before.entries[i];
-        if (!std::is_sorted(entries[i].begin(), entries[i].end(), ascends))
-            std::sort(entries[i].begin(), entries[i].end(), ascends);
-        if (std::equal(entries[i].begin(), entries[i].end(), last.begin(), last.end(), same))
+        std::vector<Line>& lines = of_directory[i];
+        if (!std::is_sorted(lines.begin(), lines.end(), ascends))
+            std::sort(lines.begin(), lines.end(), ascends);
+        sim::Ref<OffsetCheckpoint>& last = before.contents[i];
+        if (last ? std::equal(lines.begin(), lines.end(), last->entries.begin(),
+                              last->entries.end(), same)
+                 : lines.empty())
             continue;
-        out.replace(dirs[i].*before.file, sim::share<OffsetCheckpoint>(entries[i]));
-        last = std::move(entries[i]);
+        std::vector<OffsetCheckpoint::Entry> entries;
+        entries.reserve(lines.size());
+        for (Line const& line : lines)
+            entries.push_back({line.partition, line.offset, line.log->shared_name()});
+        last = sim::share<OffsetCheckpoint>(std::move(entries));
+        out.replace(dirs[i].*before.file, last);
     }
 }
 

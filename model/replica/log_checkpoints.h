@@ -31,7 +31,7 @@ private:
     // One kind of file: as it was last written, by directory.
     struct Written {
         sim::FileId LogDirectory::*file;
-        std::vector<std::vector<OffsetCheckpoint::Entry>> entries;
+        std::vector<sim::Ref<OffsetCheckpoint>> contents;  // Null: not yet.
     };
     // Nothing: the file says nothing of that replica.
     using OffsetOf = std::optional<Offset> (*)(Partition const&);

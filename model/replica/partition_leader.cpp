@@ -351,16 +351,21 @@ Partition::Changed Partition::check_isr(ReplicaContext const& at)
     auto* const role = std::get_if<LeaderRole>(&role_);
     if (role == nullptr || role->pending || role->isr.size() <= 1)
         return changed;
+    auto const stays = [&](BrokerId broker) {
+        RemoteReplica const* const remote = role->find(broker);
+        return broker == at.self ||
+               (remote != nullptr &&
+                is_caught_up(*remote, log_.end(), at.env.wall, at.config.replica_lag_time_max));
+    };
+    if (std::all_of(role->isr.begin(), role->isr.end(), stays))
+        return changed;
     std::vector<BrokerId> isr;
     for (BrokerId const broker : role->isr) {
-        RemoteReplica const* const remote = broker == at.self ? nullptr : role->find(broker);
-        bool const stays = broker == at.self ||
-                           (remote != nullptr && is_caught_up(*remote, log_.end(), at.env.wall,
-                                                              at.config.replica_lag_time_max));
-        if (stays) {
+        if (stays(broker)) {
             isr.push_back(broker);
             continue;
         }
+        RemoteReplica const* const remote = role->find(broker);
         words::FellBehind fact{.partition = name(),
                                .broker = broker,
                                .is_replica = remote != nullptr,
@@ -373,8 +378,6 @@ Partition::Changed Partition::check_isr(ReplicaContext const& at)
         }
         at.out.note(fact);
     }
-    if (isr.size() == role->isr.size())
-        return changed;
     at.out.note(words::ProposesIsr{.partition = name(), .from = role->isr, .to = isr});
     propose(at, IsrProposal::Kind::shrink, isr);
     changed.isr_wanted = true;

@@ -23,6 +23,7 @@ public:
     std::uint32_t slot_of(TopicPartition partition) const { return index_.find(partition); }
     Partition* find(TopicPartition partition);
     Partition const* find(TopicPartition partition) const;
+    std::size_t size() const { return slots_.size() - free_.size(); }
     // Slots are numbered from 0; one may be free.
     std::uint32_t slots() const { return static_cast<std::uint32_t>(slots_.size()); }
     Partition* at(std::uint32_t slot)

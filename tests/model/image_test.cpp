@@ -1,9 +1,12 @@
 #include "model/metadata/image.h"
 #include "model/metadata/image_records.h"
 
+#include <set>
+
 #include <doctest/doctest.h>
 
 #include "sim/ensure.h"
+#include "sim/words.h"
 
 namespace odradek::tests::image_test {
 
@@ -231,6 +234,39 @@ TEST_CASE("image: a delta lists what the batches changed, once and in order")
     MetadataDelta idle;
     image.apply(*batch(Offset{10}, {NoOpRecord{}}), &idle);
     CHECK(idle.empty());
+}
+
+TEST_CASE("image: a delta that gathers has each partition once, however its batches follow")
+{
+    for (int const second : {0, 1, 2}) {
+        MetadataDelta delta;
+        delta.gathers = true;
+        delta.add(*batch(Offset{0}, {change(1, 1)}));
+        delta.add(*batch(Offset{1}, {change(1, second), change(1, 3)}));
+        delta.add(*batch(Offset{3}, {change(2, 0)}));
+        delta.put_in_order();
+        std::set<TopicPartition> const expected{
+            {TopicId{1}, 1}, {TopicId{1}, second}, {TopicId{1}, 3}, {TopicId{2}, 0}};
+        CHECK(delta.partitions == std::vector(expected.begin(), expected.end()));
+    }
+}
+
+TEST_CASE("image: what a delta has gathered is put in order and listed once, few or many")
+{
+    for (int const count : {10, 5000}) {
+        MetadataDelta delta;
+        delta.gathers = true;
+        std::set<TopicPartition> expected;
+        sim::Words words(1);
+        for (int i = 0; i < count; ++i) {
+            TopicId const topic{static_cast<std::uint32_t>(1 + 3 * words.below(4))};
+            TopicPartition const id{topic, static_cast<std::int32_t>(words.below(1000))};
+            delta.add(id);
+            expected.insert(id);
+        }
+        delta.put_in_order();
+        CHECK(delta.partitions == std::vector(expected.begin(), expected.end()));
+    }
 }
 
 TEST_CASE("image: a delta stays in order however the partitions of its batches overlap")

@@ -81,7 +81,8 @@ void OutageFigures::see(sim::Instant now, Observation const& fact)
 {
     auto const changed = [&](TopicPartition partition) {
         changed_at_ = now;
-        changed_.push_back(partition);
+        if (changed_.empty() || changed_.back() != partition)
+            changed_.push_back(partition);
     };
     if (auto const* const change = get_if<PartitionChanged>(&fact)) {
         OfPartition& of = partitions_[change->partition];
