@@ -132,6 +132,11 @@ public:
     }
     // The same where nothing is drawn: at most so many from that place on. May be none.
     Run run_alike(std::size_t ahead, std::uint64_t most) const;
+    // No record is due by then. False: peek() has to tell.
+    bool next_is_after(Instant time) const
+    {
+        return shape_ && (!drawn_.empty() || (!draws_ && !draws_gaps())) && due(0) > time;
+    }
     // So many from the next one on have their draws.
     std::size_t drawn() const { return drawn_.size(); }
     // All records are of one topic and one size; known once a record was looked at.

@@ -194,7 +194,7 @@ bool Producer::catch_up(Env const& env, Out& out)
     bool any = false;
     for (;;) {
         if (!call_) {
-            if (!may_call_send(env, out))
+            if (!may_call_send(env, out) || arrivals_.next_is_after(env.now))
                 return any;
             Call& call = call_.emplace(Call{});
             bool const called = arrivals_.peek(env, 0, call.record) && call.record.due <= env.now;
