@@ -80,6 +80,7 @@ model_sources = [
   'check/replication.cpp',
   'check/resets.cpp',
   'check/run_history.cpp',
+  'check/send_order.cpp',
   'check/sequences.cpp',
   'check/sessions.cpp',
   'check/storage.cpp',

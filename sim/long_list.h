@@ -34,6 +34,18 @@ public:
     LongList(std::vector<T> items) : recent_(std::move(items)) {}
     LongList(std::initializer_list<T> items) : recent_(items) {}
     operator std::vector<T>() const { return {begin(), end()}; }
+    // Of each item of another list the one blob that it has. What is packed of them stays so.
+    template <class Item>
+    static LongList blobs_of(LongList<Item> const& items, T Item::*blob)
+    {
+        LongList list;
+        if (items.older_)
+            list.older_.get().share_blobs_of(*items.older_);
+        auto reader = items.one_by_one();
+        for (std::size_t index = list.put_away(); index < reader.size(); ++index)
+            list.push_back(reader[index].*blob);
+        return list;
+    }
 
     // -- Looking. What is unpacked for it stays so until let_go(), or until the list has grown.
     std::size_t size() const { return put_away() + recent_.size(); }
@@ -109,6 +121,9 @@ public:
     }
 
 private:
+    template <class Item>
+    friend class LongList;
+
     [[gnu::noinline]] T& look_back(std::size_t index, bool changes) const
     {
         return older_->at(index, changes);

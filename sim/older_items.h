@@ -59,6 +59,22 @@ public:
         return static_cast<std::size_t>(parting.first - packs_.begin()) << bits_;
     }
 
+    // An empty list of blobs begins with the packs of one that has a blob in each item, up to the
+    // first that was changed.
+    template <class Item>
+    void share_blobs_of(OlderItems<Item> const& other)
+    {
+        bits_ = other.bits_;
+        for (auto const& pack : other.packs_) {
+            if (pack.open && pack.open->changed)
+                break;
+            ENSURE(pack.packed.blobs && pack.packed.blobs->size() == pack_size(),
+                   "blobs are shared with a list that has one in each item");
+            packs_.push_back({{{}, pack.packed.blobs}, {}});
+        }
+        size_ = packs_.size() << bits_;
+    }
+
     // Takes whole packs from the front of `items`, and leaves it at least so many. What nobody has
     // looked at since the last time is closed.
     void take_from(std::vector<T>& items, std::size_t left)
@@ -98,6 +114,9 @@ public:
     }
 
 private:
+    template <class Item>
+    friend class OlderItems;
+
     struct Open {
         std::vector<T> items;
         std::uint64_t looked_at{0};

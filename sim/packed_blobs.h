@@ -20,6 +20,8 @@ public:
     // Some may be null. Of none it is null. `like`: another pack of the list, if there is one.
     static Ref<PackedBlobs> of(std::span<Blob const* const> blobs, PackedBlobs const* like);
 
+    std::size_t size() const { return count_; }
+
     // From the first on.
     class Reader {
     public:

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/check/fates.h"
+#include "model/check/send_order.h"
 #include "model/observations/clients.h"
 #include "model/observations/controller.h"
 #include "model/observations/replicas.h"
@@ -71,7 +72,8 @@ private:
     // `leader`: as its log is in the end; null when nobody leads.
     void settle(Partition const& partition, TopicPartition id, Send const& send,
                 ReplicaEnd const* leader);
-    void judge_order(TopicPartition id, ReplicaEnd const& leader, Moment now);
+    // The judge's own read of a partition, in the end.
+    void read_all(ReplicaEnd const& leader, Moment now, SendOrder& order);
 };
 
 void ClientHistory::see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts)
@@ -95,13 +97,18 @@ ClientHistory::OfClient& ClientHistory::of_client(Partition& partition, std::uin
     return *partition.clients.insert(at, OfClient{client, {}, 0});
 }
 
-ClientHistory::Send const* ClientHistory::look_up(Partition& partition,
-                                                  BatchIdentity const& identity)
+ClientHistory::Send const* ClientHistory::look_up(OfClient& known, BatchIdentity const& identity)
 {
-    OfClient& known = of_client(partition, identity.client);
+    // Mostly it is the one that was looked for last, or the next.
+    std::size_t const size = known.sends.size();
+    for (std::size_t near = known.found; near < std::min(known.found + 2, size); ++near)
+        if (Send const& send = known.sends[near]; send.identity == identity) {
+            known.found = near;
+            return &send;
+        }
     std::size_t const at = search_from(known.sends, known.found,
                                        [&](Send const& send) { return send.identity < identity; });
-    if (at == known.sends.size() || known.sends[at].identity != identity)
+    if (at == size || known.sends[at].identity != identity)
         return nullptr;
     known.found = at;
     return &known.sends[at];
@@ -109,10 +116,8 @@ ClientHistory::Send const* ClientHistory::look_up(Partition& partition,
 
 ClientHistory::Send* ClientHistory::find(Partition& partition, BatchIdentity const& identity)
 {
-    if (look_up(partition, identity) == nullptr)
-        return nullptr;
     OfClient& known = of_client(partition, identity.client);
-    return &known.sends.change(known.found);
+    return look_up(known, identity) != nullptr ? &known.sends.change(known.found) : nullptr;
 }
 
 void ClientHistory::let_go(Partition const& partition, std::size_t packs)
@@ -326,6 +331,9 @@ void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send
 {
     BatchIdentity const identity(*batch);
     verdicts.exercised(law("inconsistent-offsets"));
+    // Where nothing was ever at odds, all that was seen is in the log: the search would find it.
+    if (send != nullptr && send->place == offset && partition.disputed.empty())
+        return;
     // Whatever was seen at an offset inside this batch must be this batch. From the last such
     // sighting backwards: in a log without a fault that is the batch itself, or nothing.
     Offset const end = offset + batch->last_offset_delta() + 1;
@@ -413,6 +421,7 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
     Moment const now{end.time, 0};
     for (auto const& [client, acknowledged] : history.undecided_)
         decide(client, false);
+    SendOrder order;
     std::map<TopicPartition, ReplicaEnd const*> leaders;
     for (PartitionEnd const& partition : end.partitions) {
         ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
@@ -420,18 +429,8 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
         // What a follower alone has deleted is still to be read from the leader.
         Offset& retained_from = history.partitions_[partition.partition].retained_from;
         retained_from = std::min(retained_from, leader != nullptr ? leader->log_start : Offset{0});
-        if (leader == nullptr)
-            continue;
-        Partition& known = history.partitions_[partition.partition];
-        sim::LongList<FatedBatch> const fates = fates_of(*leader);
-        for (auto const& [batch, fate] : fates.one_by_one()) {
-            if (batch->damaged)
-                break;  // No consumer gets past it.
-            if (fate == Fate::committed)
-                poll(known, partition.partition, batch,
-                     std::max(batch->base_offset, leader->log_start), batch->end_offset(), now);
-        }
-        let_go(known, 0);
+        if (leader != nullptr)
+            read_all(*leader, now, order);
     }
 
     history.partitions_.for_each([&](TopicPartition id, Partition& partition) {
@@ -446,59 +445,33 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
                 if (send.outcome == Outcome::acknowledged)
                     settle(partition, id, send, leader);
     });
-    for (PartitionEnd const& partition : end.partitions)
-        if (ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
-            leader != nullptr && history.deleted_.count(partition.partition.topic) == 0)
-            judge_order(partition.partition, *leader, now);
+    order.finish(now, names, verdicts);
 }
 
-// In the log as it is in the end, so that what an election has lost counts for nothing; nor does a
-// batch that is there twice, which is another law's.
-void ClientHistory::Hearing::judge_order(TopicPartition id, ReplicaEnd const& leader, Moment now)
+void ClientHistory::Hearing::read_all(ReplicaEnd const& leader, Moment now, SendOrder& order)
 {
+    TopicPartition const id = leader.partition;
     Partition& partition = history.partitions_[id];
-    struct Latest {
-        BatchIdentity identity;
-        BatchRef batch;
-    };
-    std::vector<Latest> latest;  // Of each client.
-    for (BatchRef const& batch : leader.batches.one_by_one()) {
-        if (leader.batches.put_away() != 0)
+    bool const is_deleted = history.deleted_.contains(id.topic);
+    std::vector<Fate> const fates = fates_by_place(leader);
+    auto batches = leader.batches.one_by_one();
+    bool is_stuck = false;  // No consumer gets past a damaged batch.
+    for (std::size_t place = 0; place < batches.size(); ++place) {
+        BatchRef const& batch = batches[place];
+        is_stuck = is_stuck || (batch->damaged && !batch->control);
+        if (!is_stuck && fates[place] == Fate::committed)
+            poll(partition, id, batch, std::max(batch->base_offset, leader.log_start),
+                 batch->end_offset(), now);
+        else if (leader.batches.put_away() != 0)
             let_go(partition, 16);
-        if (!batch->synthetic() || batch->damaged || batch->end_offset() > leader.high_watermark)
+        if (is_deleted || !batch->synthetic() || batch->damaged ||
+            batch->end_offset() > leader.high_watermark)
             continue;
-        BatchIdentity const identity(*batch);
-        Send const* const send = look_up(partition, identity);
-        if (send == nullptr || send->outcome != Outcome::acknowledged ||
-            send->place != batch->base_offset)
-            continue;
-        auto const known = std::find_if(latest.begin(), latest.end(), [&](Latest const& one) {
-            return one.identity.client == identity.client;
-        });
-        if (known == latest.end()) {
-            latest.push_back({identity, batch});
-            continue;
-        }
-        verdicts.exercised(law("nonmonotonic-send"));
-        if (identity < known->identity) {
-            Send const* const later = look_up(partition, known->identity);
-            auto const sends = [&](RecordBatch const& what) {
-                return fmt::format("{} sends {} to {}", names.client(what.client),
-                                   records_text(what, names), names.partition(id));
-            };
-            verdicts.violated(
-                law("nonmonotonic-send"),
-                violation_of(id, now, records_of(*batch),
-                             fmt::format("{} is in {} at offset {}, behind {} at offset {}, which "
-                                         "was sent later",
-                                         records_text(*batch, names), names.partition(id),
-                                         batch->base_offset.value,
-                                         records_text(*known->batch, names),
-                                         known->batch->base_offset.value),
-                             {{send->sent, sends(*batch)}, {later->sent, sends(*known->batch)}}),
-                {first_record(*batch), first_record(*known->batch)});
-        } else
-            *known = {identity, batch};
+        Send const* const send =
+            look_up(of_client(partition, batch->client), BatchIdentity(*batch));
+        if (send != nullptr && send->outcome == Outcome::acknowledged &&
+            send->place == batch->base_offset)
+            order.see(leader, place, *batch, send->sent, verdicts);
     }
     let_go(partition, 0);
 }

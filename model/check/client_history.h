@@ -116,7 +116,7 @@ private:
 
     static OfClient& of_client(Partition& partition, std::uint32_t client);
     // Null: nobody has sent it.
-    static Send const* look_up(Partition& partition, BatchIdentity const& identity);
+    static Send const* look_up(OfClient& known, BatchIdentity const& identity);
     // The same, to be changed.
     static Send* find(Partition& partition, BatchIdentity const& identity);
     // Nobody has a reference into its lists: see sim::LongList.

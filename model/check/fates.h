@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "model/check/history.h"
 #include "sim/describe.h"
@@ -21,6 +22,8 @@ DESCRIBE(FatedBatch, batch, fate)
 // committed below the high watermark, and open above.
 sim::LongList<FatedBatch> fates_of(ReplicaEnd const& replica);
 
+// The same by place among its batches, of which none is kept; missing: it has no data.
+std::vector<Fate> fates_by_place(ReplicaEnd const& replica);
 // What ends that batch's transaction in that log; null: nothing does.
 RecordBatch const* marker_behind(RecordBatch const& batch, ReplicaEnd const& replica);
 

@@ -2,6 +2,7 @@
 #include "model/observations/replicas.h"
 
 #include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -15,18 +16,27 @@ void SequenceLaws::see(Fact const& fact)
 
 void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
 {
+    // Of a batch; who kept the batch itself would have a copy made of each that is unpacked.
+    struct Written {
+        Offset base_offset;
+        std::int32_t base_sequence;
+        std::int32_t record_count;
+        std::int16_t producer_epoch;
+    };
     for (PartitionEnd const& partition : end.partitions) {
         ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
         if (leader == nullptr || compacted_.contains(partition.partition))
             continue;
-        std::map<ProducerId, BatchRef> last;
+        std::map<ProducerId, Written> last;
         for (BatchRef const& batch : leader->batches.one_by_one()) {
             if (batch->base_sequence < 0 || batch->damaged)
                 continue;
-            auto const [known, first] = last.try_emplace(batch->producer_id, batch);
+            Written const written{batch->base_offset, batch->base_sequence, batch->record_count,
+                                  batch->producer_epoch};
+            auto const [known, first] = last.try_emplace(batch->producer_id, written);
             if (first)
                 continue;
-            RecordBatch const& before = *known->second;
+            Written const before = std::exchange(known->second, written);
             verdicts.exercised(law("sequences-contiguous"));
             std::int32_t const expected = batch->producer_epoch == before.producer_epoch
                                               ? before.base_sequence + before.record_count
@@ -45,7 +55,6 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
                             before.base_offset.value,
                             before.base_sequence + before.record_count - 1,
                             before.producer_epoch)));
-            known->second = batch;
         }
     }
 }

@@ -12,50 +12,85 @@ namespace odradek::kafka {
 
 namespace {
 
-std::string offsets_disagree(LogSegment const& segment, std::uint64_t& compared)
-{
-    auto stored = segment.batches().one_by_one();
-    std::size_t at = 0;
-    std::uint32_t before = 0;
-    for (OffsetIndexEntry const& entry : segment.offset_index().entries().one_by_one()) {
-        ++compared;
-        if (entry.position < before)
-            at = 0;
-        before = entry.position;
-        while (at != stored.size() && stored[at].position < entry.position)
-            ++at;
-        Offset const offset{segment.base().value + std::int64_t{entry.relative_offset}};
-        if (at == stored.size() || stored[at].position != entry.position)
-            return fmt::format("{}.index has offset {} at byte {}, and no batch begins there",
-                               offset_name(segment.base()), offset.value, entry.position);
-        if (stored[at].batch->last_offset() != offset)
-            return fmt::format("{}.index has offset {} at byte {}, the batch there ends with {}",
-                               offset_name(segment.base()), offset.value, entry.position,
-                               stored[at].batch->last_offset().value);
-    }
-    return {};
-}
+// Goes through one index of a segment, beside the batches that it names.
+template <class Entry>
+struct IndexWalk {
+    explicit IndexWalk(SegmentIndex<Entry> const& index) : entries(index.entries()) {}
 
-std::string times_disagree(LogSegment const& segment, std::uint64_t& compared)
-{
-    auto stored = segment.batches().one_by_one();
-    std::size_t next = 0;
-    Instant newest;
-    for (TimeIndexEntry const& entry : segment.time_index().entries().one_by_one()) {
-        ++compared;
-        Offset const offset{segment.base().value + std::int64_t{entry.relative_offset}};
-        for (; next < stored.size() && stored[next].batch->last_offset() <= offset; ++next) {
-            Instant const time = stored[next].batch->max_timestamp;
-            newest = next == 0 ? time : std::max(newest, time);
-        }
-        std::int64_t const latest = next == 0 ? -1 : to_millis(newest);
-        if (latest != entry.timestamp_ms)
-            return fmt::format("{}.timeindex says that nothing up to offset {} is later than {} "
-                               "ms, but the latest there is {} ms",
-                               offset_name(segment.base()), offset.value, entry.timestamp_ms,
-                               latest);
+    bool goes_on() const { return agreed < entries.size() && found.empty(); }
+    std::uint64_t compared() const { return agreed + (found.empty() ? 0 : 1); }
+
+    typename sim::LongList<Entry>::Reader entries;
+    std::size_t agreed{0};  // So many of them.
+    std::size_t batch{0};   // That it looks at next.
+    std::string found;
+};
+
+// A step is past a batch or past an entry. `stored`: the walk's batch; null: there are no more.
+struct OffsetWalk : IndexWalk<OffsetIndexEntry> {
+    using IndexWalk::IndexWalk;
+
+    void step(Offset base, StoredBatch const* stored)
+    {
+        OffsetIndexEntry const entry = entries[agreed];
+        Offset const offset{base.value + std::int64_t{entry.relative_offset}};
+        if (stored != nullptr && stored->position < entry.position)
+            ++batch;
+        else if (stored == nullptr || stored->position != entry.position)
+            found = fmt::format("{}.index has offset {} at byte {}, and no batch begins there",
+                                offset_name(base), offset.value, entry.position);
+        else if (stored->batch->last_offset() != offset)
+            found = fmt::format("{}.index has offset {} at byte {}, the batch there ends with {}",
+                                offset_name(base), offset.value, entry.position,
+                                stored->batch->last_offset().value);
+        else if (++agreed < entries.size() && entries[agreed].position < entry.position)
+            batch = 0;
     }
-    return {};
+};
+
+struct TimeWalk : IndexWalk<TimeIndexEntry> {
+    using IndexWalk::IndexWalk;
+
+    void step(Offset base, StoredBatch const* stored)
+    {
+        TimeIndexEntry const& entry = entries[agreed];
+        Offset const offset{base.value + std::int64_t{entry.relative_offset}};
+        if (stored != nullptr && stored->batch->last_offset() <= offset) {
+            Instant const time = stored->batch->max_timestamp;
+            newest = batch++ == 0 ? time : std::max(newest, time);
+            return;
+        }
+        std::int64_t const latest = batch == 0 ? -1 : to_millis(newest);
+        if (latest == entry.timestamp_ms)
+            ++agreed;
+        else
+            found = fmt::format("{}.timeindex says that nothing up to offset {} is later than {} "
+                                "ms, but the latest there is {} ms",
+                                offset_name(base), offset.value, entry.timestamp_ms, latest);
+    }
+
+    Instant newest;  // Of the batches that it has passed.
+};
+
+// Who is behind goes on, so that a batch is unpacked once for both.
+std::string indexes_disagree(LogSegment const& segment, std::uint64_t& compared)
+{
+    auto batches = segment.batches().one_by_one();
+    auto const at = [&](std::size_t batch) {
+        return batch < batches.size() ? &batches[batch] : nullptr;
+    };
+    OffsetWalk offsets(segment.offset_index());
+    TimeWalk times(segment.time_index());
+    while (offsets.goes_on() || times.goes_on())
+        if (offsets.goes_on() && (!times.goes_on() || offsets.batch <= times.batch))
+            offsets.step(segment.base(), at(offsets.batch));
+        else
+            times.step(segment.base(), at(times.batch));
+    compared += offsets.compared();
+    if (!offsets.found.empty())
+        return offsets.found;
+    compared += times.compared();
+    return times.found;
 }
 
 // What is aborted and still there is in the index of the segment that has its marker, and what is
@@ -105,9 +140,7 @@ std::string Log::disagreement(std::uint64_t& compared) const
             return fmt::format("segment {} begins before segment {} ends, at {}",
                                segments_[i].base().value, segments_[i - 1].base().value,
                                segments_[i - 1].end().value);
-        if (std::string found = offsets_disagree(segments_[i], compared); !found.empty())
-            return found;
-        if (std::string found = times_disagree(segments_[i], compared); !found.empty())
+        if (std::string found = indexes_disagree(segments_[i], compared); !found.empty())
             return found;
     }
     auto const& known = producers_.producers();

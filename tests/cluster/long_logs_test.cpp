@@ -48,6 +48,17 @@ TEST_CASE("a run, its story and its verdicts are the same when nearly all of its
     }
 }
 
+TEST_CASE("a bit that has rotted in a batch that is put away is found in the end")
+{
+    std::vector<std::string> const set{
+        "/run/duration=50s", "/workloads/payments/rate=20/s",
+        R"(/timeline=[{"at":"45s","do":"disk-corrupt","target":"broker:2","with":{"bits":5}}])"};
+    std::string const at_hand = told(set, false);
+    CHECK(at_hand.find("have rotted on broker-2") != std::string::npos);
+    test::ShortPacks const short_packs;
+    CHECK(told(set, true) == at_hand);
+}
+
 TEST_CASE("of a log of thousands of batches only the last are at hand")
 {
     ModelCluster cluster({"/workloads/payments/rate=300/s",

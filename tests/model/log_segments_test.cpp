@@ -359,6 +359,8 @@ TEST_CASE("an index that does not agree with the log is found, entry by entry")
           "00000000000000000000.index has offset 3 at byte 350, and no batch begins there");
     CHECK(replaced(".index", offsets({{3, 400}})) ==
           "00000000000000000000.index has offset 3 at byte 400, the batch there ends with 4");
+    CHECK(replaced(".index", offsets({{3, 300}, {6, 600}, {7, 500}})) ==
+          "00000000000000000000.index has offset 7 at byte 500, the batch there ends with 5");
     CHECK(replaced(".index", offsets({{3, 300}})).empty());
     CHECK(replaced(".timeindex",
                    sim::share<IndexPage<TimeIndexEntry>>(std::vector<TimeIndexEntry>{{3, 5}})) ==

@@ -248,4 +248,27 @@ TEST_CASE("an old item that was changed is not taken for what it was")
     CHECK(first.packed_alike(second) == 40);
 }
 
+TEST_CASE("the blobs of a long list become another one without being packed again")
+{
+    ShortPacks const short_packs;
+    LongList<Item> const items = even_numbers(100);
+    Numbered::packed = 0;
+    LongList<Ref<Numbered>> blobs = LongList<Ref<Numbered>>::blobs_of(items, &Item::blob);
+    CHECK(Numbered::packed == 0);
+    CHECK(blobs.put_away() == items.put_away());
+    for (std::int64_t i = 100; i < 130; ++i)
+        blobs.push_back(sim::share<Numbered>(2 * i));
+    CHECK(holds(blobs, even_blobs(130)));
+    CHECK(items == even_numbers(100));
+}
+
+TEST_CASE("of an old item that was changed the blob is taken as it is now")
+{
+    ShortPacks const short_packs;
+    LongList<Item> items = even_numbers(100);
+    Blobs blobs = even_blobs(100);
+    items.change(41).blob = blobs[41] = sim::share<Numbered>(1000);
+    CHECK(holds(LongList<Ref<Numbered>>::blobs_of(items, &Item::blob), blobs));
+}
+
 }  // namespace odradek::tests::long_list_test

@@ -68,11 +68,32 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
     end.metadata_log = cluster.controllers().committed_log();
 }
 
+// As its files have them now. What lies wholly before the start is no part of the log any more.
+sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
+{
+    sim::LongList<BatchRef> batches;
+    for (LogSegment const& segment : log.segments()) {
+        if (batches.empty() && segment.base() >= log.start() && !disk.may_be_torn(segment.file())) {
+            batches = sim::LongList<BatchRef>::blobs_of(segment.batches(), &StoredBatch::batch);
+            continue;
+        }
+        auto stored = segment.batches().one_by_one();
+        for (std::size_t i = 0; i < stored.size(); ++i)
+            if (stored[i].batch->end_offset() > log.start())
+                batches.push_back(segment.as_read(disk, i, stored[i].batch));
+    }
+    return batches;
+}
+
 // Of every broker, running or not, what it has of partitions that are still there.
 void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
 {
     Engine const& engine = cluster.engine;
     MetadataImage const& committed = cluster.image();
+    std::size_t hosted = 0;
+    for (NodeId const node : cluster.roster.brokers())
+        hosted += engine.process(node).as<Broker>()->replicas().partitions().size();
+    end.replicas.reserve(hosted);
     for (NodeId const node : cluster.roster.brokers()) {
         Broker const& broker = *engine.process(node).as<Broker>();
         PartitionTable const& table = broker.replicas().partitions();
@@ -93,14 +114,7 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
             replica.log_end = partition->log().end();
             replica.high_watermark = partition->log().high_watermark();
             replica.last_stable_offset = partition->log().last_stable_offset();
-            // What lies wholly before the start is no part of the log any more.
-            sim::Disk const& disk = engine.disk(engine.host_of(node));
-            for (LogSegment const& segment : partition->log().segments()) {
-                auto stored = segment.batches().one_by_one();
-                for (std::size_t i = 0; i < stored.size(); ++i)
-                    if (stored[i].batch->end_offset() > replica.log_start)
-                        replica.batches.push_back(segment.as_read(disk, i, stored[i].batch));
-            }
+            replica.batches = batches_read(partition->log(), engine.disk(engine.host_of(node)));
             replica.disagreement = partition->log().disagreement(replica.index_entries);
             end.replicas.push_back(std::move(replica));
         }
