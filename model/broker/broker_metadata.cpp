@@ -10,7 +10,6 @@
 #include "model/client_quota_entity.h"
 #include "model/config/keys.h"
 #include "model/config/reconfiguration.h"
-#include "model/search_near.h"
 #include "model/words/broker.h"
 
 namespace odradek::kafka {
@@ -154,17 +153,11 @@ private:
     // What has changed of those; where little has, of others too.
     std::vector<TopicPartition> of_interest(MetadataDelta const& delta) const
     {
-        std::vector<TopicPartition> const& changed = delta.partitions;
-        if (changed.size() <= replicas.partitions().size() / 8)
-            return changed;
-        std::vector<TopicPartition> both;
-        std::size_t at = 0;
-        for (TopicPartition const own : own_partitions()) {
-            at = search_from(changed, at, [own](TopicPartition one) { return one < own; });
-            if (at < changed.size() && changed[at] == own)
-                both.push_back(own);
-        }
-        return both;
+        if (delta.partitions.size() <= replicas.partitions().size() / 8)
+            return delta.partitions;
+        std::vector<TopicPartition> own = own_partitions();
+        std::erase_if(own, [&](TopicPartition partition) { return !delta.changes(partition); });
+        return own;
     }
 
     void publish_partitions(MetadataDelta const& delta)
