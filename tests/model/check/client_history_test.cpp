@@ -71,6 +71,25 @@ TEST_CASE("inconsistent-offsets: two records were told for one offset (Jepsen 6)
     CHECK(has(court.first(), "payments[1]#645"));
 }
 
+TEST_CASE("a batch that is seen again is judged again only if it was at odds with another")
+{
+    for (bool const at_odds : {false, true}) {
+        CAPTURE(at_odds);
+        std::int64_t const offset = at_odds ? 0 : 1;
+        Court court;
+        court.sent(batch(0));
+        court.sent(batch(5, 1, 1));
+        court.acknowledged(batch(0), 0);
+        court.acknowledged(batch(5, 1, 1), offset);
+        court.polled({stored(5, offset, 0, 1, 1)});
+        CHECK(court.said() == (at_odds ? "inconsistent-offsets 1" : ""));
+        std::uint64_t judged = 0;
+        for (sim::Property const& law : court.judges.properties())
+            judged += law.name == "duplicate" ? law.exercised : 0;
+        CHECK(judged == (at_odds ? 3 : 2));
+    }
+}
+
 TEST_CASE("inconsistent-offsets: batches that overlap in part, the later one before or behind")
 {
     for (std::int64_t const offset : {8, 12}) {

@@ -216,6 +216,23 @@ TEST_CASE("nonmonotonic-send: what was sent later and acknowledged lies behind")
     }
 }
 
+TEST_CASE("nonmonotonic-send: each partition has an order of its own")
+{
+    Court court;
+    court.sent(batch(0), refunds);
+    court.sent(batch(1), orders);
+    court.acknowledged(batch(0), 0, -1, refunds);
+    court.acknowledged(batch(1), 0, -1, orders);
+    court.ends_with(1, {stored(1, 0)}, 1);
+    court.end.partitions.push_back(court.end.partitions.front());
+    court.end.partitions.back().partition = refunds;
+    court.end.replicas.push_back(court.end.replicas.front());
+    court.end.replicas.back().partition = refunds;
+    court.end.replicas.back().batches = {stored(0, 0)};
+    court.finish();
+    CHECK(court.said() == "");
+}
+
 TEST_CASE("nonmonotonic-send: another client's records, and a copy, are no matter of order")
 {
     Court court;
