@@ -37,8 +37,18 @@ export interface Opened {
   complaints: string[];
 }
 
+export interface Options extends BrowserContextOptions {
+  /** What the page puts off comes late, as on a machine that has other things to do. */
+  isBusy?: boolean;
+}
+
+const lateTimers = `{
+  const timely = window.setTimeout;
+  window.setTimeout = (what, delay = 0, ...rest) => timely(what, delay + 400, ...rest);
+}`;
+
 /** A browser for the tests of a file; what it opens is closed after them. */
-export function inBrowser(): (report: Report, options?: BrowserContextOptions) => Promise<Opened> {
+export function inBrowser(): (report: Report, options?: Options) => Promise<Opened> {
   let browser: Browser;
   const folder = mkdtempSync(join(tmpdir(), 'odradek-report-'));
   let count = 0;
@@ -54,7 +64,7 @@ export function inBrowser(): (report: Report, options?: BrowserContextOptions) =
     rmSync(folder, { recursive: true });
   });
 
-  return async (report, options = {}) => {
+  return async (report, { isBusy = false, ...options } = {}) => {
     const file = join(folder, `${String(++count)}.html`);
     writeFileSync(file, filled(report));
     const context = await browser.newContext({
@@ -62,6 +72,7 @@ export function inBrowser(): (report: Report, options?: BrowserContextOptions) =
       reducedMotion: 'reduce',
       ...options,
     });
+    if (isBusy) await context.addInitScript(lateTimers);
     const page = await context.newPage();
     const complaints: string[] = [];
     page.on('pageerror', (error) => complaints.push(error.message));

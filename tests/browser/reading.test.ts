@@ -64,8 +64,8 @@ describe('a report of lost records', () => {
     await expect.poll(() => shown.innerText()).toMatch(/^(19|20)\.\d s to (39|40)\.\d s$/);
   });
 
-  test('is told step by step with the keys of slides', async () => {
-    const { page } = await open(lostWrites());
+  test('is told step by step with the keys of slides, in a busy browser, too', async () => {
+    const { page } = await open(lostWrites(), { isBusy: true });
     await page.keyboard.press('Space');
     const slides = page.getByRole('dialog', { name: 'Step by step' });
     const title = slides.locator('h2');
@@ -93,7 +93,7 @@ describe('a report of lost records', () => {
 });
 
 test('many faults are counted, and lead to what they did for longest', async () => {
-  const { page } = await open(chaos());
+  const { page } = await open(chaos(), { isBusy: true });
   const deeds = page.locator('.deeds');
   await expect.poll(() => deeds.innerText()).toMatch(/crash\s+\d+ times, the longest for \d+ s/);
   const longest = deeds.getByRole('button', { name: /could not be written for/ }).last();
@@ -102,8 +102,8 @@ test('many faults are counted, and lead to what they did for longest', async () 
   await expect.poll(() => longest.locator('b').innerText()).toBe(`orders-${chosen}`);
 });
 
-test('a moment can be sent as an address', async () => {
-  const { page } = await open(lostWrites());
+test('a moment can be sent as an address, also the one that is chosen first of all', async () => {
+  const { page } = await open(lostWrites(), { isBusy: true });
   await page.getByRole('button', { name: /elects broker.1 leader/ }).click();
   await expect.poll(() => page.url()).toMatch(/#t=37\.15$/);
   await page.reload();

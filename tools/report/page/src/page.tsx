@@ -21,7 +21,7 @@ export function Page({ report: first }: { report: Report }) {
     setIsHelping(true);
   });
   const hasRun = report.runs.length > 0;
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!hasRun) return undefined;
     readAddress(viewer);
     return writeAddress(viewer);

@@ -1,5 +1,5 @@
 // What the reader looks at: one value, changed only here, to which the parts of the page listen.
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Outage, Place, Report, Run, Time } from './report';
 
 export interface View {
@@ -150,7 +150,8 @@ function firstView(report: Report, place: number): View {
 /** What `choose` picks from the view; the component is drawn again when that is another value. */
 export function useView<Part>(viewer: Viewer, choose: (view: View) => Part): Part {
   const [part, setPart] = useState(() => choose(viewer.view));
-  useEffect(() => {
+  // At once: a key or a click may come before a busy browser gets to other effects.
+  useLayoutEffect(() => {
     const update = (): void => {
       setPart(() => choose(viewer.view));
     };

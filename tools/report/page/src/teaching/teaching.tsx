@@ -1,5 +1,5 @@
 // A run told step by step, for who shows it to others: large, with the keys of slides.
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Help, slideKeys } from '../help';
 import { GroupState } from '../moment/moment';
 import { Logs, LogsKey } from '../moment/logs';
@@ -49,7 +49,8 @@ function Slides({ viewer }: { viewer: Viewer }) {
     setPlace(Math.min(Math.max(0, to), slides.length - 1));
   };
 
-  useEffect(() => {
+  // At once: who closes the slides stays at the moment of the last one that was shown.
+  useLayoutEffect(() => {
     if (!slide) return;
     if (slide.step === null) viewer.goTo(slide.t);
     else viewer.goToStep(slide.step);
