@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 
 #include "sim/ensure.h"
 #include "sim/id.h"
@@ -28,25 +29,26 @@ class Agenda {
 public:
     // Schedules an event at `time`, never before now; its cause is the event being handled.
     // Returns the event's number.
-    std::uint64_t schedule(Instant time, EventKind kind, std::uint8_t aux, NodeId node,
-                           std::uint64_t payload)
+    [[gnu::always_inline]] std::uint64_t schedule(Instant time, EventKind kind, std::uint8_t aux,
+                                                  NodeId node, std::uint64_t payload)
     {
         ENSURE(time >= now_, "nothing is scheduled in the past");
-        Event event;
-        event.time = time;
-        event.node = node.value;
-        event.kind = static_cast<std::uint8_t>(kind);
-        event.aux = aux;
-        event.payload = payload;
-        return queue_.push(event, current_);
+        return queue_.push({.time = time,
+                            .node = node.value,
+                            .kind = static_cast<std::uint8_t>(kind),
+                            .aux = aux,
+                            .payload = payload},
+                           current_);
     }
 
     bool empty() const { return queue_.empty(); }
     std::size_t size() const { return queue_.size(); }
     Instant next_time() const { return queue_.next_time(); }
 
-    // The event so many places behind the next one, if that is known already; else null.
-    Event const* upcoming(std::uint32_t places) const { return queue_.upcoming(places); }
+    // There must be one. Valid until something is scheduled or taken.
+    Event const& next() { return queue_.peek(); }
+    // The next events, as far as they are known already; after next() one at least.
+    std::span<Event const> upcoming() const { return queue_.upcoming(); }
 
     // Takes the next event: time moves to it and it becomes the cause of what follows.
     Event take()

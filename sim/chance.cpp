@@ -10,7 +10,7 @@
 namespace odradek::sim {
 namespace {
 
-constexpr std::size_t askers_at_first = 16;
+constexpr unsigned place_bits_at_first = 4;
 constexpr std::uint64_t factorial_max = 20;  // 20! is the largest below 2^63.
 
 constexpr std::uint64_t factorial(std::uint64_t n) { return n < 2 ? 1 : n * factorial(n - 1); }
@@ -18,7 +18,10 @@ constexpr std::uint64_t factorial(std::uint64_t n) { return n < 2 ? 1 : n * fact
 }  // namespace
 
 Chance::Chance(std::uint64_t seed)
-    : seed_(seed), start_(Words::at(seed, 0)), askers_(askers_at_first)
+    : seed_(seed),
+      start_(Words::at(seed, 0)),
+      askers_(std::size_t{1} << place_bits_at_first),
+      shift_(64 - place_bits_at_first)
 {
 }
 
@@ -27,43 +30,42 @@ std::uint64_t Chance::word(std::uint64_t seed, Site site, Actor actor, std::uint
     return Words(Words::at(Chance(seed).start_of(site, actor), ordinal)).next();
 }
 
-[[gnu::noinline]] Chance::Asker& Chance::add_asker(std::uint64_t start)
+[[gnu::noinline]] Chance::Asker& Chance::add_asker(Site site, Actor actor)
 {
     if ((askers_count_ + 1) * 2 > askers_.size())
         grow();
     ++askers_count_;
-    Asker& fresh = askers_[place_of(start)];
-    fresh = {start, 0};
-    return fresh;
+    std::uint64_t const key = key_of(site, actor);
+    return askers_[place_of(key)] = {key, Words(start_of(site, actor))};
+}
+
+[[gnu::noinline]] Chance::Asker& Chance::take_seat(Seat seat, Site site, Actor actor)
+{
+    if (seat == Seat{})
+        return asker(site, actor);
+    while (seated_.size() <= seat.value)
+        seated_.add();
+    ENSURE(seated_[seat.value].key == nobody, "a seat is of one actor and one question");
+    return seated_[seat.value] = {key_of(site, actor), Words(start_of(site, actor))};
 }
 
 void Chance::grow()
 {
     std::vector<Asker> old(askers_.size() * 2);
     old.swap(askers_);
+    --shift_;
     for (Asker const& asker : old)
-        if (asker.ordinal != 0)
-            askers_[place_of(asker.start)] = asker;
+        if (asker.key != nobody)
+            askers_[place_of(asker.key)] = asker;
 }
 
 std::uint64_t Chance::asked(Site site, Actor actor) const
 {
-    return askers_[place_of(start_of(site, actor))].ordinal;
-}
-
-[[gnu::flatten]] std::uint64_t Chance::below(Site site, Actor actor, std::uint64_t n)
-{
-    ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
-    if (n == 1)
-        return 0;
-    Asker& self = asker(site, actor);
-    std::uint64_t const ordinal = self.ordinal++;
-    Words words(Words::at(self.start, ordinal));
-    std::uint64_t const drawn = words.below(n);
-    if (!taped_)
-        return drawn;
-    return static_cast<std::uint64_t>(settle(site, actor, ordinal, static_cast<std::int64_t>(drawn),
-                                             0, static_cast<std::int64_t>(n - 1)));
+    std::uint64_t const key = key_of(site, actor);
+    auto const seated = std::find_if(seated_.begin(), seated_.end(),
+                                     [key](Asker const& one) { return one.key == key; });
+    Asker const& self = seated != seated_.end() ? *seated : askers_[place_of(key)];
+    return self.key != nobody ? self.starts.given_since(start_of(site, actor)) : 0;
 }
 
 bool Chance::happens(Site site, Actor actor, Ratio probability)
@@ -74,24 +76,16 @@ bool Chance::happens(Site site, Actor actor, Ratio probability)
     if (probability.is_always())
         return true;
     Asker& self = asker(site, actor);
-    std::uint64_t const ordinal = self.ordinal++;
-    Words words(Words::at(self.start, ordinal));
+    Words words(self.starts.next());
     bool const drawn = words.below(probability.denominator) < probability.numerator;
-    return taped_ ? settle(site, actor, ordinal, drawn, 0, 1) != 0 : drawn;
+    return taped_ ? settle(site, actor, self, drawn, 0, 1) != 0 : drawn;
 }
 
-[[gnu::flatten]] std::int64_t Chance::sample_int(Site site, Actor actor,
-                                                 Distribution const& distribution)
+std::int64_t Chance::sample_int(Site site, Actor actor, Distribution const& distribution)
 {
     if (distribution.is_constant())
         return distribution.lowest();
-    Asker& self = asker(site, actor);
-    std::uint64_t const ordinal = self.ordinal++;
-    Words words(Words::at(self.start, ordinal));
-    std::int64_t const drawn = distribution.sample(words);
-    if (!taped_)
-        return drawn;
-    return settle(site, actor, ordinal, drawn, distribution.lowest(), distribution.highest());
+    return sample_of(asker(site, actor), site, actor, distribution);
 }
 
 Chance::Order Chance::draw_order(Site site, Actor actor, std::uint64_t count)
@@ -114,7 +108,7 @@ std::uint64_t Chance::Order::next(std::uint64_t left)
 namespace {
 
 template <class Entry>
-auto key_of(Entry const& entry)
+auto order_of(Entry const& entry)
 {
     return std::tuple(entry.site, entry.actor, entry.ordinal);
 }
@@ -122,16 +116,17 @@ auto key_of(Entry const& entry)
 }  // namespace
 
 // The final value of a decision while recording or overriding.
-[[gnu::noinline]] std::int64_t Chance::settle(Site site, Actor actor, std::uint64_t ordinal,
+[[gnu::noinline]] std::int64_t Chance::settle(Site site, Actor actor, Asker const& self,
                                               std::int64_t drawn, std::int64_t lowest,
                                               std::int64_t highest)
 {
+    std::uint64_t const ordinal = self.starts.given_since(start_of(site, actor)) - 1;
     std::tuple const wanted(site.key, actor, ordinal);
     auto const found = std::lower_bound(
         overrides_.begin(), overrides_.end(), wanted,
-        [](Override const& entry, auto const& key) { return key_of(entry) < key; });
+        [](Override const& entry, auto const& key) { return order_of(entry) < key; });
     std::int64_t value = drawn;
-    if (found != overrides_.end() && key_of(*found) == wanted) {
+    if (found != overrides_.end() && order_of(*found) == wanted) {
         value = found->value;
         if (value < lowest || value > highest)
             throw BadTape(fmt::format("the tape answers {} to {} of actor {}, ordinal {}; "
@@ -155,8 +150,8 @@ void Chance::override(Decision const& decision)
                    std::string(decision.site.name)};
     auto const at = std::lower_bound(
         overrides_.begin(), overrides_.end(), fresh,
-        [](Override const& a, Override const& b) { return key_of(a) < key_of(b); });
-    if (at != overrides_.end() && key_of(*at) == key_of(fresh))
+        [](Override const& a, Override const& b) { return order_of(a) < order_of(b); });
+    if (at != overrides_.end() && order_of(*at) == order_of(fresh))
         *at = std::move(fresh);
     else
         overrides_.insert(at, std::move(fresh));

@@ -13,6 +13,9 @@
 #include <vector>
 
 #include "sim/distribution.h"
+#include "sim/ensure.h"
+#include "sim/id.h"
+#include "sim/numbered.h"
 #include "sim/ratio.h"
 #include "sim/time.h"
 #include "sim/words.h"
@@ -40,6 +43,9 @@ struct Site {
 
 // Who asks: a node, a link, a disk; the asker chooses a number that is its own for the site.
 using Actor = std::uint64_t;
+
+// Where an actor is found without a search; 0: it has no such place.
+using Seat = Id<struct SeatTag, std::uint32_t>;
 
 // One answer. What `value` means depends on the question: the number of below(), 0 or 1 of
 // happens(), the index of pick(), nanoseconds of sample(), the rank of the permutation of
@@ -75,7 +81,16 @@ public:
     std::uint64_t seed() const { return seed_; }
 
     // Uniform in [0, n). 1 <= n <= 2^63.
-    std::uint64_t below(Site site, Actor actor, std::uint64_t n);
+    std::uint64_t below(Site const& site, Actor actor, std::uint64_t n)
+    {
+        ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
+        if (n == 1)
+            return 0;
+        Asker& self = asker(site, actor);
+        auto const drawn = static_cast<std::int64_t>(Words(self.starts.next()).below(n));
+        return static_cast<std::uint64_t>(
+            taped_ ? settle(site, actor, self, drawn, 0, static_cast<std::int64_t>(n - 1)) : drawn);
+    }
 
     // True with the given probability.
     bool happens(Site site, Actor actor, Ratio probability);
@@ -89,6 +104,18 @@ public:
         return {sample_int(site, actor, distribution)};
     }
     std::int64_t sample_int(Site site, Actor actor, Distribution const& distribution);
+    // The same, for the many who ask one question all the time: nobody searches for them. Each has
+    // a seat of its own, numbered from 1 without many gaps, and never asks it without.
+    [[gnu::always_inline]] Duration sample(Seat seat, Site const& site, Actor actor,
+                                           Distribution const& distribution)
+    {
+        if (distribution.is_constant())
+            return {distribution.lowest()};
+        bool const sits =
+            seat.value < seated_.size() && seated_[seat.value].key == key_of(site, actor);
+        return {sample_of(sits ? seated_[seat.value] : take_seat(seat, site, actor), site, actor,
+                          distribution)};
+    }
 
     // One of the items, all equally likely. At least one item.
     template <class Items>
@@ -130,11 +157,8 @@ public:
     // that had no effect. Names live as long as this Chance.
     std::vector<Decision> unmet() const;
 
-    // This actor asks this site soon: its place in memory is asked for.
-    void prefetch(Site site, Actor actor) const
-    {
-        __builtin_prefetch(askers_.data() + (start_of(site, actor) & (askers_.size() - 1)));
-    }
+    // Who sits there asks soon: its place in memory is asked for.
+    void prefetch(Seat seat) const { seated_.prefetch(seat.value); }
 
     // How often this actor has asked this site: the ordinal of its next decision.
     std::uint64_t asked(Site site, Actor actor) const;
@@ -143,13 +167,13 @@ public:
     static std::uint64_t word(std::uint64_t seed, Site site, Actor actor, std::uint64_t ordinal);
 
 private:
-    // How often one (site, actor) has asked. It is known by the hash of both and the seed, where
-    // its words start: two with the same hash, which nobody will ever meet, would have the same
-    // answers anyway.
+    // How far one (site, actor) has come. It is known by a hash of both: two with the same, which
+    // nobody will ever meet, would share their answers.
     struct Asker {
-        std::uint64_t start;
-        std::uint64_t ordinal;  // The next one; an entry in use has asked at least once.
+        std::uint64_t key{nobody};
+        Words starts{0};  // Of the words of its decisions.
     };
+    static constexpr std::uint64_t nobody = 0;
     struct Override {
         std::uint64_t site;
         Actor actor;
@@ -166,38 +190,51 @@ private:
         std::uint64_t next(std::uint64_t left);
     };
 
+    static constexpr std::uint64_t key_of(Site const& site, Actor actor)
+    {
+        return (site.key + actor * 0x9e3779b97f4a7c15) | 1;
+    }
     // The start of the words of which word number `ordinal` starts a decision.
-    std::uint64_t start_of(Site site, Actor actor) const
+    std::uint64_t start_of(Site const& site, Actor actor) const
     {
         return mix64(mix64(start_ + site.key) + actor);
     }
     // Where this asker is, or the empty place where it would be.
-    std::size_t place_of(std::uint64_t start) const
+    std::size_t place_of(std::uint64_t key) const
     {
-        std::size_t const mask = askers_.size() - 1;
         Asker const* const askers = askers_.data();
-        std::size_t at = static_cast<std::size_t>(start) & mask;
-        while (askers[at].ordinal != 0 && askers[at].start != start)
-            at = (at + 1) & mask;
+        auto at = static_cast<std::size_t>(key >> shift_);
+        while (askers[at].key != key && askers[at].key != nobody)
+            at = (at + 1) & (askers_.size() - 1);
         return at;
     }
-    Asker& asker(Site site, Actor actor)
+    Asker& asker(Site const& site, Actor actor)
     {
-        std::uint64_t const start = start_of(site, actor);
-        Asker& found = *(askers_.data() + place_of(start));
-        return found.ordinal != 0 ? found : add_asker(start);
+        Asker& found = *(askers_.data() + place_of(key_of(site, actor)));
+        return found.key != nobody ? found : add_asker(site, actor);
     }
-    Asker& add_asker(std::uint64_t start);
+    Asker& add_asker(Site site, Actor actor);
+    Asker& take_seat(Seat seat, Site site, Actor actor);
     void grow();
-    std::int64_t settle(Site site, Actor actor, std::uint64_t ordinal, std::int64_t drawn,
+    [[gnu::always_inline]] std::int64_t sample_of(Asker& self, Site const& site, Actor actor,
+                                                  Distribution const& distribution)
+    {
+        std::int64_t const drawn = distribution.sample_from(self.starts.next());
+        if (!taped_)
+            return drawn;
+        return settle(site, actor, self, drawn, distribution.lowest(), distribution.highest());
+    }
+    std::int64_t settle(Site site, Actor actor, Asker const& self, std::int64_t drawn,
                         std::int64_t lowest, std::int64_t highest);
     Order draw_order(Site site, Actor actor, std::uint64_t count);
 
     std::uint64_t seed_;
     std::uint64_t start_;  // Hash of the seed.
     std::vector<Asker>
-        askers_;  // Open addressing, a power of two; looked up in, never walked in order.
+        askers_;      // Open addressing, a power of two; looked up in, never walked in order.
+    unsigned shift_;  // Leaves of a key as many bits as a place has.
     std::size_t askers_count_{0};
+    Numbered<Asker> seated_;
     bool taped_{false};  // Recording, or overrides exist: the slow path.
     bool recording_{false};
     std::vector<Decision> recorded_;

@@ -243,6 +243,12 @@ private:
     bool falling_{false};
 };
 
+[[gnu::noinline]] std::int64_t sample_of_any(Distribution const& distribution, std::uint64_t start)
+{
+    Words words(start);
+    return distribution.sample(words);
+}
+
 }  // namespace
 
 bool Mix::operator==(Mix const& other) const { return of == other.of; }
@@ -406,9 +412,14 @@ std::int64_t Distribution::sample(Words& words) const
 {
     if (is_constant())
         return lowest_;
-    // What latencies mostly are.
-    std::int64_t const value = kind_ == Kind::lognormal ? at_word(words.next()) : draw(words);
-    return std::min(std::max(value, lowest_), highest_);
+    return std::min(std::max(draw(words), lowest_), highest_);
+}
+
+[[gnu::flatten, gnu::noinline]] std::int64_t Distribution::sample_from(std::uint64_t start) const
+{
+    if (kind_ != Kind::lognormal)  // What latencies mostly are.
+        return sample_of_any(*this, start);
+    return std::min(std::max(at_word(Words(start).next()), lowest_), highest_);
 }
 
 // The value that a word stands for, of the shapes that take exactly one.

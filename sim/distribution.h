@@ -122,6 +122,8 @@ public:
 
     // One value. Takes no word if is_constant().
     std::int64_t sample(Words& words) const;
+    // The same, of the words that start there.
+    std::int64_t sample_from(std::uint64_t start) const;
 
     // True if only one value is possible.
     bool is_constant() const { return lowest_ == highest_; }

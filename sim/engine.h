@@ -36,6 +36,7 @@
 #include "sim/memory_backend.h"
 #include "sim/network.h"
 #include "sim/node.h"
+#include "sim/numbered.h"
 #include "sim/storage.h"
 #include "sim/timers.h"
 #include "sim/work.h"
@@ -80,7 +81,7 @@ public:
         HostId const id = network_.add_host(name, std::move(rack));
         std::unique_ptr<Backend> backend =
             storage != nullptr ? storage->backend(id, name) : std::make_unique<MemoryBackend>();
-        hosts_.push_back(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
+        hosts_.add(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
         return id;
     }
     // The run is over: every host that has power is shut down in order, for whoever looks at its
@@ -97,7 +98,7 @@ public:
         NodeId const id{static_cast<std::uint16_t>(nodes_.size())};
         network_.add_node(id, host);
         Process blueprint = process;
-        nodes_.emplace_back(id, host, std::move(name), std::move(blueprint), std::move(process));
+        nodes_.add(id, host, std::move(name), std::move(blueprint), std::move(process));
         return id;
     }
     // From its next start on its work takes time.
@@ -168,7 +169,7 @@ public:
     // Handles the next event; there must be one. An event of kind fault or tick is the owner's: it
     // is only taken, and the owner acts on last().event. Throws EngineFailure when a law of ours
     // breaks.
-    void step();
+    [[gnu::hot]] void step();
     // Steps as far as the budget goes; `after(*this)` is called after each event and ends the run
     // by returning false. When time is up or nothing is left, time has passed to `until`.
     template <class After>
@@ -255,7 +256,7 @@ public:
     // paused process. Takes time in proportion to what is under way.
     void check_messages() const;
     // Messages on the network or waiting for a paused process.
-    std::size_t messages_under_way() const { return messages_.size() - free_messages_.size(); }
+    std::size_t messages_under_way() const { return messages_.size() - free_count_; }
 
 private:
     enum class ProcessEvent : std::uint8_t { start, shutdown, backlog, worked };
@@ -296,6 +297,12 @@ private:
         {
         }
 
+        // It is handed an input the moment that comes.
+        bool is_ready() const
+        {
+            return state == ProcessState::running && work == no_work && backlog.empty();
+        }
+
         NodeId id;
         HostId host;
         ProcessState state{ProcessState::down};
@@ -324,7 +331,7 @@ private:
         std::optional<Message> message;
     };
 
-    [[gnu::always_inline]] Env env_of(Node const& n)
+    [[gnu::always_inline]] Env env_of(Node const& n, Duration worked = {})
     {
         Host& host = hosts_[n.host.value];
         Clock const& clock = host.clock;
@@ -340,6 +347,7 @@ private:
                 .disturbances = disturbances_,
                 .world = now(),
                 .drifts = drifts,
+                .worked = worked,
                 .reckons = reckons_};
     }
     void begin_output()
@@ -368,17 +376,19 @@ private:
         agenda_.schedule(now(), EventKind::process, static_cast<std::uint8_t>(event), node,
                          nodes_[node.value].incarnation);
     }
-    void look_ahead() const;
+    [[gnu::noinline, gnu::flatten]] void look_ahead();
     [[gnu::always_inline]] inline void on_network(Event const& event);
+    void on_unusual_network(Event const& event);
     void on_process_event(Event const& event);
     void on_timer_event(Event const& event);
     void on_disk_event(Event const& event);
     [[gnu::always_inline]] inline void give(Node& node, Input const& input);
     void give_later(Node& node, Input const& input);
     void handle(Node& node, Input const& input);
-    void handle_message(Node& node, NetworkInput const& input);
+    [[gnu::always_inline]] inline void handle_message(Node& node, NetworkInput const& input,
+                                                      Duration worked);
     void handle_timer(Node& node, std::uint32_t number);
-    void tell_work(Node const& node, RequestId request, Env& env);
+    Duration take_worked(Node const& node, RequestId request);
     void handle_connection(Node& node, Env const& env, NetworkInput const& input);
     void forget(Input const& input);
     void schedule_disk(NodeId node, Wish const& wish, std::uint32_t incarnation, Instant at,
@@ -390,7 +400,7 @@ private:
             carry_out_wishes(node);
         free_dropped();
     }
-    void carry_out_wishes(Node& node);
+    [[gnu::hot]] void carry_out_wishes(Node& node);
     void carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits);
     [[gnu::always_inline]] inline void send(Node const& node, Wish const& wish, Message& message,
                                             Instant ready);
@@ -419,15 +429,15 @@ private:
     [[noreturn]] void fail(BrokenLaw const& law) const;
     [[gnu::noinline]] void add_free_message()
     {
-        free_messages_.push_back(static_cast<std::uint32_t>(messages_.size()));
-        messages_.emplace_back();
+        free_messages_.add();
+        free_messages_[free_count_++] = static_cast<std::uint32_t>(messages_.size());
+        messages_.add();
     }
     [[gnu::always_inline]] std::uint32_t keep(Message&& message)
     {
-        if (free_messages_.empty())
+        if (free_count_ == 0)
             add_free_message();
-        std::uint32_t const handle = free_messages_.back();
-        free_messages_.pop_back();
+        std::uint32_t const handle = free_messages_[--free_count_];
         if constexpr (requires { message.take(message); })
             messages_[handle].take(message);
         else
@@ -440,7 +450,7 @@ private:
             messages_[handle].reset();
         else
             messages_[handle] = Message{};
-        free_messages_.push_back(handle);
+        free_messages_[free_count_++] = handle;
     }
     [[gnu::always_inline]] void free_dropped()
     {
@@ -458,11 +468,12 @@ private:
     Chance chance_;
     Duration wall_begins_{};  // Since the beginning of all wall clocks.
     Network network_;
-    std::vector<Host> hosts_;
-    std::vector<Node> nodes_;
+    Numbered<Host> hosts_;
+    Numbered<Node> nodes_;
     std::vector<Work<Machine, Input>> works_;
-    std::vector<Message> messages_;  // On their way; the network carries their index.
-    std::vector<std::uint32_t> free_messages_;
+    Numbered<Message> messages_;             // On their way; the network carries their index.
+    Numbered<std::uint32_t> free_messages_;  // Has room for all; the first free_count_ are.
+    std::size_t free_count_{0};
     std::vector<Stalled> stalled_;      // In the order wished.
     std::vector<FileId> failed_files_;  // By the call that is being carried out.
     Digest digest_;
@@ -472,6 +483,9 @@ private:
     std::uint64_t events_handled_{0};
     std::uint64_t calls_{0};  // Of handlers.
     std::uint64_t disturbances_{0};
+    // For so many of the next events look_ahead() has done its first step, and its second.
+    std::size_t seen_far_{0};
+    std::size_t seen_near_{0};
     bool reckons_{true};
 };
 

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <algorithm>
+#include <span>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -12,6 +14,7 @@
 #include "sim/engine_machine.h"
 #include "sim/engine_stalls.h"
 #include "sim/engine_wishes.h"
+#include "sim/written_before_read.h"
 
 namespace odradek::sim {
 
@@ -19,10 +22,13 @@ template <class Model>
 void Engine<Model>::step()
 {
     begin_output();
-    Event const& event = last_.event = agenda_.take();
+    Event const& next = agenda_.next();
     if (network_.is_large())
         look_ahead();
-    recent_.add(event);
+    last_.event = next;
+    recent_.add(next);
+    agenda_.take();
+    Event const& event = last_.event;
     ++events_handled_;
     digest_.add(static_cast<std::uint64_t>(event.time.ns));
     digest_.add(event.seq ^ std::uint64_t{event.node} << 48 ^ std::uint64_t{event.kind} << 40);
@@ -55,29 +61,23 @@ void Engine<Model>::step()
 // Asks for the memory that the next events need, in two steps, as one part leads to the other: with
 // hundreds of processes each event looks at others, and would wait for little else.
 template <class Model>
-void Engine<Model>::look_ahead() const
+void Engine<Model>::look_ahead()
 {
-    constexpr std::uint32_t far = 6;
-    constexpr std::uint32_t near = 3;
-    if (Event const* const event = agenda_.upcoming(far)) {
-        char const* const node = reinterpret_cast<char const*>(&nodes_[event->node]);
-        __builtin_prefetch(node);
-        __builtin_prefetch(node + 64);
-        if (event->kind == static_cast<std::uint8_t>(EventKind::network))
-            network_.prefetch_connection(*event);
-        else
-            network_.prefetch_node(NodeId{event->node});
+    constexpr std::size_t far = 8;
+    constexpr std::size_t near = 4;
+    std::span<Event const> const known = agenda_.upcoming();
+    std::size_t const far_end = std::min(far, known.size());
+    std::size_t const near_end = std::min(near, known.size());
+    for (std::size_t at = std::exchange(seen_far_, far_end - 1); at < far_end; ++at) {
+        nodes_.prefetch(known[at].node);
+        network_.prefetch_first(known[at]);
     }
-    if (Event const* const event = agenda_.upcoming(near)) {
-        Node const& node = nodes_[event->node];
-        __builtin_prefetch(&hosts_[node.host.value]);
-        if (event->kind == static_cast<std::uint8_t>(EventKind::network)) {
-            if (network_.prefetch_answer(*event, chance_))
-                node.timers.prefetch_index();
-        } else if (event->kind == static_cast<std::uint8_t>(EventKind::timer)) {
-            node.timers.prefetch(static_cast<std::uint32_t>(event->payload >> 32));
-            network_.prefetch_dialed(node.id);
-        }
+    for (std::size_t at = std::exchange(seen_near_, near_end - 1); at < near_end; ++at) {
+        Event const& event = known[at];
+        Node const& node = nodes_[event.node];
+        __builtin_prefetch(hosts_.data() + node.host.value);
+        node.timers.prefetch(static_cast<std::uint32_t>(event.payload >> 32));
+        network_.prefetch_second(event, chance_);
     }
 }
 
@@ -94,6 +94,18 @@ void Engine<Model>::fail(BrokenLaw const& law) const
 
 template <class Model>
 void Engine<Model>::on_network(Event const& event)
+{
+    Node& node = nodes_[event.node];
+    if (!network_.is_read_at_once(now(), event))
+        on_unusual_network(event);
+    else if (node.is_ready())
+        handle_message(node, network_.read_at_once(event), {});
+    else
+        give_later(node, {Input::Kind::network, network_.read_at_once(event)});
+}
+
+template <class Model>
+[[gnu::noinline]] void Engine<Model>::on_unusual_network(Event const& event)
 {
     Input const input{Input::Kind::network, network_.on_event(agenda_, chance_, event)};
     free_dropped();
@@ -120,7 +132,7 @@ void Engine<Model>::on_timer_event(Event const& event)
         schedule_timer(id, number);  // Moved away meanwhile, or the clock is slow.
         return;
     }
-    if (node.state == ProcessState::running && node.backlog.empty() && node.work == no_work)
+    if (node.is_ready())
         return handle_timer(node, number);
     Input input;
     input.kind = Input::Kind::timer;
@@ -185,12 +197,10 @@ void Engine<Model>::on_process_event(Event const& event)
 template <class Model>
 void Engine<Model>::give(Node& node, Input const& input)
 {
-    if (node.state != ProcessState::running || !node.backlog.empty() || node.work != no_work)
-        give_later(node, input);
-    else if (input.is_message())
-        handle_message(node, input.network);
-    else
+    if (node.is_ready())
         handle(node, input);
+    else
+        give_later(node, input);
 }
 
 template <class Model>
@@ -223,18 +233,16 @@ void tell_read(Process& process, Env const& env, FileId file, Out& out)
 }
 
 template <class Model>
-void Engine<Model>::handle_message(Node& node, NetworkInput const& in)
+void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration worked)
 {
-    Env env = env_of(node);
+    WRITTEN_BEFORE_READ Env const env = env_of(node, worked);
     bool const is_request = in.kind == NetworkInput::Kind::request;
-    if (is_request && node.work != no_work)
-        tell_work(node, in.request, env);
     digest_.add(std::uint64_t{node.id.value} << 8 |
                 static_cast<std::uint64_t>(Input::Kind::network));
     Message& message = messages_[in.handle];  // None comes or goes while a handler runs.
     Model::add_to(digest_, message);
-    note_input(node.id, [&] {
-        return fmt::format("{} from {}", Model::name_of(message), name_of_node(in.peer.node));
+    note_input(node.id, [this, &message, from = in.peer.node] {
+        return fmt::format("{} from {}", Model::name_of(message), name_of_node(from));
     });
     last_.is_message = true;
     if (is_request)
@@ -248,7 +256,7 @@ void Engine<Model>::handle_message(Node& node, NetworkInput const& in)
 template <class Model>
 void Engine<Model>::handle_timer(Node& node, std::uint32_t number)
 {
-    Env const env = env_of(node);
+    WRITTEN_BEFORE_READ Env const env = env_of(node);
     Timers::Slot& slot = node.timers[number];
     if (!slot.armed || env.now < slot.deadline)
         return;  // Cancelled or moved away while it waited.
@@ -263,8 +271,11 @@ void Engine<Model>::handle_timer(Node& node, std::uint32_t number)
 template <class Model>
 void Engine<Model>::handle(Node& node, Input const& input)
 {
-    if (input.is_message())
-        return handle_message(node, input.network);
+    if (input.is_message()) {
+        NetworkInput const& in = input.network;
+        bool const has_worked = in.kind == NetworkInput::Kind::request && node.work != no_work;
+        return handle_message(node, in, has_worked ? take_worked(node, in.request) : Duration{});
+    }
     if (input.kind == Input::Kind::timer)
         return handle_timer(node, input.timer);
     NodeId const id = node.id;
@@ -445,7 +456,7 @@ void Engine<Model>::clock_changed(HostId host)
 template <class Model>
 void Engine<Model>::check_messages() const
 {
-    std::vector<std::uint32_t> handles = free_messages_;
+    std::vector<std::uint32_t> handles(free_messages_.data(), free_messages_.data() + free_count_);
     network_.list_handles(handles);
     auto const list = [&](Input const& input) {
         if (input.is_message())

@@ -114,10 +114,11 @@ Arriving<typename Model::Message> Engine<Model>::arriving(NodeId id, Input const
 }
 
 template <class Model>
-void Engine<Model>::tell_work(Node const& node, RequestId request, Env& env)
+Duration Engine<Model>::take_worked(Node const& node, RequestId request)
 {
     if constexpr (requires(Machine machine) { machine.worked(request); })
-        env.worked = works_[node.work].machine.worked(request);
+        return works_[node.work].machine.worked(request);
+    return {};
 }
 
 template <class Model>

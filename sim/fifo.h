@@ -11,7 +11,7 @@ namespace odradek::sim {
 template <class T>
 class Fifo {
 public:
-    bool empty() const { return first_ == items_.size(); }
+    bool empty() const { return items_.empty(); }  // The last one out clears them.
     std::size_t size() const { return items_.size() - first_; }
     // The i-th from the front.
     T& operator[](std::size_t i) { return items_[first_ + i]; }

@@ -28,8 +28,9 @@ SocketBuffers Network::buffers_of(NodeId node, End end, std::uint8_t channel) co
     return found;
 }
 
-void Network::find_limits(Connection& connection)
+void Network::find_limits(std::uint32_t index)
 {
+    Connection& connection = connections_[index];
     HostId const hosts[2] = {host_at(connection, End::client), host_at(connection, End::server)};
     if (hosts[0] == hosts[1])
         return;
@@ -43,18 +44,19 @@ void Network::find_limits(Connection& connection)
             buffers_of(connection.nodes[at(receiver)], receiver, connection.channel).receive;
         std::uint64_t const window =
             sends == 0 || receives == 0 ? std::max(sends, receives) : std::min(sends, receives);
-        connection.details[at(sender)].window = Window(window);
+        details_[index][at(sender)].window = Window(window);
         connection.lanes[at(sender)].is_limited = has_card || window != 0;
     }
 }
 
 // Cards, link and window move a message at the same time, so what counts is who needs longest.
-[[gnu::noinline]] void Network::hold_back(Instant now, Connection& connection, End sender,
+[[gnu::noinline]] void Network::hold_back(Instant now, std::uint32_t index, End sender,
                                           Segment& segment, std::uint64_t bytes)
 {
-    LaneDetails& lane = connection.details[at(sender)];
+    Connection const& connection = connections_[index];
+    LaneDetails& lane = details_[index][at(sender)];
     lane.latency = segment.arrival - segment.left;
-    Duration const back = connection.details[at(other(sender))].latency;
+    Duration const back = details_[index][at(other(sender))].latency;
     Duration const round_trip = lane.latency + (back.ns != 0 ? back : lane.latency);
     Instant left = lane.window.leave(segment.departure, bytes, round_trip);
     if (Card* const card = topology_.card(host_at(connection, sender)))

@@ -8,7 +8,6 @@ namespace odradek::sim {
 
 namespace {
 
-constexpr Site latency_site("network.latency");
 constexpr Site fault_latency_site("network.fault_latency");
 constexpr Site loss_site("network.loss");
 constexpr Site packet_loss_site("network.packet_loss");
@@ -95,11 +94,6 @@ Duration TcpRules::connect_retry_after(int retries) const
     return at;
 }
 
-void Link::prefetch_draws(Chance const& chance, std::uint32_t pair)
-{
-    chance.prefetch(latency_site, pair);
-}
-
 void Link::unblock()
 {
     ENSURE(blocks_ > 0, "only a blocked link is unblocked");
@@ -150,14 +144,14 @@ void Link::compose(LinkQuality const& own)
         odds.duplicate = either(odds.duplicate, is.duplicate);
         odds.reset = either(odds.reset, is.reset);
     }
-    has_odds_ = !odds.faults.empty() || !odds.loss.is_never() || !odds.duplicate.is_never() ||
-                !odds.reset.is_never();
+    odds.are_on = !odds.faults.empty() || !odds.loss.is_never() || !odds.duplicate.is_never() ||
+                  !odds.reset.is_never();
 }
 
 Duration Link::latency(Chance& chance, LinkQuality const& own)
 {
-    Duration const drawn = chance.sample(latency_site, pair_, own.latency);
-    return std::max(has_odds_ ? latency_with_faults(chance, drawn) : drawn, Duration{0});
+    Duration const drawn = own_latency(chance, own);
+    return std::max(is_plain() ? drawn : latency_with_faults(chance, drawn), Duration{0});
 }
 
 [[gnu::noinline]] Duration Link::latency_with_faults(Chance& chance, Duration own) const
@@ -174,18 +168,16 @@ Duration Link::latency(Chance& chance, LinkQuality const& own)
 
 bool Link::loses_packet(Chance& chance)
 {
-    return has_odds_ && chance.happens(packet_loss_site, pair_, odds_->loss);
+    return !is_plain() && chance.happens(packet_loss_site, pair_, odds_->loss);
 }
 
 Link::Crossing Link::cross(Chance& chance, TcpRules const& rules, LinkQuality const& own,
                            Instant now, Instant departure, std::uint64_t bytes)
 {
-    if (has_odds_)
+    if (!is_plain())
         return cross_against_odds(chance, rules, own, now, departure, bytes);
     Crossing crossing;
-    crossing.left = departure;
-    if (bandwidth_ != 0 && bytes != 0)
-        crossing.left = wire_.reserve(now, departure, sending_time(bytes, bandwidth_));
+    crossing.left = leave(now, departure, bytes);
     crossing.arrival = crossing.left + latency(chance, own);
     return crossing;
 }

@@ -95,11 +95,10 @@ public:
         Instant arrival;
     };
 
-    // `pair`: a number below 2^32 that stands for the two.
-    explicit Link(Actor pair) : pair_(static_cast<std::uint32_t>(pair)) {}
-
-    // Something is sent from that host to that one soon.
-    static void prefetch_draws(Chance const& chance, std::uint32_t pair);
+    // `pair`: a number below 2^32 that stands for the two. `seat`: no other link has it.
+    explicit Link(Actor pair, Seat seat = {}) : pair_(static_cast<std::uint32_t>(pair)), seat_(seat)
+    {
+    }
 
     bool is_blocked() const { return blocks_ != 0; }
     bool is_held() const { return holds_ != 0; }
@@ -122,11 +121,26 @@ public:
     // Sends a message: waits for the wire, is lost and retransmitted as often as chance has it.
     Crossing cross(Chance& chance, TcpRules const& rules, LinkQuality const& own, Instant now,
                    Instant departure, std::uint64_t bytes);
+    // Can nothing happen to a message but to arrive in its time? Then cross() is leave(), and
+    // own_latency() later.
+    bool is_plain() const { return !odds_ || !odds_->are_on; }
+    Instant leave(Instant now, Instant departure, std::uint64_t bytes)
+    {
+        if (bandwidth_ == 0 || bytes == 0)
+            return departure;
+        return wire_.reserve(now, departure, sending_time(bytes, bandwidth_));
+    }
+    [[gnu::always_inline]] Duration own_latency(Chance& chance, LinkQuality const& own) const
+    {
+        return chance.sample(seat_, latency_site, pair_, own.latency);
+    }
     // One packet without content: only the latency counts.
     Duration latency(Chance& chance, LinkQuality const& own);
     bool loses_packet(Chance& chance);
 
 private:
+    static constexpr Site latency_site{"network.latency"};
+
     struct ActiveFault {
         std::uint32_t number;
         std::uint32_t ordinal;  // How many faults this link had before.
@@ -140,6 +154,7 @@ private:
         Ratio reset;
         std::vector<ActiveFault> faults;  // In the order they began.
         std::uint32_t faults_begun{0};
+        bool are_on{false};  // Now; they stay when a fault is over.
     };
 
     void compose(LinkQuality const& own);
@@ -148,9 +163,9 @@ private:
                                 Instant now, Instant departure, std::uint64_t bytes);
 
     std::uint32_t pair_;  // Whose draws these are.
+    Seat seat_;
     std::uint32_t blocks_{0};
     std::uint32_t holds_{0};
-    bool has_odds_{false};  // Now; odds_ stays when a fault is over.
     // The link's own quality and the faults, composed anew whenever one of them changes.
     std::uint64_t bandwidth_{0};
     Rare<Odds> odds_;

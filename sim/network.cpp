@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "sim/ensure.h"
-#include "sim/partition_point.h"
 
 namespace odradek::sim {
 
@@ -36,7 +35,7 @@ HostId Network::add_host(std::string name, std::string rack)
 void Network::add_node(NodeId node, HostId host)
 {
     topology_.add_node(node, host);
-    nodes_.emplace_back();
+    nodes_.add();
     is_large_ = nodes_.size() > nodes_at_hand;
 }
 
@@ -88,16 +87,6 @@ NetworkInput Network::disconnected(Connection const& connection, End end, Discon
     return input;
 }
 
-Network::Dialed const* Network::dialed_to(NodeId client, Peer server) const
-{
-    auto const key = [](Peer peer) { return std::uint32_t{peer.node.value} << 8 | peer.channel; };
-    std::vector<Dialed> const& dialed = nodes_[client.value].dialed;
-    std::size_t const place = partition_point(
-        dialed.data(), dialed.size(),
-        [&, wanted = key(server)](Dialed const& entry) { return key(entry.server) < wanted; });
-    return place < dialed.size() && dialed[place].server == server ? &dialed[place] : nullptr;
-}
-
 void Network::forget_dialed(std::uint32_t index)
 {
     Connection const& connection = connections_[index];
@@ -114,7 +103,8 @@ std::uint32_t Network::add_connection(NodeId client, Peer server)
     std::uint32_t index{};
     if (free_connections_.empty()) {
         index = static_cast<std::uint32_t>(connections_.size());
-        connections_.emplace_back();
+        connections_.add();
+        details_.add();
     } else {
         index = free_connections_.back();
         free_connections_.pop_back();
@@ -130,14 +120,15 @@ std::uint32_t Network::add_connection(NodeId client, Peer server)
     HostId const to = host_of(server.node);
     fresh.lanes[at(End::client)].link = topology_.link_between(from, to);
     fresh.lanes[at(End::server)].link = topology_.link_between(to, from);
-    find_limits(fresh);
     connections_[index] = fresh;
+    details_[index] = {};
+    find_limits(index);
 
     std::vector<Dialed>& dialed = nodes_[client.value].dialed;
     auto const place =
-        std::lower_bound(dialed.begin(), dialed.end(), server,
-                         [](Dialed const& entry, Peer peer) { return entry.server < peer; });
-    dialed.insert(place, {server, index, fresh.lanes[at(End::client)].link});
+        std::lower_bound(dialed.begin(), dialed.end(), key_of(server),
+                         [](Dialed const& entry, std::uint32_t key) { return entry.server < key; });
+    dialed.insert(place, {key_of(server), index, fresh.lanes[at(End::client)].link});
     return index;
 }
 
@@ -165,16 +156,6 @@ void Network::free_if_dead(std::uint32_t index)
         free_connection(index);
 }
 
-std::uint32_t Network::find_request(NodeId server, RequestId const& request) const
-{
-    if (request.connection >= connections_.size())
-        return nil;
-    Connection const& connection = connections_[request.connection];
-    bool const is_this = connection.in_use && connection.generation == request.generation &&
-                         connection.nodes[at(End::server)] == server;
-    return is_this && connection.ends[at(End::server)] == EndState::open ? request.connection : nil;
-}
-
 // -- Sending --
 
 void Network::connect(Agenda& agenda, Chance& chance, NodeId client, Peer server, Instant earliest)
@@ -189,57 +170,6 @@ void Network::connect(Agenda& agenda, Chance& chance, NodeId client, Peer server
                 connections_[index].first_syn);
 }
 
-[[gnu::flatten]] bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer server,
-                                    std::int32_t correlation, std::uint32_t handle,
-                                    std::uint64_t bytes, Instant earliest)
-{
-    Dialed const* const dialed = dialed_to(client, server);
-    if (dialed == nullptr)
-        return false;
-    if (is_large_)
-        topology_.prefetch(dialed->link, client, server.node, chance);
-    std::uint32_t const index = dialed->connection;
-    Connection const& connection = connections_[index];
-    if (connection.ends[at(End::client)] != EndState::open)
-        return false;
-    if (is_parked(connection))
-        end_parking(agenda, chance, index);  // It waits behind the request that is parked.
-    ++messages_sent_;
-    bytes_sent_ += bytes;
-    send_message(agenda, chance, index, End::client, Segment::Kind::message, handle, correlation,
-                 bytes, earliest);
-    return true;
-}
-
-[[gnu::flatten]] bool Network::reply(Agenda& agenda, Chance& chance, NodeId server,
-                                     RequestId request, std::uint32_t handle, std::uint64_t bytes,
-                                     Instant earliest)
-{
-    std::uint32_t const index = find_request(server, request);
-    if (index == nil)
-        return false;
-    Connection& connection = connections_[index];
-    ENSURE(connection.is_serving && connection.serving == request.correlation,
-           "a request is answered once");
-    connection.is_serving = false;
-    if (connection.was_reset && (handle != no_handle || connection.unread.empty())) {
-        free_connection(index);
-        return false;
-    }
-    if (is_parked(connection))
-        end_parking(agenda, chance, index);
-    connection.reads_on_at = std::max({agenda.now(), earliest, connection.reads_on_at});
-    if (handle != no_handle) {
-        ++messages_sent_;
-        bytes_sent_ += bytes;
-        send_message(agenda, chance, index, End::server, Segment::Kind::message, handle,
-                     request.correlation, bytes, earliest);
-    }
-    if (!connection.unread.empty())
-        schedule_next_request(agenda, index);
-    return true;
-}
-
 bool Network::tell(Agenda& agenda, Chance& chance, NodeId server, RequestId request,
                    std::uint32_t handle, std::uint64_t bytes, Instant earliest)
 {
@@ -251,10 +181,7 @@ bool Network::tell(Agenda& agenda, Chance& chance, NodeId server, RequestId requ
         return false;
     }
     end_parking(agenda, chance, index);
-    ++messages_sent_;
-    bytes_sent_ += bytes;
-    send_message(agenda, chance, index, End::server, Segment::Kind::message, handle,
-                 request.correlation, bytes, earliest);
+    send_message(agenda, chance, index, End::server, handle, request.correlation, bytes, earliest);
     return true;
 }
 
@@ -326,7 +253,7 @@ void Network::end_died(Agenda& agenda, Chance& chance, std::uint32_t index, End 
     if (state != EndState::closed)
         close_end(agenda, chance, index, end, now);
     else if (has_cut)  // Its fin among them.
-        send_message(agenda, chance, index, end, Segment::Kind::fin, no_handle, 0, 0, now);
+        send_fin(agenda, chance, index, end, now);
 }
 
 void Network::host_lost_power(Agenda& agenda, HostId host)

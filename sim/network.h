@@ -30,6 +30,7 @@
 // The network never looks into a message: it carries handles (an index the engine understands).
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -41,6 +42,7 @@
 #include "sim/connection.h"
 #include "sim/id.h"
 #include "sim/link.h"
+#include "sim/numbered.h"
 #include "sim/segment.h"
 #include "sim/time.h"
 #include "sim/topology.h"
@@ -132,12 +134,14 @@ public:
     void close(Agenda&, Chance&, NodeId closer, Peer peer, Instant earliest);
     // Sends a request. Over a connection that is not open nothing is sent: returns false, the
     // handle was not taken.
-    bool send(Agenda&, Chance&, NodeId client, Peer server, std::int32_t correlation,
-              std::uint32_t handle, std::uint64_t bytes, Instant earliest);
+    [[gnu::always_inline]] inline bool send(Agenda&, Chance&, NodeId client, Peer server,
+                                            std::int32_t correlation, std::uint32_t handle,
+                                            std::uint64_t bytes, Instant earliest);
     // Answers a request; with `no_handle` nothing is sent, the server just goes on to the next one.
     // False when the connection is gone: the handle was not taken.
-    bool reply(Agenda&, Chance&, NodeId server, RequestId request, std::uint32_t handle,
-               std::uint64_t bytes, Instant earliest);
+    [[gnu::always_inline]] inline bool reply(Agenda&, Chance&, NodeId server,
+                                             RequestId const& request, std::uint32_t handle,
+                                             std::uint64_t bytes, Instant earliest);
     // Sends something over the connection of a request out of turn: it was finished before, or
     // nobody asked. False when the connection is gone: the handle was not taken.
     bool tell(Agenda&, Chance&, NodeId server, RequestId request, std::uint32_t handle,
@@ -177,40 +181,15 @@ public:
 
     // -- Events --------------------------------------------------------------------------------
     bool is_large() const { return is_large_; }  // More than nodes_at_hand.
-    // A process may send something soon: asks for its memory, and then for its connections'.
-    void prefetch_node(NodeId node) const { __builtin_prefetch(nodes_.data() + node.value); }
-    void prefetch_dialed(NodeId node) const
-    {
-        char const* const dialed = reinterpret_cast<char const*>(nodes_[node.value].dialed.data());
-        __builtin_prefetch(dialed);
-        __builtin_prefetch(dialed + 64);
-    }
-    // An event of kind `network` comes soon: asks for the memory of its connection, and then for
-    // what an answer needs. False: it is no request.
-    void prefetch_connection(Event const& event) const
-    {
-        char const* const connection = reinterpret_cast<char const*>(
-            connections_.data() + static_cast<std::uint32_t>(event.payload));
-        __builtin_prefetch(connection);
-        __builtin_prefetch(connection + 64);
-    }
-    bool prefetch_answer(Event const& event, Chance const& chance) const
-    {
-        if (event.aux > static_cast<std::uint8_t>(Step::arrival_at_client))
-            return false;
-        Connection const& connection = connections_[static_cast<std::uint32_t>(event.payload)];
-        if (SegmentList const& under_way = connection.lanes[event.aux].under_way;
-            !under_way.empty())
-            segments_.prefetch(under_way.first);
-        if (event.aux != static_cast<std::uint8_t>(Step::arrival_at_server))
-            return false;
-        topology_.prefetch(connection.lanes[at(End::server)].link,
-                           connection.nodes[at(End::server)], connection.nodes[at(End::client)],
-                           chance);
-        return true;
-    }
+    // An event of any kind comes soon: asks for the memory that it may need of the network, in two
+    // steps, as one part leads to the other. No branch asks for its kind, which cannot be guessed.
+    inline void prefetch_first(Event const&) const;
+    inline void prefetch_second(Event const&, Chance const&) const;
     // Handles an event of kind `network`; at most one input for a process comes out of each.
     NetworkInput on_event(Agenda&, Chance&, Event const&);
+    // Would that do nothing but hand over a message? Then read_at_once() does the same.
+    [[gnu::always_inline]] inline bool is_read_at_once(Instant now, Event const&) const;
+    [[gnu::always_inline]] inline NetworkInput read_at_once(Event const&);
     // Handles of messages that will never arrive, since the last call; the engine frees them.
     std::vector<std::uint32_t>& dropped() { return segments_.dropped(); }
 
@@ -323,8 +302,8 @@ private:
         // The handshake.
         int connect_retries{0};
         Instant first_syn;
-        LaneDetails details[2];  // Of lanes.
     };
+    static_assert(sizeof(Connection) == 128);
 
     // The rounds of a parked request, as they would be made; kept for its connection.
     struct Rounds {
@@ -346,7 +325,7 @@ private:
 
     // A connection that a process is the client of.
     struct Dialed {
-        Peer server;
+        std::uint32_t server;  // key_of() it.
         std::uint32_t connection;
         LinkId link;  // To the server.
     };
@@ -371,6 +350,15 @@ private:
 
     static constexpr End other(End end) { return end == End::client ? End::server : End::client; }
     static constexpr std::size_t at(End end) { return static_cast<std::size_t>(end); }
+    static constexpr std::uint32_t key_of(Peer peer)
+    {
+        return std::uint32_t{peer.node.value} << 8 | peer.channel;
+    }
+    // Of an arrival.
+    static End sender_of(Event const& event)
+    {
+        return static_cast<Step>(event.aux) == Step::arrival_at_server ? End::client : End::server;
+    }
     static bool is_alive(EndState state);
     // Its server reads nothing from it now.
     static bool is_muted(Instant now, Connection const& connection)
@@ -385,7 +373,7 @@ private:
     bool passes(Connection const& connection, End sender) const;
     HostId host_at(Connection const& connection, End end) const;
 
-    Dialed const* dialed_to(NodeId client, Peer server) const;
+    [[gnu::always_inline]] inline Dialed const* dialed_to(NodeId client, Peer server) const;
     std::uint32_t find_dialed(NodeId client, Peer server) const
     {
         Dialed const* const dialed = dialed_to(client, server);
@@ -396,7 +384,8 @@ private:
     void free_connection(std::uint32_t index);
     void free_if_dead(std::uint32_t index);
     // The connection of a request that can still be answered, or nil.
-    std::uint32_t find_request(NodeId server, RequestId const& request) const;
+    [[gnu::always_inline]] inline std::uint32_t find_request(NodeId server,
+                                                             RequestId const& request) const;
 
     std::uint64_t schedule(Agenda&, Instant time, Step step, std::uint32_t index, End node);
     void schedule_arrivals_of_due(Agenda&, std::uint32_t index, End sender);
@@ -406,14 +395,20 @@ private:
     void put_under_way(Agenda&, std::uint32_t index, End sender, std::uint32_t place);
     void send_packet(Agenda&, Chance&, std::uint32_t index, End sender, Segment::Kind kind,
                      Instant departure);
-    void send_message(Agenda&, Chance&, std::uint32_t index, End sender, Segment::Kind kind,
-                      std::uint32_t handle, std::int32_t correlation, std::uint64_t bytes,
-                      Instant earliest);
+    [[gnu::always_inline]] inline void send_message(Agenda&, Chance&, std::uint32_t index,
+                                                    End sender, std::uint32_t handle,
+                                                    std::int32_t correlation, std::uint64_t bytes,
+                                                    Instant earliest);
+    void send_fin(Agenda&, Chance&, std::uint32_t index, End sender, Instant earliest);
+    void send_segment(Agenda&, Chance&, std::uint32_t index, End sender, std::uint32_t place,
+                      std::uint64_t bytes);
+    void cross_with_care(Instant now, Chance&, std::uint32_t index, End sender, Segment& segment,
+                         std::uint64_t bytes);
 
     // limits.cpp
     SocketBuffers buffers_of(NodeId node, End end, std::uint8_t channel) const;
-    void find_limits(Connection& connection);
-    void hold_back(Instant now, Connection& connection, End sender, Segment& segment,
+    void find_limits(std::uint32_t index);
+    void hold_back(Instant now, std::uint32_t index, End sender, Segment& segment,
                    std::uint64_t bytes);
 
     // admission.cpp
@@ -424,8 +419,7 @@ private:
     void admit_waiting(Agenda&, Chance&, NodeId server);
     void forget_waiting(NodeId server);
 
-    bool is_read_at_once(Instant now, Connection const& connection, End sender) const;
-    NetworkInput on_unusual(Agenda&, Chance&, Step step, std::uint32_t index);
+    bool is_clear(Connection const& connection, End sender) const;
     NetworkInput on_step(Agenda&, Chance&, Step step, std::uint32_t index);
     NetworkInput on_arrival(Agenda&, Chance&, std::uint32_t index, End sender);
     NetworkInput on_lost(Agenda&, std::uint32_t index, End sender);
@@ -439,11 +433,12 @@ private:
     NetworkInput on_told(std::uint32_t index, End end);
     NetworkInput give_up(std::uint32_t index, End sender);
     NetworkInput read(std::uint32_t index, End reader, std::uint32_t segment);
-    NetworkInput read_message(std::uint32_t index, End reader, std::uint32_t segment);
+    [[gnu::always_inline]] inline NetworkInput read_message(std::uint32_t index, End reader,
+                                                            std::uint32_t segment);
     NetworkInput read_end(std::uint32_t index, End reader, std::uint32_t segment);
     // parked.cpp
     bool is_parked(std::uint32_t index) const { return is_parked(connections_[index]); }
-    bool is_parked(Connection const& connection) const
+    [[gnu::always_inline]] bool is_parked(Connection const& connection) const
     {
         return connection.rounds != nil && rounds_[connection.rounds].is_on;
     }
@@ -467,13 +462,14 @@ private:
 
     TcpRules rules_;
     Topology topology_;
-    std::vector<Node> nodes_;
-    std::vector<Connection> connections_;
+    Numbered<Node> nodes_;
+    Numbered<Connection> connections_;
+    Numbered<std::array<LaneDetails, 2>> details_;  // Of their lanes.
     std::vector<std::uint32_t> free_connections_;
     Segments segments_;
     std::uint64_t messages_sent_{0};
     std::uint64_t bytes_sent_{0};
-    std::vector<Rounds> rounds_;
+    Numbered<Rounds> rounds_;
     std::vector<std::uint32_t> free_rounds_;
     std::vector<std::uint32_t> parked_on_;  // By the first of two links: the first that is parked.
     std::size_t parked_{0};
@@ -484,3 +480,5 @@ private:
 };
 
 }  // namespace odradek::sim
+
+#include "sim/network_messages.h"

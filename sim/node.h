@@ -362,11 +362,19 @@ public:
     }
 
 private:
+    // Most calls have room, and so need no registers saved.
     [[gnu::flatten]] Wish& add(WishKind kind)
     {
+        if (wishes_.end() == wishes_.begin() + static_cast<std::ptrdiff_t>(wishes_.capacity()))
+            return add_to_full(kind);
         Wish& wish = wishes_.emplace_back();
         wish.kind = kind;
         return wish;
+    }
+    [[gnu::noinline]] Wish& add_to_full(WishKind kind)
+    {
+        wishes_.push_back({.kind = kind});
+        return wishes_.back();
     }
 
     std::vector<Wish> wishes_;

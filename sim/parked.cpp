@@ -44,7 +44,7 @@ void Network::park(Agenda& agenda, Chance& chance, NodeId server, RequestId requ
     if (connection.rounds == nil) {
         if (free_rounds_.empty()) {
             connection.rounds = static_cast<std::uint32_t>(rounds_.size());
-            rounds_.emplace_back();
+            rounds_.add();
         } else {
             connection.rounds = free_rounds_.back();
             free_rounds_.pop_back();
@@ -98,8 +98,8 @@ void Network::unpark_at(Instant now, Chance& chance, std::uint32_t index)
     End const sender = rounds.at == ParkedRound::At::answer_under_way ? End::server : End::client;
     connection.is_serving = false;
     connection.reads_on_at = rounds.answered;
-    connection.details[at(sender)].unnamed = true;
-    connection.details[at(sender)].unnamed_left = rounds.left;
+    details_[index][at(sender)].unnamed = true;
+    details_[index][at(sender)].unnamed_left = rounds.left;
 }
 
 [[gnu::noinline]] void Network::end_parking(Agenda& agenda, Chance& chance, std::uint32_t index)
@@ -159,7 +159,7 @@ bool Network::name_unnamed(Agenda& agenda, std::uint32_t index, End sender,
                            std::int32_t correlation, std::uint32_t handle)
 {
     Lane const& lane = connections_[index].lanes[at(sender)];
-    LaneDetails& details = connections_[index].details[at(sender)];
+    LaneDetails& details = details_[index][at(sender)];
     if (!std::exchange(details.unnamed, false))
         return false;
     Segment segment;
@@ -227,7 +227,7 @@ void Network::go_on(Chance& chance, Rounds& rounds)
     }
 }
 
-// As send_message does it.
+// As send_segment does it.
 void Network::cross(Chance& chance, Rounds& rounds, End sender, std::uint64_t bytes)
 {
     Lane& lane = connections_[rounds.connection].lanes[at(sender)];

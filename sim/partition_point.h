@@ -22,4 +22,14 @@ std::size_t partition_point(T const* items, std::size_t count, IsBefore is_befor
     return static_cast<std::size_t>(at - items) + (is_before(*at) ? 1 : 0);
 }
 
+// The same, where it is mostly one of the last: in a log, of what is at its end.
+template <class T, class IsBefore>
+std::size_t partition_point_near_end(T const* items, std::size_t count, IsBefore is_before)
+{
+    constexpr std::size_t few = 4;
+    if (count > few && is_before(items[count - few - 1]))
+        return count - few + partition_point(items + count - few, few, is_before);
+    return partition_point(items, count, is_before);
+}
+
 }  // namespace odradek::sim

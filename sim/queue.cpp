@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <cstring>
+#include <span>
+#include <utility>
 
 #include "sim/partition_point.h"
+#include "sim/written_before_read.h"
 
 namespace odradek::sim {
 namespace {
@@ -11,7 +14,7 @@ namespace {
 // Four 32-bit integers side by side; gcc and clang make one instruction of each operation where
 // they can.
 using Lanes = std::int32_t __attribute__((vector_size(16)));
-constexpr std::uint32_t lanes = 4;
+constexpr std::uint32_t at_once = 8;  // Keys that are ranked together.
 
 // Times that differ by less than 2^25 ns sort by 31-bit keys: the difference, then the place in the
 // batch.
@@ -49,6 +52,54 @@ Queue::Queue()
     set_unit(digit_bits);
 }
 
+// With its time, seq and cause; the rest is the caller's. What is rare has a function of its own,
+// so that this one calls nobody and has no registers to save.
+[[gnu::flatten, gnu::noinline]] Event& Queue::add(Instant time, std::uint64_t cause)
+{
+    if (time < last_ || cause >= next_seq_)
+        return add_with_care(time, cause);
+    if (moment_of(time) >= end_) {
+        Slot& slot = slot_at(place_of(moment_of(time)));
+        if (slot.count % block_events == 0)
+            return add_with_care(time, cause);
+        return number(room_in(slot, moment_of(time)), time, cause);
+    }
+    // A message mostly arrives before all timers, and behind few other messages.
+    constexpr std::uint32_t few = 24;
+    std::span<Event const> const front = upcoming();
+    if (front_begin_ == 0 || (front.size() > few && time >= front[few].time))
+        return add_with_care(time, cause);
+    return number(room_among_first(time), time, cause);
+}
+
+[[gnu::flatten, gnu::noinline]] Event& Queue::add_with_care(Instant time, std::uint64_t cause)
+{
+    ENSURE(time >= last_, "no event is scheduled before the last one taken");
+    ENSURE(cause < next_seq_, "an event is scheduled after its cause");
+    return number(moment_of(time) >= end_ ? room_in_slot(moment_of(time)) : room_in_front(time),
+                  time, cause);
+}
+
+Event& Queue::number(Event& event, Instant time, std::uint64_t cause)
+{
+    std::uint64_t const seq = next_seq_++;
+    ++size_;
+    std::uint64_t const delta = cause == 0 ? 0 : seq - cause;
+    event.time = time;
+    event.seq = seq;
+    event.cause_delta = static_cast<std::uint32_t>(std::min<std::uint64_t>(delta, cause_delta_max));
+    return event;
+}
+
+Event& Queue::room_among_first(Instant time)
+{
+    Event* at = front_.data() + --front_begin_;
+    for (Event const* const last = front_.data() + front_end_ - 1; at != last && at[1].time <= time;
+         ++at)
+        at[0] = at[1];
+    return *at;
+}
+
 Instant Queue::next_time_in_slots() const
 {
     if (levels_in_use_ == 0)
@@ -67,7 +118,7 @@ Queue::Place Queue::first_place() const
     return {level, word * 64 + bit};
 }
 
-[[gnu::noinline]] void Queue::add_block(Slot& slot, Place place)
+void Queue::add_block(Slot& slot, Place place)
 {
     if (free_ == no_block)
         grow();
@@ -84,7 +135,7 @@ Queue::Place Queue::first_place() const
     slot.tail = block;
 }
 
-void Queue::grow()
+[[gnu::noinline]] void Queue::grow()
 {
     std::uint32_t const old_count = static_cast<std::uint32_t>(next_.size());
     ENSURE(old_count < (1u << 27), "at most 2^31 events are pending");
@@ -111,20 +162,17 @@ void Queue::append_all(Slot const& from)
 {
     std::uint32_t block = from.head;
     for (std::uint32_t left = from.count; left > 0;) {
-        // A copy, because appending may grow `blocks_`.
-        std::array<Event, block_events> events;
-        std::copy_n(&blocks_[block * std::size_t{block_events}], block_events, events.begin());
         std::uint32_t const here = std::min(left, block_events);
         std::uint32_t const following = next_[block];
-        next_[block] = free_;
-        free_ = block;
         left -= here;
         if (left > 0) {
             for (std::uint32_t i = 0; i < block_events; i += 2)
                 __builtin_prefetch(&blocks_[following * std::size_t{block_events} + i]);
         }
+        // A copy, because appending may grow `blocks_`.
         for (std::uint32_t i = 0; i < here; ++i)
-            append(events[i]);
+            append(Event(blocks_[block * std::size_t{block_events} + i]));
+        next_[block] = std::exchange(free_, block);
         block = following;
     }
 }
@@ -139,9 +187,12 @@ void Queue::take(Place place, std::uint32_t count, Batch& batch)
     for (std::uint32_t left = count; left > 0;) {
         std::uint32_t const here = std::min(left, block_events);
         std::uint32_t const at = block * block_events;
+        std::span<Event const> const events = std::span(blocks_).subspan(at, here);
+        std::span<std::uint64_t> const times = std::span(batch.times).subspan(to, here);
+        std::span<std::uint32_t> const from = std::span(batch.from).subspan(to, here);
         for (std::uint32_t i = 0; i < here; ++i) {
-            batch.times[to + i] = moment(blocks_[at + i]);
-            batch.from[to + i] = at + i;
+            times[i] = moment(events[i]);
+            from[i] = at + i;
         }
         to += here;
         left -= here;
@@ -172,7 +223,7 @@ void Queue::refill()
 {
     if (measured_count_ > looked_at_least + std::min<std::uint64_t>(size_, looked_at_most))
         follow_density();
-    Batch batch;
+    WRITTEN_BEFORE_READ Batch batch;
     while (batch.count < batch_min && levels_in_use_ != 0) {
         Place const place = first_place();
         Slot const slot = slot_at(place);
@@ -200,6 +251,7 @@ void Queue::refill()
 void Queue::sort_into_front(Batch const& batch)
 {
     std::uint32_t const count = batch.count;
+    ENSURE(count <= batch_max, "a batch fits into the front");  // Then no index is tested below.
     std::uint64_t earliest = batch.times[0];
     std::uint64_t latest = batch.times[0];
     for (std::uint32_t i = 1; i < count; ++i) {
@@ -210,20 +262,22 @@ void Queue::sort_into_front(Batch const& batch)
     measured_span_ += std::min(span, span_max);
     measured_count_ += count;
 
-    std::array<std::int32_t, batch_max> ranks;
+    WRITTEN_BEFORE_READ std::array<std::int32_t, batch_max> ranks;
     if (span < std::uint64_t{1} << key_time_bits) {
-        std::array<std::int32_t, batch_max> keys;
+        WRITTEN_BEFORE_READ std::array<std::int32_t, batch_max> keys;
         for (std::uint32_t i = 0; i < count; ++i)
             keys[i] = static_cast<std::int32_t>((batch.times[i] - earliest) << key_place_bits | i);
-        for (std::uint32_t i = count; i % lanes != 0; ++i)
+        for (std::uint32_t i = count; i % at_once != 0; ++i)
             keys[i] = 0;
-        for (std::uint32_t i = 0; i < count; i += lanes) {
-            Lanes four_keys;
-            std::memcpy(&four_keys, &keys[i], sizeof four_keys);
-            Lanes four_ranks{};
-            for (std::uint32_t j = 0; j < count; ++j)
-                four_ranks -= keys[j] < four_keys;  // True is -1 in each lane.
-            std::memcpy(&ranks[i], &four_ranks, sizeof four_ranks);
+        for (std::uint32_t i = 0; i < count; i += at_once) {
+            Lanes these[2];
+            std::memcpy(these, &keys[i], sizeof these);
+            Lanes their_ranks[2]{};
+            for (std::int32_t const key : std::span(keys.data(), count)) {
+                their_ranks[0] -= key < these[0];  // True is -1 in each lane.
+                their_ranks[1] -= key < these[1];
+            }
+            std::memcpy(&ranks[i], their_ranks, sizeof their_ranks);
         }
     } else {
         for (std::uint32_t i = 0; i < count; ++i) {
@@ -243,26 +297,26 @@ void Queue::sort_into_front(Batch const& batch)
 
 // A push before `end_`: few, because the front is short, and mostly at its beginning, because what
 // happens at once or soon is common in a simulation.
-[[gnu::noinline]] void Queue::insert_into_front(Event const& event)
+[[gnu::noinline]] Event& Queue::room_in_front(Instant time)
 {
     std::uint32_t const at =
-        front_begin_ + static_cast<std::uint32_t>(partition_point(
-                           front_.data() + front_begin_, front_end_ - front_begin_,
-                           [&](Event const& known) { return known.time <= event.time; }));
+        front_begin_ + static_cast<std::uint32_t>(
+                           partition_point(front_.data() + front_begin_, front_end_ - front_begin_,
+                                           [&](Event const& known) { return known.time <= time; }));
     bool const begin_is_nearer = at - front_begin_ < front_end_ - at;
     auto const begin = front_.begin();
     if (front_begin_ > 0 && (begin_is_nearer || front_end_ == front_capacity)) {
         std::copy(begin + front_begin_, begin + at, begin + front_begin_ - 1);
         --front_begin_;
-        front_[at - 1] = event;
-    } else if (front_end_ < front_capacity) {
+        return front_[at - 1];
+    }
+    if (front_end_ < front_capacity) {
         std::copy_backward(begin + at, begin + front_end_, begin + front_end_ + 1);
         ++front_end_;
-        front_[at] = event;
-    } else {
-        settle(moment_of(last_), unit_);
-        append(event);
+        return front_[at];
     }
+    settle(moment_of(last_), unit_);
+    return room_in_slot(moment_of(time));
 }
 
 // Puts everything, the front too, into the slots of another base or unit. The base is at or before

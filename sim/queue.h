@@ -9,6 +9,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sim/ensure.h"
@@ -44,23 +45,14 @@ public:
     // the event whose handling schedules this one, 0 if none; `event.seq` and `event.cause_delta`
     // are filled in here. Not before the time of the last event taken; before a time only looked at
     // is fine.
-    std::uint64_t push(Event event, std::uint64_t cause = 0)
+    [[gnu::always_inline]] std::uint64_t push(Event const& event, std::uint64_t cause = 0)
     {
-        ENSURE(event.time >= last_, "no event is scheduled before the last one taken");
-        ENSURE(cause < next_seq_, "an event is scheduled after its cause");
-        event.seq = next_seq_++;
-        std::uint64_t const delta = cause == 0 ? 0 : event.seq - cause;
-        event.cause_delta =
-            delta < cause_delta_max ? static_cast<std::uint32_t>(delta) : cause_delta_max;
-        ++size_;
-        // A copy, so that the other ways the event is written at once where it belongs.
-        if (moment(event) >= end_)
-            append(event);
-        else if (is_among_first(event))
-            insert_among_first(event);
-        else
-            insert_into_front(Event(event));
-        return event.seq;
+        Event& placed = add(event.time, cause);
+        placed.node = event.node;
+        placed.kind = event.kind;
+        placed.aux = event.aux;
+        placed.payload = event.payload;
+        return placed.seq;
     }
 
     // The time of the next event; never() if there is none. Changes nothing.
@@ -78,11 +70,10 @@ public:
         return front_[front_begin_];
     }
 
-    // The event so many places behind the next one; null when it is not known yet, or not there.
-    Event const* upcoming(std::uint32_t places) const
+    // The next events, as far as they are known already; after peek() one at least.
+    std::span<Event const> upcoming() const
     {
-        std::uint32_t const at = front_begin_ + places;
-        return at < front_end_ ? &front_[at] : nullptr;
+        return {front_.data() + front_begin_, front_.data() + front_end_};
     }
 
     // Takes the next event; not on an empty queue.
@@ -131,37 +122,34 @@ private:
     Slot& slot_at(Place place) { return slots_[place.level * digits + place.digit]; }
     Slot const& slot_at(Place place) const { return slots_[place.level * digits + place.digit]; }
 
-    void append(Event const& event)
+    Place place_of(std::uint64_t time) const
     {
-        std::uint64_t const time = moment(event);
         unsigned const top = 63u - static_cast<unsigned>(__builtin_clzll((time ^ base_) | 1));
         unsigned const level = level_of_[top];
-        unsigned const digit = static_cast<unsigned>(time >> shift_of_[level]) % digits;
-        Slot& slot = slots_[level * digits + digit];
-        std::uint32_t const at = slot.count % block_events;
-        if (at == 0)
-            add_block(slot, {level, digit});
-        blocks_[slot.tail * std::size_t{block_events} + at] = event;
-        ++slot.count;
+        return {level, static_cast<unsigned>(time >> shift_of_[level]) % digits};
+    }
+
+    // Each of these makes room for an event of that time; the caller writes it there.
+    Event& room_in(Slot& slot, std::uint64_t time)  // Its last block has some.
+    {
         slot.min = std::min(slot.min, time);
+        return blocks_[slot.tail * std::size_t{block_events} + slot.count++ % block_events];
     }
-
-    // A message mostly arrives before all timers, and behind few other messages.
-    bool is_among_first(Event const& event) const
+    Event& room_in_slot(std::uint64_t time)
     {
-        constexpr std::uint32_t few = 8;
-        return front_begin_ != 0 &&
-               (front_end_ - front_begin_ <= few || event.time < front_[front_begin_ + few].time);
+        Place const place = place_of(time);
+        Slot& slot = slot_at(place);
+        if (slot.count % block_events == 0)
+            add_block(slot, place);
+        return room_in(slot, time);
     }
-    void insert_among_first(Event const& event)
-    {
-        Event* at = front_.data() + --front_begin_;
-        for (Event const* const last = front_.data() + front_end_ - 1;
-             at != last && at[1].time <= event.time; ++at)
-            at[0] = at[1];
-        *at = event;
-    }
+    Event& room_among_first(Instant time);
+    Event& room_in_front(Instant time);
 
+    Event& add(Instant time, std::uint64_t cause);
+    Event& add_with_care(Instant time, std::uint64_t cause);
+    Event& number(Event& event, Instant time, std::uint64_t cause);
+    void append(Event const& event) { room_in_slot(moment(event)) = event; }
     void add_block(Slot& slot, Place place);
     void grow();
     Place first_place() const;
@@ -171,7 +159,6 @@ private:
     void take(Place place, std::uint32_t count, Batch& batch);
     void sort_into_front(Batch const& batch);
     void refill();
-    void insert_into_front(Event const& event);
     void settle(std::uint64_t base, unsigned unit);
     void set_unit(unsigned unit);
     void follow_density();

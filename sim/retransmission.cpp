@@ -62,7 +62,7 @@ NetworkInput Network::on_connect_retry(Agenda& agenda, Chance& chance, std::uint
 
 void Network::schedule_retransmission(Agenda& agenda, std::uint32_t index, End sender)
 {
-    LaneDetails& details = connections_[index].details[at(sender)];
+    LaneDetails& details = details_[index][at(sender)];
     connections_[index].lanes[at(sender)].retrying = true;
     details.retry_at = agenda.now() + rules_.retransmit_after(details.retransmissions);
     schedule(agenda, details.retry_at,
@@ -76,7 +76,7 @@ NetworkInput Network::on_retransmission(Agenda& agenda, Chance& chance, std::uin
 {
     Connection& connection = connections_[index];
     Lane& lane = connection.lanes[at(sender)];
-    LaneDetails& details = connection.details[at(sender)];
+    LaneDetails& details = details_[index][at(sender)];
     if (!lane.retrying || details.retry_at != agenda.now())
         return {};
     lane.retrying = false;

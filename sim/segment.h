@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/numbered.h"
 #include "sim/time.h"
 
 namespace odradek::sim {
@@ -47,14 +48,14 @@ struct SegmentList {
 
 class Segments {
 public:
-    Segment& operator[](std::uint32_t place) { return pool_[place]; }
+    [[gnu::always_inline]] Segment& operator[](std::uint32_t place) { return pool_[place]; }
     Segment const& operator[](std::uint32_t place) const { return pool_[place]; }
 
-    void prefetch(std::uint32_t place) const { __builtin_prefetch(pool_.data() + place); }
+    void prefetch(std::uint32_t place) const { pool_.prefetch(place); }
 
     // A place for a new segment, in no list yet. It is filled in there: a copy of what was just
     // written would wait for it.
-    std::uint32_t add()
+    [[gnu::always_inline]] std::uint32_t add()
     {
         if (free_ == SegmentList::nil)
             grow();
@@ -116,11 +117,11 @@ public:
 private:
     [[gnu::noinline]] void grow()
     {
-        pool_.emplace_back();
+        pool_.add();
         free(static_cast<std::uint32_t>(pool_.size() - 1));
     }
 
-    std::vector<Segment> pool_;
+    Numbered<Segment> pool_;
     std::uint32_t free_{SegmentList::nil};  // A list through Segment::next.
     std::vector<std::uint32_t> dropped_;
 };

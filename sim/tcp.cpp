@@ -22,9 +22,9 @@ std::uint64_t Network::schedule(Agenda& agenda, Instant time, Step step, std::ui
 void Network::put_under_way(Agenda& agenda, std::uint32_t index, End sender, std::uint32_t place)
 {
     Step const step = sender == End::client ? Step::arrival_at_server : Step::arrival_at_client;
+    segments_.append(connections_[index].lanes[at(sender)].under_way, place);
     Segment& segment = segments_[place];
     segment.event = schedule(agenda, segment.arrival, step, index, other(sender));
-    segments_.append(connections_[index].lanes[at(sender)].under_way, place);
 }
 
 void Network::send_packet(Agenda& agenda, Chance& chance, std::uint32_t index, End sender,
@@ -54,42 +54,56 @@ void Network::send_packet(Agenda& agenda, Chance& chance, std::uint32_t index, E
     put_under_way(agenda, index, sender, segments_.add(segment));
 }
 
-[[gnu::flatten, gnu::noinline]] void Network::send_message(Agenda& agenda, Chance& chance,
-                                                           std::uint32_t index, End sender,
-                                                           Segment::Kind kind, std::uint32_t handle,
-                                                           std::int32_t correlation,
-                                                           std::uint64_t bytes, Instant earliest)
+void Network::send_fin(Agenda& agenda, Chance& chance, std::uint32_t index, End sender,
+                       Instant earliest)
 {
-    Connection& connection = connections_[index];
-    Lane& lane = connection.lanes[at(sender)];
-    std::uint32_t const place = segments_.add();
+    std::uint32_t const place = segments_.add({.kind = Segment::Kind::fin, .departure = earliest});
+    send_segment(agenda, chance, index, sender, place, 0);
+}
+
+// Not before its `departure`, and behind what was sent before.
+[[gnu::flatten, gnu::noinline]] void Network::send_segment(Agenda& agenda, Chance& chance,
+                                                           std::uint32_t index, End sender,
+                                                           std::uint32_t place, std::uint64_t bytes)
+{
+    Lane& lane = connections_[index].lanes[at(sender)];
     Segment& segment = segments_[place];
-    segment.kind = kind;
-    segment.handle = handle;
-    segment.correlation = correlation;
-    segment.departure = std::max({agenda.now(), earliest, lane.last_departure});
+    segment.departure = later(later(agenda.now(), segment.departure), lane.last_departure);
     lane.last_departure = segment.departure;
+    if (parked_ != 0 && lane.link != Topology::loopback)
+        catch_up(agenda.now(), chance, index);
+    Link& link = topology_.link(lane.link);
+    if (lane.link == Topology::loopback || lane.is_limited || !link.is_plain()) {
+        cross_with_care(agenda.now(), chance, index, sender, segment, bytes);
+    } else {
+        segment.left = link.leave(agenda.now(), segment.departure, bytes);
+        Duration const latency = link.own_latency(chance, topology_.quality_of(lane.link));
+        segment.arrival = later(segment.left + latency, segment.left);
+    }
+    segment.arrival = later(segment.arrival, lane.last_arrival);
+    lane.last_arrival = segment.arrival;
+    put_under_way(agenda, index, sender, place);
+}
+
+[[gnu::noinline]] void Network::cross_with_care(Instant now, Chance& chance, std::uint32_t index,
+                                                End sender, Segment& segment, std::uint64_t bytes)
+{
+    Lane const& lane = connections_[index].lanes[at(sender)];
     if (lane.link == Topology::loopback) {
         segment.left = segment.departure;
         segment.arrival = segment.departure + loopback_latency;
-    } else {
-        if (parked_ != 0)
-            catch_up(agenda.now(), chance, index);
-        Link::Crossing const crossing =
-            topology_.link(lane.link).cross(chance, rules_, topology_.quality_of(lane.link),
-                                            agenda.now(), segment.departure, bytes);
-        segment.left = crossing.left;
-        segment.arrival = crossing.arrival;
-        if (crossing.fate == Link::Crossing::Fate::resets)
-            segment.kind = Segment::Kind::breaking;
-        else if (crossing.fate == Link::Crossing::Fate::given_up)
-            segment.kind = Segment::Kind::doomed;
-        else if (lane.is_limited)
-            hold_back(agenda.now(), connection, sender, segment, bytes);
+        return;
     }
-    segment.arrival = std::max(segment.arrival, lane.last_arrival);
-    lane.last_arrival = segment.arrival;
-    put_under_way(agenda, index, sender, place);
+    Link::Crossing const crossing = topology_.link(lane.link).cross(
+        chance, rules_, topology_.quality_of(lane.link), now, segment.departure, bytes);
+    segment.left = crossing.left;
+    segment.arrival = crossing.arrival;
+    if (crossing.fate == Link::Crossing::Fate::resets)
+        segment.kind = Segment::Kind::breaking;
+    else if (crossing.fate == Link::Crossing::Fate::given_up)
+        segment.kind = Segment::Kind::doomed;
+    else if (lane.is_limited)
+        hold_back(now, index, sender, segment, bytes);
 }
 
 void Network::close_end(Agenda& agenda, Chance& chance, std::uint32_t index, End end,
@@ -114,51 +128,30 @@ void Network::close_end(Agenda& agenda, Chance& chance, std::uint32_t index, End
         segments_.drop_all(connection.unread);
         connection.is_serving = false;
     }
-    send_message(agenda, chance, index, end, Segment::Kind::fin, no_handle, 0, 0, earliest);
+    send_fin(agenda, chance, index, end, earliest);
 }
 
 // -- Events --
 
-[[gnu::flatten]] NetworkInput Network::on_event(Agenda& agenda, Chance& chance, Event const& event)
+NetworkInput Network::on_event(Agenda& agenda, Chance& chance, Event const& event)
 {
     auto const index = static_cast<std::uint32_t>(event.payload);
-    Connection& connection = connections_[index];
-    if (connection.generation != event.payload >> 32)
+    if (connections_[index].generation != event.payload >> 32)
         return {};
     auto const step = static_cast<Step>(event.aux);
-    End const sender = step == Step::arrival_at_server ? End::client : End::server;
-    if (step > Step::arrival_at_client || !is_read_at_once(agenda.now(), connection, sender))
-        return on_unusual(agenda, chance, step, index);
-    return read_message(index, other(sender),
-                        segments_.pop(connection.lanes[at(sender)].under_way));
-}
-
-// Header prediction (Jacobson, 1990): nearly always a message has come and nothing is in its way.
-// Then on_arrival() would do nothing but have it read.
-bool Network::is_read_at_once(Instant now, Connection const& connection, End sender) const
-{
-    Lane const& lane = connection.lanes[at(sender)];
-    if (waiting_ != 0 || lane.under_way.empty() || lane.parked ||
-        connection.ends[at(other(sender))] != EndState::open)
-        return false;
-    Segment const& segment = segments_[lane.under_way.first];
-    if (segment.kind != Segment::Kind::message || segment.arrival > now ||
-        (sender == End::client && is_muted(now, connection)))
-        return false;
-    return !topology_.has_obstacles() ||
-           (passes(connection, sender) && passes(connection, other(sender)) &&
-            !topology_.link(lane.link).is_held());
-}
-
-[[gnu::noinline]] NetworkInput Network::on_unusual(Agenda& agenda, Chance& chance, Step step,
-                                                   std::uint32_t index)
-{
     if (waiting_ == 0)
         return on_step(agenda, chance, step, index);
     NodeId const server = connections_[index].nodes[at(End::server)];
     NetworkInput const input = on_step(agenda, chance, step, index);
     admit_waiting(agenda, chance, server);
     return input;
+}
+
+// What is sent gets through, and so does its acknowledgement.
+bool Network::is_clear(Connection const& connection, End sender) const
+{
+    return passes(connection, sender) && passes(connection, other(sender)) &&
+           !topology_.link(connection.lanes[at(sender)].link).is_held();
 }
 
 NetworkInput Network::on_step(Agenda& agenda, Chance& chance, Step step, std::uint32_t index)
@@ -335,27 +328,6 @@ NetworkInput Network::read_end(std::uint32_t index, End reader, std::uint32_t pl
     segments_.free(place);
     NetworkInput const input = disconnected(connections_[index], reader, DisconnectReason::closed);
     free_connection(index);
-    return input;
-}
-
-NetworkInput Network::read_message(std::uint32_t index, End reader, std::uint32_t place)
-{
-    Connection& connection = connections_[index];
-    Segment const& segment = segments_[place];
-    NetworkInput input;
-    input.kind = reader == End::server ? NetworkInput::Kind::request : NetworkInput::Kind::response;
-    input.to = connection.nodes[at(reader)];
-    input.end = reader;
-    input.peer = {connection.nodes[at(other(reader))], connection.channel};
-    input.correlation = segment.correlation;
-    input.handle = segment.handle;
-    if (reader == End::server) {
-        input.begun = std::max(segment.departure, connection.reads_on_at);
-        input.request = {index, connection.generation, segment.correlation, input.peer.node};
-        connection.is_serving = true;
-        connection.serving = segment.correlation;
-    }
-    segments_.free(place);
     return input;
 }
 

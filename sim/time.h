@@ -57,6 +57,9 @@ constexpr Instant operator+(Instant t, Duration d)
 constexpr Instant operator-(Instant t, Duration d) { return {t.ns - d.ns}; }
 constexpr Duration operator-(Instant a, Instant b) { return {a.ns - b.ns}; }
 
+// As std::max, but of values: they can stay in registers.
+constexpr Instant later(Instant a, Instant b) { return {a.ns < b.ns ? b.ns : a.ns}; }
+
 namespace literals {
 constexpr Duration operator""_ns(unsigned long long n) { return {static_cast<std::int64_t>(n)}; }
 constexpr Duration operator""_us(unsigned long long n)

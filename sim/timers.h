@@ -3,13 +3,12 @@
 // away again and again costs nothing.
 #pragma once
 
-#include <algorithm>
+#include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "sim/node.h"
-#include "sim/partition_point.h"
+#include "sim/numbered.h"
 #include "sim/time.h"
 
 namespace odradek::sim {
@@ -28,23 +27,19 @@ public:
     // The slot of a timer, made if it is new. Slots keep their number.
     std::uint32_t slot_of(Timer timer)
     {
-        std::uint64_t const key = key_of(timer);
-        auto const at = place_of(key);
-        if (at != index_.end() && at->key == key)
-            return at->slot;
-        return add(at, timer);
+        std::uint32_t const slot = find(timer);
+        return slot != none ? slot : add(timer);
     }
     void cancel(Timer timer)
     {
-        std::optional<std::uint32_t> const slot = find(timer);
-        if (slot)
-            slots_[*slot].armed = false;
+        if (std::uint32_t const slot = find(timer); slot != none)
+            slots_[slot].armed = false;
     }
-    void prefetch(std::uint32_t slot) const { __builtin_prefetch(slots_.data() + slot); }
-    void prefetch_index() const
+    // That one is looked at soon, and others may be armed.
+    void prefetch(std::uint32_t slot) const
     {
-        for (std::size_t at = 0; at < std::min<std::size_t>(index_.size(), 16); at += 4)
-            __builtin_prefetch(index_.data() + at);
+        slots_.prefetch(slot);
+        prefetch_front(index_);
     }
     Slot& operator[](std::uint32_t slot) { return slots_[slot]; }
     Slot const& operator[](std::uint32_t slot) const { return slots_[slot]; }
@@ -60,38 +55,40 @@ public:
     }
 
 private:
-    struct Entry {
-        std::uint64_t key;
-        std::uint32_t slot;
-    };
-    std::vector<Entry>::const_iterator place_of(std::uint64_t key) const
+    static constexpr std::uint32_t none = UINT32_MAX;
+
+    // Where its slot is named, or the empty place where it would be.
+    [[gnu::always_inline]] std::size_t place_of(Timer timer) const
     {
-        return index_.begin() + static_cast<std::ptrdiff_t>(partition_point(
-                                    index_.data(), index_.size(),
-                                    [key](Entry const& entry) { return entry.key < key; }));
+        std::uint32_t const* const index = index_.data();
+        std::uint64_t const key = std::uint64_t{timer.kind} << 32 | timer.index;
+        auto at = static_cast<std::size_t>(key * 0x9e3779b97f4a7c15 >> shift_);
+        while (index[at] != none && slots_[index[at]].timer != timer)
+            at = (at + 1) & (index_.size() - 1);
+        return at;
     }
-    [[gnu::noinline]] std::uint32_t add(std::vector<Entry>::const_iterator at, Timer timer)
+    [[gnu::always_inline]] std::uint32_t find(Timer timer) const
     {
-        std::uint32_t const slot = static_cast<std::uint32_t>(slots_.size());
-        index_.insert(at, Entry{key_of(timer), slot});
-        slots_.push_back(Slot{});
-        slots_.back().timer = timer;
-        return slot;
+        return *(index_.data() + place_of(timer));
     }
-    std::optional<std::uint32_t> find(Timer timer) const
+    [[gnu::noinline]] std::uint32_t add(Timer timer)
     {
-        std::uint64_t const key = key_of(timer);
-        auto const at = place_of(key);
-        if (at == index_.end() || at->key != key)
-            return std::nullopt;
-        return at->slot;
+        auto const added = static_cast<std::uint32_t>(slots_.size());
+        if (added == index_.size() / 2) {
+            index_.assign(index_.size() * 2, none);
+            --shift_;
+            for (std::uint32_t slot = 0; slot < added; ++slot)
+                index_[place_of(slots_[slot].timer)] = slot;
+        }
+        index_[place_of(timer)] = added;
+        slots_.add().timer = timer;
+        return added;
     }
-    static std::uint64_t key_of(Timer timer)
-    {
-        return std::uint64_t{timer.kind} << 32 | timer.index;
-    }
-    std::vector<Entry> index_;  // By key.
-    std::vector<Slot> slots_;
+
+    Numbered<Slot> slots_;
+    // Open addressing, a power of two, at most half full; looked up in, never walked in order.
+    std::vector<std::uint32_t> index_ = std::vector<std::uint32_t>(16, none);
+    unsigned shift_{64 - 4};  // Leaves of a hash as many bits as a place has.
 };
 
 }  // namespace odradek::sim

@@ -11,6 +11,7 @@
 #include "sim/card.h"
 #include "sim/id.h"
 #include "sim/link.h"
+#include "sim/numbered.h"
 
 namespace odradek::sim {
 
@@ -42,10 +43,10 @@ public:
 
     LinkId link_between(HostId from, HostId to);
     // Something is sent over it soon: the memory it needs is asked for.
-    void prefetch(LinkId id, NodeId from, NodeId to, Chance const& chance) const
+    void prefetch(LinkId id, Chance const& chance) const
     {
-        __builtin_prefetch(links_.data() + id.value);
-        Link::prefetch_draws(chance, pair_of(host_of(from), host_of(to)));
+        links_.prefetch(id.value);
+        chance.prefetch(Seat{id.value});
     }
     Link& link(LinkId id) { return links_[id.value].link; }
     Link const& link(LinkId id) const { return links_[id.value].link; }
@@ -99,9 +100,9 @@ private:
 
     std::vector<Host> hosts_;
     std::vector<HostId> host_of_node_;
-    std::vector<Place> links_;
-    std::vector<LinkQuality> qualities_;  // The first is the default.
-    std::vector<LinkId> link_of_fault_;   // By number; no_link once the fault is taken away.
+    Numbered<Place> links_;
+    Numbered<LinkQuality> qualities_;    // The first is the default.
+    std::vector<LinkId> link_of_fault_;  // By number; no_link once the fault is taken away.
     std::uint32_t obstacles_{0};
     static constexpr LinkId no_link{UINT32_MAX};
 };

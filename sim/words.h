@@ -28,6 +28,12 @@ public:
         return mix64(state_);
     }
 
+    // How many words it has given, if it began there.
+    constexpr std::uint64_t given_since(std::uint64_t start) const
+    {
+        return (state_ - start) * inverse_of_step;
+    }
+
     // The word that `next()` would give after `index` others.
     static constexpr std::uint64_t at(std::uint64_t start, std::uint64_t index)
     {
@@ -49,6 +55,8 @@ public:
 
 private:
     static constexpr std::uint64_t step = 0x9e3779b97f4a7c15;  // 2^64 / golden ratio, odd.
+    static constexpr std::uint64_t inverse_of_step = 0xf1de83e19937733d;
+    static_assert(step * inverse_of_step == 1);
     std::uint64_t state_;
 };
 

@@ -155,6 +155,37 @@ TEST_CASE("many askers keep their own ordinals, through every growth of the tabl
     CHECK(chance.asked(loss, 1) == 0);
 }
 
+TEST_CASE("who has a seat is given the same answers, and is counted and overridden as anybody")
+{
+    Chance seated(5);
+    Chance plain(5);
+    for (Chance* const chance : {&seated, &plain})
+        chance->override({latency, 1007, 2, 400'000});
+    for (int round = 0; round < 4; ++round)
+        for (std::uint32_t seat = 40; seat-- > 0;)
+            CHECK(seated.sample(Seat{seat}, latency, 1000 + seat, link_latency) ==
+                  plain.sample(latency, 1000 + seat, link_latency));
+    CHECK(seated.asked(latency, 1007) == 4);
+    CHECK(seated.unmet().empty());
+}
+
+TEST_CASE("other dice give who has a seat other answers, from the first on")
+{
+    Chance chance(5);
+    chance.sample(Seat{3}, latency, 9, link_latency);
+    chance = Chance(6);
+    CHECK(chance.sample(Seat{3}, latency, 9, link_latency) ==
+          Chance(6).sample(latency, 9, link_latency));
+}
+
+TEST_CASE("a seat is of one actor and one question")
+{
+    Chance chance(5);
+    chance.sample(Seat{3}, latency, 9, link_latency);
+    CHECK_THROWS_AS(chance.sample(Seat{3}, latency, 10, link_latency), BrokenLaw);
+    CHECK_THROWS_AS(chance.sample(Seat{3}, order, 9, link_latency), BrokenLaw);
+}
+
 TEST_CASE("a copy goes on alone, with the same answers")
 {
     Chance chance(11);

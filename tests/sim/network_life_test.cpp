@@ -362,6 +362,26 @@ TEST_CASE("whatever happens, each direction of a connection delivers a prefix of
     CHECK(delivered > 300 * 100);
 }
 
+TEST_CASE("a message is read at once only where the long way would come to the same")
+{
+    std::size_t read_at_once = 0;
+    for (std::uint64_t seed = 0; seed < 100; ++seed) {
+        CAPTURE(seed);
+        Life quick{seed};
+        Life thorough{seed};
+        thorough.world.reads_at_once = false;
+        for (Life* const life : {&quick, &thorough}) {
+            for (int i = 0; i < 3000; ++i)
+                life->step();
+            life->finish();
+        }
+        CHECK((quick.history == thorough.history));
+        CHECK(quick.world.events == thorough.world.events);
+        read_at_once += quick.world.read_at_once;
+    }
+    CHECK(read_at_once > 1000);
+}
+
 TEST_CASE("a copy of a network runs on by itself, and the same")
 {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {

@@ -44,6 +44,8 @@ struct World {
     Network network;
     std::vector<Seen> seen;
     std::size_t events{0};
+    bool reads_at_once{true};  // Where the network says that it may, as an engine does.
+    std::size_t read_at_once{0};
 
     explicit World(TcpRules rules = {}, std::uint64_t seed = 1) : chance(seed), network(rules)
     {
@@ -64,7 +66,10 @@ struct World {
     {
         Event const event = agenda.take();
         ++events;
-        NetworkInput const input = network.on_event(agenda, chance, event);
+        bool const at_once = reads_at_once && network.is_read_at_once(now(), event);
+        read_at_once += at_once ? 1 : 0;
+        NetworkInput const input =
+            at_once ? network.read_at_once(event) : network.on_event(agenda, chance, event);
         if (input.kind != Kind::none)
             seen.push_back({now(), input});
         return input;

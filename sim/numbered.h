@@ -1,0 +1,88 @@
+// Things that are known by their number, and that every event looks up. A number that is none stops
+// the run, as with std::vector, but the test is one comparison: no size is worked out for it.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+#include <vector>
+
+#include "sim/ensure.h"
+
+namespace odradek::sim {
+
+[[noreturn, gnu::cold, gnu::noinline]] inline void break_numbering()
+{
+    break_law(__FILE__, __LINE__, "only what is there is looked up by its number");
+}
+
+// It is searched soon: the memory of its first two cache lines is asked for.
+template <class T>
+[[gnu::always_inline]] inline void prefetch_front(std::vector<T> const& items)
+{
+    __builtin_prefetch(items.data());
+    __builtin_prefetch(items.data() + std::min(items.size(), (63 + sizeof(T)) / sizeof(T)));
+}
+
+template <class T>
+class Numbered {
+public:
+    Numbered() = default;
+    Numbered(Numbered const&) = default;
+    Numbered(Numbered&& other) noexcept
+        : size_(std::exchange(other.size_, 0)), items_(std::move(other.items_))
+    {
+    }
+    Numbered& operator=(Numbered other) noexcept
+    {
+        std::swap(size_, other.size_);
+        items_.swap(other.items_);
+        return *this;
+    }
+    ~Numbered() = default;
+
+    [[gnu::always_inline]] T& operator[](std::size_t number) { return *(data() + checked(number)); }
+    [[gnu::always_inline]] T const& operator[](std::size_t number) const
+    {
+        return *(data() + checked(number));
+    }
+    // It is needed soon: its memory is asked for. Any number may be given.
+    [[gnu::always_inline]] void prefetch(std::size_t number) const
+    {
+        if constexpr (sizeof(T) <= 64) {
+            __builtin_prefetch(data() + std::min(number, size_));
+        } else if (number < size_) {
+            __builtin_prefetch(data() + number);
+            __builtin_prefetch(reinterpret_cast<char const*>(data() + number) + 64);
+        }
+    }
+    std::size_t size() const { return size_; }
+    [[gnu::always_inline]] T* data() { return items_.data(); }
+    [[gnu::always_inline]] T const* data() const { return items_.data(); }
+    auto begin() { return items_.begin(); }
+    auto end() { return items_.end(); }
+    auto begin() const { return items_.begin(); }
+    auto end() const { return items_.end(); }
+
+    // It gets the next number. All may move.
+    template <class... Parts>
+    T& add(Parts&&... parts)
+    {
+        T& added = items_.emplace_back(std::forward<Parts>(parts)...);
+        ++size_;
+        return added;
+    }
+
+private:
+    [[gnu::always_inline]] std::size_t checked(std::size_t number) const
+    {
+        if (__builtin_expect(number >= size_, 0))
+            break_numbering();
+        return number;
+    }
+
+    std::size_t size_{0};
+    std::vector<T> items_;
+};
+
+}  // namespace odradek::sim
