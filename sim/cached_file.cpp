@@ -33,8 +33,6 @@ bool same_content(Blob const& a, Blob const& b)
 
 }  // namespace
 
-CachedFile::CachedFile(std::string path) : path_(std::move(path)) {}
-
 // -- Changes --------------------------------------------------------------------------------------
 
 void CachedFile::append(Ref<Blob> blob)

@@ -23,10 +23,6 @@ struct FileName;
 // state of the file after so many changes: durable() <= changes().
 class CachedFile {
 public:
-    explicit CachedFile(std::string path);
-
-    std::string const& path() const { return path_; }  // In the page cache.
-    std::string const& durable_path() const;
     bool exists() const { return exists_; }
     std::uint64_t size() const { return size_; }  // Bytes of extents().
     // The page cache's view.
@@ -102,6 +98,10 @@ public:
                     FileName const& name);
 
 private:
+    friend class FileTable;  // Who wants a path asks there.
+    std::string const& path() const { return path_; }
+    std::string const& durable_path() const;
+
     // A change that is not an append and is not durable yet: it takes extents away, or none.
     struct Turn {
         enum class Kind : std::uint8_t { cut, replacement, removal, renaming } kind;

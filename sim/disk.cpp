@@ -112,19 +112,23 @@ Disk::Disk(HostId host, DiskQuality quality, std::unique_ptr<Backend> backend)
 CachedFile const& Disk::file(FileId id) const
 {
     ENSURE(id.value < files_.size(), "a file has been opened before it is named");
-    return files_[id.value];
+    return files_[id];
 }
 
 CachedFile& Disk::existing(FileId id)
 {
     ENSURE(file(id).exists(), "only a file that exists is changed");
-    return files_[id.value];
+    return files_.change(id);
 }
 
 // As a backend knows it.
-FileName Disk::name_of(FileId id) const { return {host_, id, files_[id.value].durable_path()}; }
+FileName Disk::name_of(FileId id) const { return {host_, id, files_.durable_path(id)}; }
 
-std::string const& Disk::path(FileId id) const { return file(id).path(); }
+std::string const& Disk::path(FileId id) const
+{
+    ENSURE(id.value < files_.size(), "a file has been opened before it is named");
+    return files_.path(id);
+}
 
 bool Disk::exists(FileId id) const { return file(id).exists(); }
 
@@ -180,7 +184,7 @@ std::optional<FileId> Disk::first_difference() const
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         FileName const name = name_of(FileId{i});
         std::string ours;
-        for (Extent const& extent : files_[i].durable_extents())
+        for (Extent const& extent : files_[FileId{i}].durable_extents())
             extent.write_to(ours);
         std::string theirs;
         kept.read(name, theirs);
@@ -206,7 +210,7 @@ void Disk::changed(Instant now, FileId id)
 // The last change of the file goes to the journal.
 void Disk::enter(FileId id, bool renames)
 {
-    journal_.push({id, files_[id.value].changes() - 1, renames});
+    journal_.push({id, files_[id].changes() - 1, renames});
 }
 
 void Disk::force_journal(std::uint64_t end)
@@ -214,7 +218,7 @@ void Disk::force_journal(std::uint64_t end)
     for (; journal_begin_ < end; ++journal_begin_) {
         JournalEntry const& entry = journal_.front();
         if (!entry.renames)
-            files_[entry.file.value].commit(entry.change, backend_.get(), name_of(entry.file));
+            files_.change(entry.file).commit(entry.change, backend_.get(), name_of(entry.file));
         journal_.pop();
     }
 }
@@ -259,11 +263,13 @@ Completion Disk::append(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
 Completion Disk::truncate(Instant now, Chance& chance, FileId id, std::size_t extents)
 {
     settle(now);
-    CachedFile& file = existing(id);
-    ENSURE(extents <= file.extents().size(), "a file is cut to extents it has");
+    ENSURE(file(id).exists(), "only a file that exists is changed");
+    std::size_t const had = file(id).extents().size();
+    ENSURE(extents <= had, "a file is cut to extents it has");
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
     DiskError const error = error_of_write(chance, id, 0);
-    if (error == DiskError::none && extents < file.extents().size()) {
+    if (error == DiskError::none && extents < had) {
+        CachedFile& file = files_.change(id);
         used_ -= file.size();
         file.cut(extents);
         used_ += file.size();
@@ -298,7 +304,7 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none) {
-        by_path_.erase(file.path(), files_);
+        by_path_.erase(files_.path(id), files_);
         file.rename(std::string(path));
         by_path_.put(id, files_);  // Perhaps instead of one that was removed.
         renamed_ = true;
@@ -324,7 +330,7 @@ Completion Disk::flush(Instant now, Chance& chance, FileId id)
         flush.error = DiskError::flush_failed;
     else
         flush.lies = !errors.lies.is_never() && chance.happens(flush_lie, actor(id), errors.lies);
-    CachedFile::Taken const taken = files_[id.value].take();
+    CachedFile::Taken const taken = files_.change(id).take();
     flush.from = taken.from;
     flush.to = taken.to;
     flush.bytes = taken.bytes;
@@ -411,7 +417,6 @@ Completion Disk::begin(Instant now, Operation operation)
 
 Completion Disk::carry_out(Instant now, Operation const& operation)
 {
-    CachedFile& file = files_[operation.file.value];
     Completion done{now + operation.before, operation.error, operation.number};
     if (is_gone(operation.file))
         return {now, DiskError::gone, operation.number};
@@ -430,11 +435,11 @@ Completion Disk::carry_out(Instant now, Operation const& operation)
         if (!flushes_.empty())
             done.at = std::max(done.at, flushes_.back().at);  // The journal is in order.
         if (operation.lies)
-            file.believe(operation.from, operation.to);
+            files_.change(operation.file).believe(operation.from, operation.to);
         else if (done.error == DiskError::none)
             flushes_.push({done.at, operation.file, operation.to, operation.journal});
         else
-            file.lose(operation.from, operation.to);
+            files_.change(operation.file).lose(operation.from, operation.to);
         break;
     }
     return done;
@@ -502,7 +507,7 @@ void Disk::settle_due(Instant now)
             id = flushes_.front().file;
             // The journal first: this file may have taken a path that another had to leave.
             force_journal(flushes_.front().journal);
-            files_[id.value].make_durable(flushes_.front().changes, backend_.get(), name_of(id));
+            files_.change(id).make_durable(flushes_.front().changes, backend_.get(), name_of(id));
             flushes_.pop();
         } else {
             id = dirty_.front().file;
@@ -511,10 +516,10 @@ void Disk::settle_due(Instant now)
                 dirty_.pop();
                 continue;
             }
-            files_[id.value].age(dirty_.front().changes);
+            files_.change(id).age(dirty_.front().changes);
             dirty_.pop();
         }
-        CachedFile& file = files_[id.value];
+        CachedFile& file = files_.change(id);
         file.make_durable(file.written_back(), backend_.get(), name_of(id));
     }
 }
@@ -527,15 +532,15 @@ void Disk::unmount(Instant now)
     if (frozen_)
         return;
     auto const write = [this](FileId id, std::uint64_t changes) {
-        if (!is_gone(id))
-            files_[id.value].make_durable(changes, backend_.get(), name_of(id));
+        if (!files_.is_untouched(id) && !is_gone(id))
+            files_.change(id).make_durable(changes, backend_.get(), name_of(id));
     };
     // In the journal's order, in which a path is free before another file takes it.
     for (; !journal_.empty(); ++journal_begin_, journal_.pop())
         if (!journal_.front().names)
             write(journal_.front().file, journal_.front().change + 1);
     for (std::uint32_t i = 0; i < files_.size(); ++i)
-        write(FileId{i}, files_[i].changes());
+        write(FileId{i}, files_[FileId{i}].changes());
     flushes_.clear();
     dirty_.clear();
     new_names_.clear();

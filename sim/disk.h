@@ -30,10 +30,10 @@
 
 #include "sim/cached_file.h"
 #include "sim/chance.h"
-#include "sim/chunks.h"
 #include "sim/distribution.h"
 #include "sim/extent.h"
 #include "sim/fifo.h"
+#include "sim/file_table.h"
 #include "sim/id.h"
 #include "sim/long_list.h"
 #include "sim/page_cache.h"
@@ -191,7 +191,7 @@ public:
     // Of those; false where there is no such extent.
     bool is_torn(FileId id, std::size_t extent) const
     {
-        CachedFile const& asked = files_[id.value];
+        CachedFile const& asked = files_[id];
         return asked.may_be_torn() && extent < asked.extents().size() &&
                asked.extents()[extent].torn();
     }
@@ -372,7 +372,7 @@ private:
     HostId host_;
     DiskQuality quality_;
     BackendOwner backend_;
-    Chunks<CachedFile> files_;        // Indexed by FileId.
+    FileTable files_;
     PathIndex by_path_;               // Of two files with one path it has that which exists.
     std::vector<NewName> new_names_;  // In the order in which they were made.
     bool renamed_{false};             // Some file was, since the last power loss.

@@ -20,7 +20,7 @@ Disk::Errors Disk::errors_of(FileId id) const
                   conditions_.flush_lies, conditions_.gone};
     if (!conditions_.parts)
         return errors;
-    std::string_view const path = files_[id.value].path();
+    std::string_view const path = files_.path(id);
     for (Fault const& fault : faults_) {
         std::string const& under = fault.is.under;
         bool const below = under.empty() ||

@@ -16,8 +16,8 @@ FileId Disk::open(std::string_view path)
     ENSURE(!path.empty(), "a file has a path");
     if (std::optional<FileId> const known = by_path_.find(path, files_)) {
         FileId const id = *known;
-        CachedFile& found = files_[id.value];
-        if (!found.exists()) {
+        if (!files_[id].exists()) {
+            CachedFile& found = files_.change(id);
             // The new directory entry is durable, so the removal before it is.
             found.make_durable(found.changes(), backend_.get(), name_of(id));
             found.make_again();
@@ -28,7 +28,7 @@ FileId Disk::open(std::string_view path)
     }
     FileId const id{static_cast<std::uint32_t>(files_.size())};
     free_path(path);
-    files_.emplace_back(std::string(path));
+    files_.add(std::string(path));
     by_path_.put(id, files_);
     backend_.get()->create(name_of(id));
     note_new_name(id);
@@ -37,7 +37,7 @@ FileId Disk::open(std::string_view path)
 
 void Disk::note_new_name(FileId id)
 {
-    if (!conditions_.loses_names || files_[id.value].changes() != 0)
+    if (!conditions_.loses_names || files_[id].changes() != 0)
         return;
     new_names_.push_back({id, journal_end()});
     journal_.push({id, 0, true, true});
@@ -50,7 +50,7 @@ void Disk::free_path(std::string_view path)
         return;
     for (std::size_t i = 0; i < journal_.size(); ++i) {
         FileId const id = journal_[i].file;
-        if (files_[id.value].durable_path() == path && files_[id.value].path() != path) {
+        if (files_.durable_path(id) == path && files_.path(id) != path) {
             force_journal(journal_begin_ + i + 1);
             return;
         }
@@ -62,8 +62,8 @@ void Disk::list_paths()
 {
     by_path_ = {};
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
-        std::optional<FileId> const known = by_path_.find(files_[i].path(), files_);
-        if (!known || (files_[i].exists() && !files_[known->value].exists()))
+        std::optional<FileId> const known = by_path_.find(files_.path(FileId{i}), files_);
+        if (!known || (files_[FileId{i}].exists() && !files_[*known].exists()))
             by_path_.put(FileId{i}, files_);
     }
     renamed_ = false;
@@ -72,7 +72,7 @@ void Disk::list_paths()
 std::optional<FileId> Disk::find(std::string_view path) const
 {
     std::optional<FileId> const known = by_path_.find(path, files_);
-    return known && files_[known->value].exists() ? known : std::nullopt;
+    return known && files_[*known].exists() ? known : std::nullopt;
 }
 
 }  // namespace odradek::sim

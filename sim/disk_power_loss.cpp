@@ -23,7 +23,7 @@ constexpr Site torn_bytes("disk.torn-tail");    // How many bytes are torn off, 
 // After how many of its changes the file is found again.
 std::uint64_t Disk::survivors(Chance& chance, FileId id, PowerLoss model) const
 {
-    CachedFile const& file = files_[id.value];
+    CachedFile const& file = files_[id];
     switch (model) {
     case PowerLoss::keep_all:
         return file.changes();
@@ -53,7 +53,9 @@ void Disk::rot_anew(Chance& chance, std::vector<LostBytes>& report)
         return;
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         FileId const id{i};
-        CachedFile& file = files_[i];
+        if (files_.is_untouched(id))
+            continue;
+        CachedFile& file = files_.change(id);
         std::uint64_t const before = file.durable_valid();
         for (std::size_t at = 0; at < file.extents().size(); ++at) {
             std::uint64_t const bytes = file.extents()[at].blob->size();
@@ -81,10 +83,10 @@ std::optional<Disk::RottenBit> Disk::rot(Instant now, Chance& chance, std::strin
 {
     settle(now);
     auto const durable_bytes = [&](FileId id) {
-        std::string_view const path = files_[id.value].durable_path();
+        std::string_view const path = files_.durable_path(id);
         bool const below = under.empty() ||
                            (path.starts_with(under) && path.substr(under.size()).starts_with('/'));
-        return below && !is_gone(id) ? files_[id.value].durable_bytes() : 0;
+        return below && !is_gone(id) ? files_[id].durable_bytes() : 0;
     };
     std::uint64_t all = 0;
     for (std::uint32_t i = 0; i < files_.size(); ++i)
@@ -96,12 +98,12 @@ std::optional<Disk::RottenBit> Disk::rot(Instant now, Chance& chance, std::strin
     for (; byte >= durable_bytes(id); ++id.value)
         byte -= durable_bytes(id);
     RottenBit const rotten{id, byte};
-    std::vector<Extent> const extents = files_[id.value].durable_extents();
+    std::vector<Extent> const extents = files_[id].durable_extents();
     std::size_t at = 0;
     for (; byte >= extents[at].blob->size(); ++at)
         byte -= extents[at].blob->size();
     std::uint64_t const bit = byte * 8 + chance.below(rotten_bit, actor(id), 8);
-    files_[id.value].rot(at, bit, hidden, *backend_.get(), name_of(id));
+    files_.change(id).rot(at, bit, hidden, *backend_.get(), name_of(id));
     backend_.get()->settled(now, Backend::Why::written_back);
     return rotten;
 }
@@ -119,9 +121,11 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
         cache_->lose_power();
     PowerLoss const how = model.value_or(quality_.power_loss);
     std::vector<std::uint64_t> found(files_.size());
-    for (std::uint32_t i = 0; i < files_.size(); ++i)
-        found[i] = files_[i].durable() == files_[i].changes() ? files_[i].changes()
-                                                              : survivors(chance, FileId{i}, how);
+    for (FileId id; id.value < files_.size(); id = id.next()) {
+        CachedFile const& file = files_[id];
+        found[id.value] =
+            file.durable() == file.changes() ? file.changes() : survivors(chance, id, how);
+    }
     // The journal is kept up to the last of its entries that is found.
     std::uint64_t kept = journal_begin_;
     for (std::size_t i = 0; i < journal_.size(); ++i)
@@ -133,7 +137,9 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
     std::vector<LostBytes> report;
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         FileId const id{i};
-        CachedFile& file = files_[i];
+        if (files_.is_untouched(id))
+            continue;
+        CachedFile& file = files_.change(id);
         std::uint64_t torn = 0;
         std::uint64_t const changes = std::max(found[i], file.durable());
         if (file.durable() != file.changes()) {
@@ -150,9 +156,9 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
                "a backend keeps as many bytes as it was told");
     }
     for (NewName const& name : new_names_)
-        if (name.entry >= kept && files_[name.file.value].exists()) {
+        if (name.entry >= kept && files_[name.file].exists()) {
             backend_.get()->remove(name_of(name.file));
-            files_[name.file.value].forget();
+            files_.change(name.file).forget();
         }
     new_names_.clear();
     rot_anew(chance, report);
@@ -167,7 +173,7 @@ void Disk::wipe()
     ENSURE(flushes_.empty() && dirty_.empty() && held_.empty() && journal_.empty(),
            "a disk is exchanged while its host has no power");
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
-        CachedFile& file = files_[i];
+        CachedFile& file = files_.change(FileId{i});
         if (!file.exists())
             continue;
         used_ -= file.size();

@@ -7,15 +7,22 @@ namespace odradek::sim {
 MemoryBackend::Content& MemoryBackend::content(FileName const& file)
 {
     ENSURE(exists(file), "a backend is told of files that exist");
-    return files_[file.file.value];
+    return contents_[file.file.value].get();
+}
+
+MemoryBackend::Content const* MemoryBackend::written(FileName const& file) const
+{
+    return exists(file) && contents_[file.file.value] ? &*contents_[file.file.value] : nullptr;
 }
 
 void MemoryBackend::create(FileName const& file)
 {
     ENSURE(!exists(file), "a file is created where there is none");
-    while (file.file.value >= files_.size())
-        files_.emplace_back();
-    files_[file.file.value].exists = true;
+    while (file.file.value >= contents_.size()) {
+        exists_.push_back(false);
+        contents_.emplace_back();
+    }
+    exists_[file.file.value] = true;
 }
 
 void MemoryBackend::append(FileName const& file, Extent const& extent)
@@ -50,7 +57,12 @@ void MemoryBackend::replace(FileName const& file, Extent const& extent)
     append(file, extent);
 }
 
-void MemoryBackend::remove(FileName const& file) { content(file) = Content{}; }
+void MemoryBackend::remove(FileName const& file)
+{
+    ENSURE(exists(file), "a backend is told of files that exist");
+    exists_[file.file.value] = false;
+    contents_[file.file.value] = {};
+}
 
 void MemoryBackend::rename(FileName const& file, std::string_view)
 {
@@ -59,20 +71,21 @@ void MemoryBackend::rename(FileName const& file, std::string_view)
 
 bool MemoryBackend::exists(FileName const& file) const
 {
-    return file.file.value < files_.size() && files_[file.file.value].exists;
+    return file.file.value < contents_.size() && exists_[file.file.value];
 }
 
 std::uint64_t MemoryBackend::size(FileName const& file) const
 {
-    return exists(file) ? files_[file.file.value].size : 0;
+    Content const* const kept = written(file);
+    return kept != nullptr ? kept->size : 0;
 }
 
 std::vector<Extent> MemoryBackend::extents(FileName const& file) const
 {
     std::vector<Extent> result;
-    if (!exists(file))
+    if (written(file) == nullptr)
         return result;
-    Content const& kept = files_[file.file.value];
+    Content const& kept = *written(file);
     result.reserve(kept.blobs.size());
     for (Ref<Blob> const& blob : kept.blobs.one_by_one())
         result.push_back({blob, blob->size()});

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "sim/backend.h"
-#include "sim/chunks.h"
 #include "sim/long_list.h"
+#include "sim/rare.h"
 
 namespace odradek::sim {
 
@@ -41,16 +41,18 @@ private:
         std::uint64_t valid;
     };
     struct Content {
-        std::uint64_t size : 63 {0};
-        bool exists : 1 {false};
+        std::uint64_t size{0};
         LongList<Ref<Blob>> blobs;
         Rare<std::vector<Torn>> torn;  // Ascending by extent.
     };
 
     Content& content(FileName const& file);
+    Content const* written(FileName const& file) const;  // Null: empty, or not there.
     void cut(Content& content, std::size_t extents);
 
-    Chunks<Content> files_;  // Indexed by FileId.
+    // Both by FileId.
+    std::vector<bool> exists_;
+    std::vector<Rare<Content>> contents_;  // Of those that were ever written to.
 };
 
 }  // namespace odradek::sim

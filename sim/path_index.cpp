@@ -21,26 +21,27 @@ static std::uint32_t path_hash(std::string_view path)
     return static_cast<std::uint32_t>(sum.word() >> 32);
 }
 
-std::size_t PathIndex::place_of(std::string_view path, std::uint32_t hash, Files const& files) const
+std::size_t PathIndex::place_of(std::string_view path, std::uint32_t hash,
+                                FileTable const& files) const
 {
     std::size_t place = hash & (entries_.size() - 1);
     while (entries_[place].file != unused &&
-           (entries_[place].hash != hash || files[entries_[place].file].path() != path))
+           (entries_[place].hash != hash || files.path(FileId{entries_[place].file}) != path))
         place = behind(place);
     return place;
 }
 
-std::optional<FileId> PathIndex::find(std::string_view path, Files const& files) const
+std::optional<FileId> PathIndex::find(std::string_view path, FileTable const& files) const
 {
     std::uint32_t const file = entries_[place_of(path, path_hash(path), files)].file;
     return file != unused ? std::optional(FileId{file}) : std::nullopt;
 }
 
-void PathIndex::put(FileId file, Files const& files)
+void PathIndex::put(FileId file, FileTable const& files)
 {
     if ((used_ + 1) * 8 > entries_.size() * 7)
         grow();
-    std::string_view const path = files[file.value].path();
+    std::string_view const path = files.path(file);
     std::uint32_t const hash = path_hash(path);
     Entry& entry = entries_[place_of(path, hash, files)];
     used_ += entry.file == unused ? 1 : 0;
@@ -48,7 +49,7 @@ void PathIndex::put(FileId file, Files const& files)
 }
 
 // Knuth's algorithm R: who has had to go past the hole moves into it.
-void PathIndex::erase(std::string_view path, Files const& files)
+void PathIndex::erase(std::string_view path, FileTable const& files)
 {
     std::size_t hole = place_of(path, path_hash(path), files);
     if (entries_[hole].file == unused)

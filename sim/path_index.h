@@ -8,8 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/cached_file.h"
-#include "sim/chunks.h"
+#include "sim/file_table.h"
 #include "sim/id.h"
 
 namespace odradek::sim {
@@ -17,13 +16,11 @@ namespace odradek::sim {
 // `files`: of the disk, by number. Each that is in the index has the path that it was put under.
 class PathIndex {
 public:
-    using Files = Chunks<CachedFile>;
-
-    std::optional<FileId> find(std::string_view path, Files const& files) const;
+    std::optional<FileId> find(std::string_view path, FileTable const& files) const;
     // Under the path that it has now, instead of the file that was there.
-    void put(FileId file, Files const& files);
+    void put(FileId file, FileTable const& files);
     // No effect if no file is there.
-    void erase(std::string_view path, Files const& files);
+    void erase(std::string_view path, FileTable const& files);
 
 private:
     static constexpr std::uint32_t unused = UINT32_MAX;
@@ -33,7 +30,7 @@ private:
     };
 
     // Where that path is, or the unused place where it would be.
-    std::size_t place_of(std::string_view path, std::uint32_t hash, Files const& files) const;
+    std::size_t place_of(std::string_view path, std::uint32_t hash, FileTable const& files) const;
     std::size_t behind(std::size_t place) const { return (place + 1) & (entries_.size() - 1); }
     void grow();
 

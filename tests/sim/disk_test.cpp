@@ -965,4 +965,22 @@ TEST_CASE("a disk over a backend that cannot be copied says so when it is copied
     CHECK_THROWS_AS(Disk(std::as_const(disk)), BrokenLaw);
 }
 
+TEST_CASE("a file that was never written to outlives a power loss, and shares nothing with others")
+{
+    OneFile one;
+    FileId const idle = one.disk.open("idle");
+    FileId const late = one.disk.open("late");
+    one.append(start, "abc");
+    Disk const copy = one.disk;
+    CHECK(one.after_power_loss(start).empty());
+    one.disk.append(start, one.chance, late, text("de"));
+    CHECK(one.disk.find("idle") == idle);
+    CHECK(one.disk.path(idle) == "idle");
+    CHECK(one.disk.size(idle) == 0);
+    CHECK(one.disk.find("late") == late);
+    CHECK(text_of(one.disk.extents(late)) == "de");
+    CHECK(copy.path(late) == "late");
+    CHECK(copy.size(late) == 0);
+}
+
 }  // namespace odradek::tests::disk_test

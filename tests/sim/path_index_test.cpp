@@ -22,14 +22,14 @@ std::string path(std::uint64_t number)
 
 // An index, and a map that is told the same.
 struct Both {
-    sim::PathIndex::Files files;
+    sim::FileTable files;
     sim::PathIndex index;
     std::map<std::string, FileId> plain;
 
     void put(std::string const& where)
     {
         FileId const file{static_cast<std::uint32_t>(files.size())};
-        files.emplace_back(where);
+        files.add(where);
         index.put(file, files);
         plain[where] = file;
     }
@@ -72,16 +72,16 @@ TEST_CASE("a path leads to the file that was put there last, whichever others ca
 TEST_CASE("each of very many paths leads to its own file")
 {
     constexpr std::uint32_t count = 250'000;
-    sim::PathIndex::Files files;
+    sim::FileTable files;
     sim::PathIndex index;
     sim::Words words(1);
     for (std::uint32_t file = 0; file < count; ++file) {
-        files.emplace_back(std::to_string(words.next()));
+        files.add(std::to_string(words.next()));
         index.put(FileId{file}, files);
     }
     std::uint32_t wrong = 0;
     for (std::uint32_t file = 0; file < count; ++file)
-        wrong += index.find(files[file].path(), files) == FileId{file} ? 0 : 1;
+        wrong += index.find(files.path(FileId{file}), files) == FileId{file} ? 0 : 1;
     CHECK(wrong == 0);
 }
 
