@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <vector>
 
 #include "model/types.h"
+#include "sim/chunks.h"
 
 namespace odradek::kafka::check {
 
@@ -16,9 +18,13 @@ public:
     T& operator[](TopicPartition id)
     {
         auto const number = static_cast<std::size_t>(id.partition);
-        if (id.topic.value < topics_.size() && number < topics_[id.topic.value].size())
-            return topics_[id.topic.value][number];
-        return make(id.topic.value, number);
+        return has(id) ? topics_[id.topic.value][number] : make(id.topic.value, number);
+    }
+    // False: it was never met, nor one behind it in its topic.
+    bool has(TopicPartition id) const
+    {
+        return id.topic.value < topics_.size() &&
+               static_cast<std::size_t>(id.partition) < topics_[id.topic.value].size();
     }
     // Calls visit(TopicPartition, T&) in order; also for those never met before the last of their
     // topic.
@@ -38,7 +44,9 @@ private:
     {
         if (topics_.size() <= topic)
             topics_.resize(topic + 1);
-        topics_[topic].resize(number + 1);
+        ENSURE(number <= INT32_MAX, "partitions are numbered from 0");
+        while (topics_[topic].size() <= number)
+            topics_[topic].emplace_back();
         return topics_[topic][number];
     }
     template <class Topics, class Visit>
@@ -51,7 +59,7 @@ private:
                       topics[topic][number]);
     }
 
-    std::vector<std::vector<T>> topics_;
+    std::vector<sim::Chunks<T>> topics_;
 };
 
 }  // namespace odradek::kafka::check

@@ -425,6 +425,9 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
     std::map<TopicPartition, ReplicaEnd const*> leaders;
     for (PartitionEnd const& partition : end.partitions) {
         ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
+        if (!history.partitions_.has(partition.partition) &&
+            (leader == nullptr || leader->batches.empty()))
+            continue;  // Nothing was sent, and there is nothing to read.
         leaders.emplace(partition.partition, leader);
         // What a follower alone has deleted is still to be read from the leader.
         Offset& retained_from = history.partitions_[partition.partition].retained_from;

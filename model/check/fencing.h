@@ -13,6 +13,7 @@
 #include <string>
 #include <utility>
 
+#include "model/check/by_partition.h"
 #include "model/check/ledger.h"
 #include "model/check/verdicts.h"
 #include "model/observations/replicas.h"
@@ -64,7 +65,7 @@ private:
     std::map<ProducerId, std::uint32_t> producers_;
     std::set<std::string> aborting_;  // Since a coordinator has said so.
     std::map<std::pair<TopicPartition, ProducerId>, LastMarker> markers_;
-    std::map<TopicPartition, Epoch> leader_epochs_;
+    ByPartition<Epoch> leader_epochs_;
     std::map<std::string, LastEpoch> epochs_;
     std::map<std::int32_t, std::uint64_t> loads_;  // By partition of __transaction_state.
 };

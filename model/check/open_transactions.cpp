@@ -82,8 +82,7 @@ void OpenTransactionLaws::on_appended(Fact const& fact, RecordsAppended const& a
 {
     RecordBatch const& batch = *appended.batch;
     // A leader that does not know yet that it is deposed writes what nobody will keep.
-    if (auto const epoch = leader_epochs_.find(appended.partition);
-        epoch != leader_epochs_.end() && batch.leader_epoch < epoch->second)
+    if (auto const epoch = leader_epochs_[appended.partition]; epoch && batch.leader_epoch < *epoch)
         return;
     std::pair const place{appended.partition, batch.producer_id};
     auto const known = open_.find(place);
@@ -128,8 +127,8 @@ void OpenTransactionLaws::tell_two_open(Fact const& fact, RecordsAppended const&
 // What a new leader does not have is not open any more.
 void OpenTransactionLaws::on_leader(BecameLeader const& leader)
 {
-    Epoch& latest = leader_epochs_[leader.partition];
-    if (leader.leader_epoch < latest)
+    std::optional<Epoch>& latest = leader_epochs_[leader.partition];
+    if (latest && leader.leader_epoch < *latest)
         return;  // It hears late of an epoch that is over.
     latest = leader.leader_epoch;
     std::erase_if(open_, [&](auto const& known) {

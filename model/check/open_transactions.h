@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/check/by_partition.h"
 #include "model/check/ledger.h"
 #include "model/check/verdicts.h"
 #include "model/observations/replicas.h"
@@ -42,7 +43,7 @@ private:
 
     bool any_{false};                                             // An application has begun one.
     std::map<std::pair<TopicPartition, ProducerId>, Open> open_;  // In leaders' logs.
-    std::map<TopicPartition, Epoch> leader_epochs_;               // Of who leads now.
+    ByPartition<std::optional<Epoch>> leader_epochs_;             // Of who leads now.
     std::map<std::string, std::pair<TransactionStateChanged, Moment>> states_;  // The last one.
 };
 

@@ -7,6 +7,7 @@
 #include "model/metadata/records.h"
 #include "sim/describe.h"
 #include "sim/note.h"
+#include "sim/partition_point.h"
 
 namespace odradek::kafka::check {
 
@@ -294,10 +295,10 @@ void QuorumLaws::on_deposed(Fact const& fact, QuorumLeaderDeposed const& deposed
 
 BatchRef const* QuorumLaws::committed_at(Offset offset) const
 {
-    auto const at =
-        std::lower_bound(committed_.begin(), committed_.end(), offset,
-                         [](BatchRef const& batch, Offset o) { return batch->end_offset() <= o; });
-    return at == committed_.end() ? nullptr : &*at;
+    std::size_t const at = sim::partition_point_near_end(
+        committed_.data(), committed_.size(),
+        [offset](BatchRef const& batch) { return batch->end_offset() <= offset; });
+    return at == committed_.size() ? nullptr : &committed_[at];
 }
 
 // Where that ends which a leader of this epoch must have: committed in earlier ones.

@@ -21,7 +21,8 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         readers_.join(assigned->client, assigned->group);
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
-        created_.try_emplace(change->partition, now);
+        std::optional<Moment>& created = created_[change->partition];
+        created = created.value_or(now);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
         // Its application has chosen.
         readers_.of_client(moved->client).positions[moved->partition] = {moved->to.value, now};
@@ -39,11 +40,11 @@ void ResetLaws::reset(Fact const& fact, OffsetReset const& now, Names const& nam
     auto& [begun, positions] = readers_.of_client(now.client);
     auto const known = positions.find(now.partition);
     bool const has_read = known != positions.end();
-    auto const created = created_.find(now.partition);
-    bool const is_new = begun && created != created_.end() && created->second.time > begun->time;
+    std::optional<Moment> const created = created_[now.partition];
+    bool const is_new = begun && created && created->time > begun->time;
     if (!has_read && !is_new)
         return;  // It begins.
-    Position const before = has_read ? known->second : Position{0, created->second};
+    Position const before = has_read ? known->second : Position{0, *created};
     verdicts.exercised(law("reset-skips-nothing"));
     positions[now.partition] = {now.to.value, {fact.time, fact.event}};
     if (now.to.value <= before.next)

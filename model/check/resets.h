@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 
+#include "model/check/by_partition.h"
 #include "model/check/readers.h"
 #include "model/check/verdicts.h"
 #include "model/observations/clients.h"
@@ -31,7 +32,7 @@ private:
     void reset(Fact const& fact, OffsetReset const& now, Names const& names, Verdicts& verdicts);
 
     Readers<Progress> readers_;
-    std::map<TopicPartition, Moment> created_;
+    ByPartition<std::optional<Moment>> created_;
 };
 
 }  // namespace odradek::kafka::check

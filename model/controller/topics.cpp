@@ -169,6 +169,7 @@ Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluste
     for (ConfigEntry const& config : request.configs)
         decision.records.push_back(ConfigRecord{"topic " + request.name, config.key, config.value});
     clear_elr_where_needed(cluster, decision.records);
+    decision.records.reserve(decision.records.size() + assignment.size());  // The log keeps them.
     out.note(words::TopicDecided{request.name, assignment.size(), assignment.front().size()});
     for (std::size_t i = 0; i < assignment.size(); ++i) {
         std::vector<BrokerId> isr = active_of(cluster.image, assignment[i]);

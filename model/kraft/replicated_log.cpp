@@ -7,6 +7,7 @@
 #include "model/log/producer_snapshot.h"
 #include "model/words/quorum.h"
 #include "sim/ensure.h"
+#include "sim/partition_point.h"
 
 namespace odradek::kafka {
 
@@ -232,10 +233,9 @@ ReplicatedLog::Validity ReplicatedLog::validate(Offset offset, Epoch epoch) cons
 
 std::size_t ReplicatedLog::index_of(Offset offset) const
 {
-    auto const at = std::lower_bound(
-        batches_.begin(), batches_.end(), offset,
-        [](BatchRef const& batch, Offset wanted) { return batch->end_offset() <= wanted; });
-    return static_cast<std::size_t>(at - batches_.begin());
+    return sim::partition_point_near_end(
+        batches_.data(), batches_.size(),
+        [offset](BatchRef const& batch) { return batch->end_offset() <= offset; });
 }
 
 void ReplicatedLog::read(Offset from, std::uint64_t max_bytes, std::vector<BatchRef>& into) const

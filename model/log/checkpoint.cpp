@@ -63,4 +63,11 @@ std::string PartitionMetadataFile::text() const
     return fmt::format("version: 0\ntopic_id: {}", to_string(uuid_of(partition.topic)));
 }
 
+// Every topic id has as many letters.
+std::uint64_t PartitionMetadataFile::count() const
+{
+    static std::uint64_t const size = text().size();
+    return size;
+}
+
 }  // namespace odradek::kafka

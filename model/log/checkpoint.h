@@ -98,6 +98,9 @@ public:
     std::string text() const override;
 
     TopicPartition partition;
+
+private:
+    std::uint64_t count() const override;
 };
 
 // The content of a file that is replaced whole; null when it was never written or is not a T.

@@ -31,12 +31,19 @@ bool is_in_time(RecordBatch const& batch, TopicConfig const& topic, Instant wall
 
 }  // namespace
 
+static std::string path_in(std::string_view directory, std::string_view name)
+{
+    std::string path;
+    path.reserve(directory.size() + 1 + name.size());
+    path.append(directory).append(1, '/').append(name);
+    return path;
+}
+
 Log::Files Log::files_of(Env const& env, std::string_view path)
 {
-    std::string const directory = std::string(path) + "/";
     Files files;
-    files.epochs = env.open(directory + "leader-epoch-checkpoint");
-    files.metadata = env.open(directory + "partition.metadata");
+    files.epochs = env.open(path_in(path, "leader-epoch-checkpoint"));
+    files.metadata = env.open(path_in(path, "partition.metadata"));
     return files;
 }
 

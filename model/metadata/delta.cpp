@@ -14,6 +14,8 @@ namespace {
 template <class T>
 void insert_sorted(std::vector<T>& list, T const& value)
 {
+    if (list.empty() || list.back() < value)
+        return list.push_back(value);
     auto const at = std::lower_bound(list.begin(), list.end(), value);
     if (at == list.end() || *at != value)
         list.insert(at, value);

@@ -40,16 +40,25 @@ struct TopicState final : sim::Shared {
     }
 };
 
+// Where that broker is in a list that ascends by id, or would be. Ids mostly follow each other.
+template <class T, class IdOf>
+auto place_among(std::vector<sim::Ref<T>> const& list, BrokerId id, IdOf id_of)
+{
+    std::int64_t const guess = list.empty() ? 0 : std::int64_t{id.value} - id_of(*list[0]).value;
+    if (guess >= 0 && guess < std::ssize(list) && id_of(*list.begin()[guess]) == id)
+        return list.begin() + guess;
+    return std::partition_point(list.begin(), list.end(),
+                                [&](sim::Ref<T> const& one) { return id_of(*one) < id; });
+}
+
 struct MetadataState final : sim::Shared {
     struct Brokers final : sim::Shared {
         std::vector<sim::Ref<BrokerNode>> list;  // Ascending by id.
 
         auto place_of(BrokerId id) const
         {
-            return std::lower_bound(list.begin(), list.end(), id,
-                                    [](sim::Ref<BrokerNode> const& node, BrokerId wanted) {
-                                        return node->registration.id < wanted;
-                                    });
+            return place_among(list, id,
+                               [](BrokerNode const& node) { return node.registration.id; });
         }
     };
     struct Topics final : sim::Shared {
@@ -78,10 +87,8 @@ struct MetadataState final : sim::Shared {
 
         auto place_of(BrokerId broker) const
         {
-            return std::lower_bound(brokers.begin(), brokers.end(), broker,
-                                    [](sim::Ref<BrokerPartitions> const& entry, BrokerId id) {
-                                        return entry->broker < id;
-                                    });
+            return place_among(brokers, broker,
+                               [](BrokerPartitions const& entry) { return entry.broker; });
         }
     };
 

@@ -65,6 +65,9 @@ void KafkaRaftServer::settle(Env const& env, Out& out)
         raft_.take_events(events_);
         for (RaftEvent const& event : events_)
             take(env, event, out);
+        // The two lists take turns, and neither keeps the room that it took to catch up.
+        if (constexpr std::size_t usual = 64; events_.capacity() > usual)
+            events_ = std::vector<RaftEvent>();
         publish(env, out);
     }
     // RaftControllerNodeProvider: whoever the quorum has for its leader, claimed or not.

@@ -274,6 +274,14 @@ TEST_CASE("an epoch whose records are lost is forgotten with them")
     CHECK(shelf.log.epochs().entries() == std::vector<EpochEntry>{{Epoch{1}, Offset{0}}});
 }
 
+TEST_CASE("partition.metadata takes as many bytes as its text, of whichever topic")
+{
+    for (std::uint32_t const topic : {1u, 2u, 63u, 100'000u}) {
+        PartitionMetadataFile const file({TopicId{topic}, 0});
+        CHECK(file.size() == file.text().size());
+    }
+}
+
 TEST_CASE("the checkpointed high watermark is moved into the log")
 {
     Shelf shelf;

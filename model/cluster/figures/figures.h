@@ -3,9 +3,9 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <optional>
 
+#include "model/check/by_partition.h"
 #include "model/cluster/figures/group_figures.h"
 #include "model/cluster/figures/outage_figures.h"
 #include "model/cluster/figures/produce_failures.h"
@@ -52,7 +52,7 @@ private:
     Receipts receipts_;
     ProduceFailures failures_;
     std::optional<ReadingFigures> reading_;
-    std::map<TopicPartition, std::size_t> isr_sizes_;  // As the controller last had them.
+    check::ByPartition<std::size_t> isr_sizes_;  // As the controller last had them.
     sim::Duration interval_{};
     std::optional<sim::Instant> look_at_;
 };

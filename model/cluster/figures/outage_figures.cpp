@@ -181,9 +181,15 @@ OutageFigures::Found OutageFigures::find(TopicPartition id, OfPartition& of,
     if (role != nullptr) {
         of.led_by = of.leader;
         of.min_isr = leader->min_isr();
-        for (BrokerId const member : role->maximal_isr())
-            if (member != of.leader && !follows(member))
-                found.missed.push_back(member);
+        auto const look_at_all = [&](std::vector<BrokerId> const& members) {
+            for (BrokerId const member : members)
+                if (member != of.leader && !follows(member))
+                    found.missed.push_back(member);
+        };
+        if (role->pending)
+            look_at_all(role->maximal_isr());
+        else
+            look_at_all(role->isr);
     } else
         found.missed = {of.led_by, of.leader};
     leaderless = role == nullptr;

@@ -130,6 +130,7 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names)
 {
     std::vector<PartitionResult> results;
+    results.reserve(end.partitions.size());
     for (check::PartitionEnd const& partition : end.partitions) {
         PartitionResult result;
         result.name = names.partition(partition.partition);
