@@ -2,8 +2,8 @@
 // or cannot open a batch that could be sent. Only for that one the producer has to wake up; all
 // before it join others. Arrivals are looked at ahead of time, in the same order and with the same
 // draws with which send() will be called for them; so a producer by itself sends what it would with
-// an event for every record. In a cluster the two can part: one that is killed has not counted the
-// records that only joined a batch since it last woke, and its next life has their numbers.
+// an event for every record. Who does something to its process has it take those that have come
+// first (Producer::take_overdue).
 //
 // While nothing can be sent, because no leader is reached or there is no producer id yet, arrivals
 // only fill batches. Then the next look goes on where the last one ended, and a producer that waits

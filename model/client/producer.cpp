@@ -126,6 +126,21 @@ void Producer::set_rate(Env const& env, std::optional<Rate> rate, Out& out)
     run(env, out);
 }
 
+bool Producer::is_behind(Instant now) const
+{
+    bool const has_more = served_ ? arrivals_.offered() != 0 : !arrivals_.limit_reached();
+    return has_more && !finished_ && !call_ && !arrivals_.next_is_after(now - Duration{1});
+}
+
+// One that is due at this very moment comes behind what is done to the process, as its timer would.
+void Producer::take_overdue(Env const& env, Out& out)
+{
+    Env before = env;
+    before.now = env.now - Duration{1};
+    before.wall = env.wall - Duration{1};
+    catch_up(before, out);
+}
+
 // -- The end of every handler -------------------------------------------------------------------
 // Does all that can be done now, then sleeps until something changes.
 void Producer::run(Env const& env, Out& out)

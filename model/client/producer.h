@@ -44,6 +44,11 @@ public:
     // now.
     void set_rate(Env const& env, std::optional<Rate> rate, Out& out);
 
+    // It does not wake for records that only join a batch. Before it is killed or stands still, or
+    // its clock is changed, it takes those that were due before now; false: it has none.
+    bool is_behind(Instant now) const;
+    void take_overdue(Env const& env, Out& out);
+
     // -- For an application in the same process (client/transformer.h), which says by itself what
     // is sent and when a transaction begins and ends. Each of these is one of KafkaProducer's
     // calls; whether it has returned is asked below. Before anything else. `channel`: of its

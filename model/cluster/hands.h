@@ -68,6 +68,7 @@ private:
     void heal(Action const& action, Nodes const& targets);
     void take_back(Done const& done);
 
+    void bring_up_to_date(NodeId node);  // Before it is killed or paused, or its clock changed.
     void pause(NodeId node);
     void resume(NodeId node);
     void went_on(NodeId node);  // It stands still no longer, if it did.

@@ -89,7 +89,11 @@ void Cluster::Hands::take_back(Done const& done)
         {
             hands.engine_.remove_disk_fault(hands.engine_.host_of(is.node), is.number);
         }
-        void operator()(ClockFault const& is) const { end_fault(hands.engine_, is); }
+        void operator()(ClockFault const& is) const
+        {
+            hands.bring_up_to_date(is.node);
+            end_fault(hands.engine_, is);
+        }
     };
     for (Undo const& undo : done.undo)
         std::visit(TakeBack{*this}, undo);
@@ -330,6 +334,7 @@ void Cluster::Hands::act_on_process(Action const& action, NodeId node, Done& don
         keep(add_disk_faults(engine_, action, node, situation_));
         break;
     case Verb::clock:
+        bring_up_to_date(node);
         keep(add_clock_faults(engine_, std::get<ClockDetails>(action.with), node));
         break;
     default:

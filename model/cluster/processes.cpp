@@ -11,9 +11,22 @@
 
 namespace odradek::kafka {
 
+void Cluster::Hands::bring_up_to_date(NodeId node)
+{
+    Producer const* const producer = engine_.process(node).as<Producer>();
+    if (producer == nullptr ||
+        !producer->is_behind(engine_.clock(engine_.host_of(node)).monotonic(engine_.now())))
+        return;
+    if (engine_.call(node, "send", [](Process& process, Env const& env, Out& out) {
+            process.as<Producer>()->take_overdue(env, out);
+        }))
+        cluster_.after_event();
+}
+
 void Cluster::Hands::crash(NodeId node)
 {
     disturb();
+    bring_up_to_date(node);
     parts_.lives.hold_down(node);
     if (!engine_.running(node))
         return;
@@ -49,6 +62,7 @@ void Cluster::Hands::start_later(NodeId node, sim::Duration delay)
 void Cluster::Hands::pause(NodeId node)
 {
     disturb();
+    bring_up_to_date(node);
     parts_.lives.pause(engine_, node);
     parts_.availability.has_controller(engine_.now(),
                                        cluster_.situation().controllers().any_has_taken_over());

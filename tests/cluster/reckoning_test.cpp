@@ -69,6 +69,48 @@ TEST_CASE("runs of equal records make the same batches and latencies as single r
     }
 }
 
+// 100 a second from 5 s on, which linger: the producer wakes for hardly any of them.
+std::vector<std::string> lingering(std::string const& timeline)
+{
+    return {"/workloads/payments/config/batch.size=1000000",
+            "/workloads/payments/config/linger.ms=9000", "/run/duration=20s",
+            "/timeline=" + timeline};
+}
+
+TEST_CASE("a producer that is killed has sent all that was due before, woken for it or not")
+{
+    for (char const* const timeline : {
+             R"([{"at":"10s","do":"kill-client","target":"clients","for":"1m"}])",
+             R"([{"at":"10s","do":"pause","target":"clients","for":"1m"},
+                 {"at":"11s","do":"kill-client","target":"clients","for":"1m"}])",
+         }) {
+        CAPTURE(timeline);
+        ModelCluster cluster(lingering(timeline));
+        cluster.run_until(12);
+        CHECK(cluster.producer().statistics().records_accepted == 500);
+    }
+}
+
+TEST_CASE("a record bears the time that its producer's clock showed when it was sent")
+{
+    ModelCluster cluster(
+        lingering(R"([{"at":"10s","do":"clock","target":"clients","with":{"skew":"10m"},
+                       "for":"1s"}])"));
+    cluster.finish();
+    std::vector<std::int64_t> times;
+    cluster.replica(1)->log().for_each_batch([&](kafka::BatchRef const& batch) {
+        for (std::int32_t place = 0; place < batch->record_count; ++place)
+            times.push_back(batch->timestamp_ms(place));
+    });
+    REQUIRE(times.size() == 1500);
+    std::size_t wrong = 0;
+    for (std::int64_t number = 0; std::int64_t const time : times) {
+        std::int64_t const skew = number >= 500 && number < 600 ? 600'000 : 0;
+        wrong += time == times.front() + 10 * number++ + skew ? 0 : 1;
+    }
+    CHECK(wrong == 0);
+}
+
 TEST_CASE("the outcome digest is another one when an acknowledgement comes a moment later")
 {
     std::vector<std::string> set{"/workloads/payments/records=1", "/run/duration=10s"};
