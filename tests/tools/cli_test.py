@@ -433,7 +433,11 @@ class Running(Case):
 
     @staticmethod
     def uses_processor(pid):
-        """Whether it has run for a third of a second, and so has its handlers in place."""
+        """Whether it has its handler in place, and has run for a third of a second."""
+        with open(f"/proc/{pid}/status", encoding="utf-8") as file:
+            caught = next(line for line in file if line.startswith("SigCgt:")).split()[1]
+        if not int(caught, 16) >> (signal.SIGINT - 1) & 1:
+            return False
         with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
             fields = file.read().rsplit(")", 1)[1].split()
         return int(fields[11]) + int(fields[12]) >= os.sysconf("SC_CLK_TCK") // 3
