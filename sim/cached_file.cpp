@@ -175,7 +175,8 @@ std::uint64_t CachedFile::written_back(std::uint64_t more) const
 
 void CachedFile::append_durable(Extent const& extent, Backend* backend, FileName const& name)
 {
-    durable_bytes_ += extent.blob->size();
+    // Its blob is old by now, and in no cache.
+    durable_bytes_ += may_be_torn_ || trouble_ ? extent.blob->size() : extent.valid;
     durable_valid_ += extent.valid;
     ++durable_extents_;
     if (backend != nullptr)
@@ -335,7 +336,7 @@ CachedFile::Flaw const* CachedFile::flaw_at(std::size_t position) const
     return nullptr;
 }
 
-void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backend& backend,
+void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backend* backend,
                      FileName const& name)
 {
     ENSURE(position < durable_extents_, "only what is on the disk rots there");
@@ -356,14 +357,16 @@ void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backe
     } else {
         shown = after;
     }
+    if (backend == nullptr)
+        return;
     // The backend knows appends and cuts.
     std::vector<Extent> const now = durable_extents();
     std::uint64_t bytes = 0;
     for (std::size_t i = 0; i < position; ++i)
         bytes += now[i].blob->size();
-    backend.truncate(name, position, bytes);
+    backend->truncate(name, position, bytes);
     for (std::size_t i = position; i < now.size(); ++i)
-        backend.append(name, now[i]);
+        backend->append(name, now[i]);
 }
 
 // -- Power loss -----------------------------------------------------------------------------------
@@ -399,7 +402,7 @@ std::uint64_t CachedFile::tearable(std::uint64_t changes) const
     return is_lost(last) ? 0 : extent_of(last, extents_before(last)).blob->size();
 }
 
-CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t torn, Backend& backend,
+CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t torn, Backend* backend,
                                         FileName const& name)
 {
     if (durable_ == changes_ && flaws().empty()) {
@@ -411,13 +414,14 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
     for (Turn const& turn : turns_)
         untouched = std::min(untouched, turn.kept);
     if (torn == 0) {
-        make_durable(changes, &backend, name);
+        make_durable(changes, backend, name);
     } else {
         ENSURE(torn <= tearable(changes), "only the last append that is not durable is torn");
-        make_durable(changes - 1, &backend, name);
+        make_durable(changes - 1, backend, name);
         Extent last = extent_of(changes - 1, durable_extents_);
         last.valid -= torn;
-        append_durable(last, &backend, {name.host, name.file, durable_path()});
+        may_be_torn_ = true;
+        append_durable(last, backend, {name.host, name.file, durable_path()});
         durable_ = changes;
     }
     path_ = std::string(durable_path());
@@ -426,7 +430,7 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
     undo_to_durable(extents_);
     if (torn != 0)
         extents_.change(extents_.size() - 1).valid -= torn;
-    may_be_torn_ = may_be_torn_ || torn != 0 || !flaws().empty();
+    may_be_torn_ = may_be_torn_ || !flaws().empty();
     turns_.clear();
     trouble_ = {};
     size_ = durable_bytes_;

@@ -44,6 +44,8 @@ public:
 
     // -- Becoming durable -------------------------------------------------------------------------
     std::uint64_t durable() const { return durable_; }
+    // It exists, or its removal is not durable.
+    bool exists_durably() const { return exists_ || !turns_.empty(); }
     // Bytes that are durable and are what was written.
     std::uint64_t durable_valid() const { return durable_valid_; }
     std::uint64_t durable_bytes() const { return durable_bytes_; }
@@ -79,7 +81,7 @@ public:
 
     // Turns over one bit of a durable extent. The page cache shows the damage too, unless it still
     // has what was written and hides it until power is lost.
-    void rot(std::size_t extent, std::uint64_t bit, bool hidden, Backend& backend,
+    void rot(std::size_t extent, std::uint64_t bit, bool hidden, Backend* backend,
              FileName const& name);
 
     // -- Power loss
@@ -94,7 +96,7 @@ public:
     };
     // The page cache is gone; the state after `changes` changes is durable, less `torn` bytes of
     // its last extent.
-    Loss lose_power(std::uint64_t changes, std::uint64_t torn, Backend& backend,
+    Loss lose_power(std::uint64_t changes, std::uint64_t torn, Backend* backend,
                     FileName const& name);
 
 private:

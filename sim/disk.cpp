@@ -80,6 +80,8 @@ BackendOwner::BackendOwner(std::unique_ptr<Backend> backend) : backend_(std::mov
 
 BackendOwner::BackendOwner(BackendOwner const& other)
 {
+    if (other.backend_ == nullptr)
+        return;
     ENSURE(other.backend_->can_clone(), "a disk is copied only if its backend can be copied");
     backend_ = other.backend_->clone();
     ENSURE(backend_ != nullptr, "a backend that can be copied gives its copy");
@@ -105,7 +107,6 @@ Disk::Disk(HostId host, DiskQuality quality)
 Disk::Disk(HostId host, DiskQuality quality, std::unique_ptr<Backend> backend)
     : host_(host), quality_(std::move(quality)), backend_(std::move(backend))
 {
-    ENSURE(backend_.get() != nullptr, "a disk has a backend");
     refresh_conditions();
 }
 
@@ -122,7 +123,31 @@ CachedFile& Disk::existing(FileId id)
 }
 
 // As a backend knows it.
-FileName Disk::name_of(FileId id) const { return {host_, id, files_.durable_path(id)}; }
+FileName Disk::name_of(FileId id) const
+{
+    return {host_, id, backend_.get() != nullptr ? files_.durable_path(id) : std::string_view{}};
+}
+
+Backend const& Disk::backend() const
+{
+    if (backend_.get() != nullptr)
+        return *backend_.get();
+    backend_ = BackendOwner(std::make_unique<MemoryBackend>());
+    for (FileId id; id.value < files_.size(); id = id.next()) {
+        if (!files_[id].exists_durably())
+            continue;
+        backend_.get()->create(name_of(id));
+        for (Extent const& extent : files_[id].durable_extents())
+            backend_.get()->append(name_of(id), extent);
+    }
+    return *backend_.get();
+}
+
+void Disk::tell_settled(Instant now, Backend::Why why)
+{
+    if (backend_.get() != nullptr)
+        backend_.get()->settled(now, why);
+}
 
 std::string const& Disk::path(FileId id) const
 {
@@ -235,7 +260,23 @@ DiskError Disk::error_of_write(Chance& chance, FileId id, std::uint64_t bytes)
     return DiskError::none;
 }
 
+// Mostly nothing is wrong, there is room, and nobody is told what becomes durable meanwhile.
 Completion Disk::append(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
+{
+    constexpr std::uint32_t appends_at_once = 64;
+    if (!faults_.empty() || cache_ || quality_.capacity != 0 || backend_.get() != nullptr ||
+        ++appends_ % appends_at_once == 0)
+        return append_with_care(now, chance, id, std::move(blob));
+    put_off_ = now;
+    CachedFile& file = existing(id);
+    std::uint64_t const before = file.size();
+    file.append(std::move(blob));
+    used_ += file.size() - before;
+    changed(now, id);
+    return {now + draw(chance, write_latency, actor(id), conditions_.write)};
+}
+
+Completion Disk::append_with_care(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
 {
     settle(now);
     CachedFile& file = existing(id);
@@ -484,6 +525,7 @@ Instant Disk::due(Dirty const& dirty) const
 
 void Disk::settle(Instant now)
 {
+    put_off_.reset();
     if (cache_)
         cache_->write_back(now, frozen_ ? Instant::never() : moved_, conditions_.bandwidth);
     if ((!flushes_.empty() && flushes_.front().at <= now) ||
@@ -498,7 +540,7 @@ void Disk::settle_due(Instant now)
         Instant const flushed = flushes_.empty() ? Instant::never() : flushes_.front().at;
         Instant const aged = dirty_.empty() ? Instant::never() : due(dirty_.front());
         if (std::min(flushed, aged) > now || std::min(flushed, aged) == Instant::never()) {
-            backend_.get()->settled(now, why);
+            tell_settled(now, why);
             return;
         }
         FileId id;
@@ -544,7 +586,7 @@ void Disk::unmount(Instant now)
     flushes_.clear();
     dirty_.clear();
     new_names_.clear();
-    backend_.get()->settled(now, Backend::Why::flushed);
+    tell_settled(now, Backend::Why::flushed);
 }
 
 }  // namespace odradek::sim

@@ -16,7 +16,7 @@
 // Nothing here schedules events: each operation answers when it is complete, and the engine makes
 // what a process sends afterwards wait for that moment. The page cache shows a change at once; what
 // has completed by time alone (flushes, the kernel's write-back) is worked out at the next call, in
-// order.
+// order. Where nobody could tell, it is worked out for many appends at once.
 #pragma once
 
 #include <algorithm>
@@ -28,6 +28,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/backend.h"
 #include "sim/cached_file.h"
 #include "sim/chance.h"
 #include "sim/distribution.h"
@@ -149,10 +150,7 @@ struct LostBytes {
     bool operator==(LostBytes const&) const = default;
 };
 
-class Backend;
-struct FileName;
-
-// Owns a backend; a copy owns a copy of all that the backend keeps.
+// Owns a backend, or none; a copy owns a copy of all that the backend keeps.
 class BackendOwner {
 public:
     explicit BackendOwner(std::unique_ptr<Backend> backend);
@@ -171,6 +169,7 @@ private:
 class Disk {
 public:
     Disk(HostId host, DiskQuality quality);  // Over a MemoryBackend.
+    // Null: over none. A disk knows by itself what is durable; see backend().
     Disk(HostId host, DiskQuality quality, std::unique_ptr<Backend> backend);
 
     // The file of that path, made (empty, its directory entry durable) if there is none. Opening
@@ -267,7 +266,8 @@ public:
     void unmount(Instant now);
 
     // -- For tests and exports --------------------------------------------------------------------
-    Backend const& backend() const { return *backend_.get(); }
+    // A disk that had none is over a MemoryBackend from here on, with all that is durable.
+    Backend const& backend() const;
     // What is durable as far as the backend has been told.
     std::vector<Extent> durable_extents(FileId file) const;
     // The first file of which the backend keeps something else than that.
@@ -355,7 +355,9 @@ private:
     Completion carry_out(Instant now, Operation const& operation);
     Instant transfer(Instant now, std::uint64_t bytes);
     Instant commit(Instant now, Instant ready, Duration latency);
+    Completion append_with_care(Instant now, Chance&, FileId file, Ref<Blob> blob);
     void changed(Instant now, FileId id);
+    void tell_settled(Instant now, Backend::Why why);
     void enter(FileId id, bool renames);
     void note_new_name(FileId id);
     void free_path(std::string_view path);
@@ -371,7 +373,7 @@ private:
 
     HostId host_;
     DiskQuality quality_;
-    BackendOwner backend_;
+    mutable BackendOwner backend_;
     FileTable files_;
     PathIndex by_path_;               // Of two files with one path it has that which exists.
     std::vector<NewName> new_names_;  // In the order in which they were made.
@@ -392,6 +394,8 @@ private:
     std::optional<PageCache> cache_;
     Duration moving_;  // So far, for flushes and reads,
     Duration committing_;
+    std::optional<Instant> put_off_;  // The last append, if nothing was settled for it.
+    std::uint32_t appends_{0};
     std::uint32_t fault_last_{0};
     std::uint32_t held_last_{0};
 };

@@ -14,6 +14,8 @@ namespace odradek::sim {
 FileId Disk::open(std::string_view path)
 {
     ENSURE(!path.empty(), "a file has a path");
+    if (put_off_)
+        settle(*put_off_);
     if (std::optional<FileId> const known = by_path_.find(path, files_)) {
         FileId const id = *known;
         if (!files_[id].exists()) {
@@ -21,7 +23,6 @@ FileId Disk::open(std::string_view path)
             // The new directory entry is durable, so the removal before it is.
             found.make_durable(found.changes(), backend_.get(), name_of(id));
             found.make_again();
-            backend_.get()->create(name_of(id));
             note_new_name(id);
         }
         return id;
@@ -30,13 +31,14 @@ FileId Disk::open(std::string_view path)
     free_path(path);
     files_.add(std::string(path));
     by_path_.put(id, files_);
-    backend_.get()->create(name_of(id));
     note_new_name(id);
     return id;
 }
 
 void Disk::note_new_name(FileId id)
 {
+    if (backend_.get() != nullptr)
+        backend_.get()->create(name_of(id));
     if (!conditions_.loses_names || files_[id].changes() != 0)
         return;
     new_names_.push_back({id, journal_end()});

@@ -60,7 +60,7 @@ void Disk::rot_anew(Chance& chance, std::vector<LostBytes>& report)
         for (std::size_t at = 0; at < file.extents().size(); ++at) {
             std::uint64_t const bytes = file.extents()[at].blob->size();
             if (bytes != 0 && chance.happens(bit_rots, actor(id), quality_.bit_rot))
-                file.rot(at, chance.below(rotten_bit, actor(id), bytes * 8), false, *backend_.get(),
+                file.rot(at, chance.below(rotten_bit, actor(id), bytes * 8), false, backend_.get(),
                          name_of(id));
         }
         if (file.durable_valid() == before)
@@ -103,8 +103,8 @@ std::optional<Disk::RottenBit> Disk::rot(Instant now, Chance& chance, std::strin
     for (; byte >= extents[at].blob->size(); ++at)
         byte -= extents[at].blob->size();
     std::uint64_t const bit = byte * 8 + chance.below(rotten_bit, actor(id), 8);
-    files_.change(id).rot(at, bit, hidden, *backend_.get(), name_of(id));
-    backend_.get()->settled(now, Backend::Why::written_back);
+    files_.change(id).rot(at, bit, hidden, backend_.get(), name_of(id));
+    tell_settled(now, Backend::Why::written_back);
     return rotten;
 }
 
@@ -148,23 +148,25 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
                 torn = 1 + chance.below(torn_bytes, actor(id), whole - 1);
         }
         used_ -= file.size();
-        CachedFile::Loss const loss = file.lose_power(changes, torn, *backend_.get(), name_of(id));
+        CachedFile::Loss const loss = file.lose_power(changes, torn, backend_.get(), name_of(id));
         used_ += file.size();
         if (loss.lost != 0 || loss.restored != 0)
             report.push_back({id, loss.kept, loss.lost, loss.restored});
-        ENSURE(!backend().failure().empty() || backend().size(name_of(id)) == file.size(),
+        ENSURE(backend_.get() == nullptr || !backend().failure().empty() ||
+                   backend().size(name_of(id)) == file.size(),
                "a backend keeps as many bytes as it was told");
     }
     for (NewName const& name : new_names_)
         if (name.entry >= kept && files_[name.file].exists()) {
-            backend_.get()->remove(name_of(name.file));
+            if (backend_.get() != nullptr)
+                backend_.get()->remove(name_of(name.file));
             files_.change(name.file).forget();
         }
     new_names_.clear();
     rot_anew(chance, report);
     if (renamed_)
         list_paths();
-    backend_.get()->settled(now, Backend::Why::flushed);
+    tell_settled(now, Backend::Why::flushed);
     return report;
 }
 

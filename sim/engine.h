@@ -74,13 +74,13 @@ public:
     }
 
     // -- Building
-    // `storage` keeps the disk's durable bytes; null: they are kept in memory.
+    // `storage` keeps the disk's durable bytes; null: the disk does, in memory.
     HostId add_host(std::string name, std::string rack, DiskQuality disk,
                     Storage* storage = nullptr)
     {
         HostId const id = network_.add_host(name, std::move(rack));
         std::unique_ptr<Backend> backend =
-            storage != nullptr ? storage->backend(id, name) : std::make_unique<MemoryBackend>();
+            storage != nullptr ? storage->backend(id, name) : nullptr;
         hosts_.add(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
         return id;
     }

@@ -59,18 +59,18 @@ public:
     }
     template <class T>
     requires(!std::is_reference_v<T> && Kindred<T>) OneOf(T&& value)
-        : kind_(&Family::kind(kind_id<std::remove_const_t<T>>))
+        : kind_(&kind_of<std::remove_const_t<T>>()), id_(kind_id<std::remove_const_t<T>>)
     {
         static_assert(sizeof(T) <= capacity, "give the family more room");
         static_assert(alignof(T) <= alignof(std::uint64_t));
         ::new (static_cast<void*>(bytes_.data())) std::remove_const_t<T>(std::forward<T>(value));
     }
-    OneOf(OneOf const& other) : kind_(other.kind_)
+    OneOf(OneOf const& other) : kind_(other.kind_), id_(other.id_)
     {
         if (kind_ != nullptr)
             kind_->copy(bytes_.data(), other.bytes_.data());
     }
-    OneOf(OneOf&& other) noexcept : kind_(other.kind_)
+    OneOf(OneOf&& other) noexcept : kind_(other.kind_), id_(other.id_)
     {
         if (kind_ != nullptr)
             kind_->move(bytes_.data(), other.bytes_.data());
@@ -88,6 +88,7 @@ public:
             if (other.kind_ != nullptr)
                 other.kind_->move(bytes_.data(), other.bytes_.data());
             kind_ = other.kind_;
+            id_ = other.id_;
         }
         return *this;
     }
@@ -97,6 +98,7 @@ public:
     {
         reset();
         kind_ = std::exchange(other.kind_, nullptr);
+        id_ = std::exchange(other.id_, 0);
         if (kind_ != nullptr)
             kind_->relocate(bytes_.data(), other.bytes_.data());
     }
@@ -107,7 +109,7 @@ public:
     template <class T>
     friend bool holds_alternative(OneOf const& one)
     {
-        return one.kind_ != nullptr && one.kind_->id == kind_id<T>;
+        return one.id_ == kind_id<T>;
     }
     // The value if it is a T, else nothing.
     template <class T>
@@ -145,10 +147,19 @@ public:
         if (kind_ != nullptr && kind_->destroy != nullptr)
             kind_->destroy(bytes_.data());
         kind_ = nullptr;
+        id_ = 0;
     }
 
 private:
+    template <class T>
+    static Kind const& kind_of()
+    {
+        static Kind const& found = Family::kind(kind_id<T>);
+        return found;
+    }
+
     Kind const* kind_{nullptr};
+    std::uint32_t id_{0};  // Its kind's, at hand: a fact is asked dozens of times what it is.
     alignas(std::uint64_t) std::array<std::byte, capacity> bytes_;
 };
 
@@ -200,6 +211,8 @@ private:
         std::array<Kind, places> made{};
         std::uint32_t index = 0;
         for (Kind const& kind : {make<Ts>(index++)...}) {
+            if (kind.id == 0)
+                throw "the id 0 stands for nothing: give the type another name";
             std::size_t at = kind.id % places;
             while (made[at].id != 0) {
                 if (made[at].id == kind.id)

@@ -20,7 +20,7 @@ namespace odradek::sim {
 using PackedThings = std::vector<Ref<Shared>>;
 
 // A number is zigzagged, and written with the count of its further bytes in its lowest three bits:
-// so neither side has a branch to guess. One that takes more than seven bytes follows a 7.
+// so the reader has no branch to guess. One that takes more than seven bytes follows a 7.
 namespace packed_number {
 constexpr unsigned count_bits = 3;
 constexpr unsigned whole_word = 7;
@@ -41,6 +41,11 @@ public:
         auto word =
             static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63);
         std::size_t at = used_;
+        if (word >> (8 - packed_number::count_bits) == 0) {  // As most fields are, item after item.
+            used_ = at + 1;
+            *(bytes_.data() + at) = static_cast<char>(word << packed_number::count_bits);
+            return;
+        }
         std::size_t further = packed_number::whole_word;
         if (word >> (8 * packed_number::whole_word - packed_number::count_bits) == 0) {
             word <<= packed_number::count_bits;

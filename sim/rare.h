@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <utility>
 
 namespace odradek::sim {
 
@@ -10,6 +11,7 @@ template <class T>
 class Rare {
 public:
     Rare() = default;
+    explicit Rare(T&& value) : value_(std::make_unique<T>(std::move(value))) {}
     Rare(Rare const& other) : value_(other.value_ ? std::make_unique<T>(*other.value_) : nullptr) {}
     Rare(Rare&&) noexcept = default;
     Rare& operator=(Rare other) noexcept

@@ -25,6 +25,7 @@ sim_tests = files(
   'sim/disk_damage_test.cpp',
   'sim/disk_model_test.cpp',
   'sim/disk_test.cpp',
+  'sim/disk_without_backend_test.cpp',
   'sim/distribution_test.cpp',
   'sim/engine_test.cpp',
   'sim/ensure_test.cpp',
