@@ -113,7 +113,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"zk_controller", {7}},  // Keeps what it decides in ZooKeeper, as a client of it.
         {"client", {7, true}},
         {"machine", {6, true}},  // How long a process takes; the engine asks it, nobody else.
-        {"migration", {8}},  // Speaks to brokers as that controller does.
+        {"migration", {8}},      // Speaks to brokers as that controller does.
         {"broker", {8}},
         {"server", {9}},
         // Above every role: who judges the cluster, builds it, and reads or writes about it.
@@ -238,7 +238,10 @@ std::vector<Home> const& homes()
         {"stddef.h", {"sim/backend_plugin.h"}, true, "only the C interface is C; <cstddef>"},
         {"lmdb.h", {"sim/backends/"}, false, "LMDB lives in the example of a storage backend"},
         {"odradek/", {"tests/library/"}, false, "the installed header is for who installs it"},
-        {"mimalloc.h", {"tools/large_pages"}, false, "it takes the place of malloc, unnamed"},
+        {"mimalloc.h",
+         {"tools/large_pages", "tools/block_cache"},
+         false,
+         "it takes the place of malloc, unnamed"},
         {"editline/",
          {"tools/terminal/typed_line"},
          false,
@@ -305,7 +308,10 @@ std::vector<Ban> const& bans()
          {},
          "its answers differ between standard libraries; draw from sim's dice and distributions"},
         {{"std::hash"}, all, {}, "it differs between standard libraries; order by value"},
-        {{"thread_local"}, all, {}, "two engines may live in one process; pass what is needed"},
+        {{"thread_local"},
+         all,
+         {"tools/block_cache"},  // The allocator's, of which no run can tell.
+         "two engines may live in one process; pass what is needed"},
         {{"sleep", "usleep", "nanosleep", "sleep_for", "sleep_until"},
          all,
          {},

@@ -1,0 +1,84 @@
+// Part of the program where mimalloc allocates for it: a small block that was just freed is the
+// next one that is handed out. A run frees most blocks an event or two after it has asked for them.
+// mimalloc goes through a whole page before it takes one of them again, and by then that is in no
+// cache of the processor.
+#include <array>
+#include <cstddef>
+#include <new>
+
+#include <mimalloc.h>
+
+namespace {
+
+constexpr std::size_t word = 8;  // mimalloc rounds every size up to it.
+constexpr std::size_t largest = 512;
+constexpr std::size_t kept_of_each = 2048;  // As many as packing a long list frees at once.
+
+struct FreeBlock {
+    FreeBlock* next;
+};
+struct FreeBlocks {
+    FreeBlock* first;
+    std::size_t room;
+};
+
+// By size in words. A thread has no room for any before it has freed one, or after its end.
+constinit thread_local std::array<FreeBlocks, largest / word + 1> free_blocks{};
+constinit thread_local bool has_begun = false;
+
+FreeBlocks& blocks_of(std::size_t size) { return *(free_blocks.data() + (size + word - 1) / word); }
+
+// Lives as long as its thread.
+struct Keeper {
+    Keeper()
+    {
+        for (FreeBlocks& blocks : free_blocks)
+            blocks.room = kept_of_each;
+    }
+    Keeper(Keeper const&) = delete;
+    Keeper& operator=(Keeper const&) = delete;
+    ~Keeper()
+    {
+        for (FreeBlocks& blocks : free_blocks) {
+            blocks.room = 0;
+            while (FreeBlock* const block = blocks.first) {
+                blocks.first = block->next;
+                mi_free(block);
+            }
+        }
+    }
+};
+
+[[gnu::noinline]] void give_back(void* block)
+{
+    mi_free(block);
+    if (has_begun)
+        return;
+    has_begun = true;
+    thread_local Keeper const keeper;
+}
+
+}  // namespace
+
+void* operator new(std::size_t size)
+{
+    if (size > largest || blocks_of(size).first == nullptr)
+        return mi_new(size);
+    FreeBlocks& blocks = blocks_of(size);
+    FreeBlock* const block = blocks.first;
+    blocks.first = block->next;
+    ++blocks.room;
+    __builtin_prefetch(blocks.first);
+    return block;
+}
+
+void operator delete(void* block, std::size_t size) noexcept
+{
+    if (size > largest || block == nullptr || blocks_of(size).room == 0)
+        return give_back(block);
+    FreeBlocks& blocks = blocks_of(size);
+    blocks.first = ::new (block) FreeBlock{blocks.first};
+    --blocks.room;
+}
+
+void operator delete(void* block) noexcept { mi_free(block); }
