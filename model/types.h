@@ -62,6 +62,11 @@ struct TopicPartition {
     constexpr auto operator<=>(TopicPartition const&) const = default;
 };
 DESCRIBE(TopicPartition, topic, partition)
+// For searches. These ascend as partitions do, of which none has a number below 0.
+constexpr std::uint64_t in_one_word(TopicPartition id)
+{
+    return std::uint64_t{id.topic.value} << 32 | static_cast<std::uint32_t>(id.partition);
+}
 
 // How far a log goes: compared by epoch first, then by offset; that is the whole "is it behind"
 // rule.

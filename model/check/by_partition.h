@@ -20,6 +20,11 @@ public:
         auto const number = static_cast<std::size_t>(id.partition);
         return has(id) ? topics_[id.topic.value][number] : make(id.topic.value, number);
     }
+    // Null where has() is false.
+    T const* find(TopicPartition id) const
+    {
+        return has(id) ? &topics_[id.topic.value][static_cast<std::size_t>(id.partition)] : nullptr;
+    }
     // False: it was never met, nor one behind it in its topic.
     bool has(TopicPartition id) const
     {

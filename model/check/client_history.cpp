@@ -65,12 +65,12 @@ private:
     void poll(Partition& partition, TopicPartition id, BatchRef const& batch, Offset from,
               Offset to, Moment at);
     // `send`: null if nobody sent it.
-    void sight(Partition& partition, TopicPartition id, Send* send, BatchRef const& batch,
+    void sight(Partition& partition, TopicPartition id, Send const* send, BatchRef const& batch,
                Offset offset, bool polled, Moment at);
     void tell_duplicate(TopicPartition id, Send const* send, RecordBatch const& batch, Epoch epoch,
                         Offset one, Offset other, Moment at) const;
     // `leader`: as its log is in the end; null when nobody leads.
-    void settle(Partition const& partition, TopicPartition id, Send const& send,
+    void settle(Partition const& partition, TopicPartition id, Send const& send, bool read,
                 ReplicaEnd const* leader);
     // The judge's own read of a partition, in the end.
     void read_all(ReplicaEnd const& leader, Moment now, SendOrder& order);
@@ -94,7 +94,7 @@ ClientHistory::OfClient& ClientHistory::of_client(Partition& partition, std::uin
                          [](OfClient const& known, std::uint32_t c) { return known.client < c; });
     if (at != partition.clients.end() && at->client == client)
         return *at;
-    return *partition.clients.insert(at, OfClient{client, {}, 0});
+    return *partition.clients.insert(at, OfClient{client, {}, {}, 0});
 }
 
 ClientHistory::Send const* ClientHistory::look_up(OfClient& known, BatchIdentity const& identity)
@@ -209,27 +209,31 @@ ClientHistory::Send& ClientHistory::add(Partition& partition, BatchRef const& ba
     send.identity = BatchIdentity(*batch);
     send.batch = batch;
     send.sent = at;
-    if (Send* const known = find(partition, send.identity)) {
-        send.place = known->place;
-        *known = std::move(send);
-        return *known;
+    OfClient& client = of_client(partition, send.identity.client);
+    std::size_t const place = search_back(
+        client.sends, [&](Send const& known) { return known.identity < send.identity; });
+    if (place != client.sends.size() && client.sends[place].identity == send.identity) {
+        Send& known = client.sends.change(place);
+        send.place = known.place;
+        known = std::move(send);
+        client.read[place] = false;
+        return known;
     }
-    sim::LongList<Send>& sends = of_client(partition, send.identity.client).sends;
-    std::size_t const place =
-        search_back(sends, [&](Send const& known) { return known.identity < send.identity; });
-    return sends.insert(place, std::move(send));
+    client.read.insert(client.read.begin() + static_cast<std::ptrdiff_t>(place), false);
+    return client.sends.insert(place, std::move(send));
 }
 
 // Of the batch as it was sent, by the copy that was given out, which compaction may have thinned.
-void ClientHistory::mark_read(Partition& partition, Send& send, RecordBatch const& batch,
+void ClientHistory::mark_read(Partition& partition, OfClient& client, RecordBatch const& batch,
                               Offset from, Offset to)
 {
-    if (send.read)
+    if (client.read[client.found])
         return;
+    Send const& send = client.sends[client.found];
     std::int32_t const count = send.batch->record_count;
     if (from <= batch.base_offset && to >= batch.end_offset() && !batch.kept &&
         batch.record_count >= count) {
-        send.read = true;
+        client.read[client.found] = true;
         partition.partly_read.erase(send.identity);
         return;
     }
@@ -240,7 +244,7 @@ void ClientHistory::mark_read(Partition& partition, Send& send, RecordBatch cons
             offset >= from && offset < to && batch.offset_delta(place) < count)
             given[static_cast<std::size_t>(batch.offset_delta(place))] = true;
     if (std::find(given.begin(), given.end(), false) == given.end()) {
-        send.read = true;
+        client.read[client.found] = true;
         partition.partly_read.erase(send.identity);
     }
 }
@@ -297,7 +301,8 @@ void ClientHistory::Hearing::poll(Partition& partition, TopicPartition id, Batch
     if (partition.log.put_away() != 0)
         let_go(partition, 16);
     verdicts.exercised(law("phantom-read"));
-    Send* send = find(partition, BatchIdentity(*batch));
+    OfClient& client = of_client(partition, batch->client);
+    Send const* const send = look_up(client, BatchIdentity(*batch));
     if (send == nullptr || send->outcome == Outcome::failed) {
         std::string const why = send == nullptr
                                     ? std::string("nobody sent it")
@@ -322,11 +327,11 @@ void ClientHistory::Hearing::poll(Partition& partition, TopicPartition id, Batch
             {first_record(*batch)});
     }
     if (send != nullptr)
-        mark_read(partition, *send, *batch, begin, end);
+        mark_read(partition, client, *batch, begin, end);
     sight(partition, id, send, batch, batch->base_offset, true, at);
 }
 
-void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send* send,
+void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send const* send,
                                    BatchRef const& batch, Offset offset, bool polled, Moment at)
 {
     BatchIdentity const identity(*batch);
@@ -383,7 +388,7 @@ void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send
 
     verdicts.exercised(law("duplicate"));
     Offset& first_seen = send != nullptr
-                             ? send->place
+                             ? find(partition, identity)->place
                              : partition.strays.insert({identity, no_offset}).first->second;
     if (first_seen == no_offset)
         first_seen = offset;
@@ -443,10 +448,12 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
             find_latest(partition);
         auto const known = leaders.find(id);
         ReplicaEnd const* const leader = known != leaders.end() ? known->second : nullptr;
-        for (OfClient const& client : partition.clients)
-            for (Send const& send : client.sends.one_by_one())
-                if (send.outcome == Outcome::acknowledged)
-                    settle(partition, id, send, leader);
+        for (OfClient const& client : partition.clients) {
+            auto sends = client.sends.one_by_one();
+            for (std::size_t i = 0; i < sends.size(); ++i)
+                if (sends[i].outcome == Outcome::acknowledged)
+                    settle(partition, id, sends[i], client.read[i], leader);
+        }
     });
     order.finish(now, names, verdicts);
 }
@@ -481,7 +488,7 @@ void ClientHistory::Hearing::read_all(ReplicaEnd const& leader, Moment now, Send
 
 // Was what was acknowledged read?
 void ClientHistory::Hearing::settle(Partition const& partition, TopicPartition id, Send const& send,
-                                    ReplicaEnd const* leader)
+                                    bool read, ReplicaEnd const* leader)
 {
     if (send.offset != no_offset &&
         send.offset + send.batch->record_count <= partition.retained_from)
@@ -491,10 +498,9 @@ void ClientHistory::Hearing::settle(Partition const& partition, TopicPartition i
     // The records that nobody read: all, or what polls and compaction left of the batch.
     std::int32_t first = 0;
     std::int32_t last = send.batch->record_count - 1;
-    std::uint64_t missing = send.read ? 0 : records_of(*send.batch);
+    std::uint64_t missing = read ? 0 : records_of(*send.batch);
     auto const part = partition.partly_read.find(send.identity);
-    if (!send.read &&
-        (part != partition.partly_read.end() || partition.compacted || begins_deleted)) {
+    if (!read && (part != partition.partly_read.end() || partition.compacted || begins_deleted)) {
         auto const is_missing = [&](std::int32_t place) {
             return (part == partition.partly_read.end() ||
                     !part->second[static_cast<std::size_t>(place)]) &&

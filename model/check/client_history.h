@@ -36,9 +36,8 @@ struct BatchSend {
     Offset place{no_offset};   // Where it was first seen.
     std::int16_t acks{-1};
     Outcome outcome{Outcome::unknown};
-    bool read{false};
 };
-DESCRIBE(BatchSend, identity, batch, sent, settled, offset, place, acks, outcome, read)
+DESCRIBE(BatchSend, identity, batch, sent, settled, offset, place, acks, outcome)
 
 // Something was at an offset: told by an acknowledgement or by a poll.
 struct Sighting {
@@ -94,7 +93,8 @@ private:
     struct OfClient {
         std::uint32_t client{0};
         sim::LongList<Send> sends;
-        std::size_t found{0};  // The last one that was looked for; the next is mostly near it.
+        std::vector<bool> read;  // Beside them: the final read changes nothing that is packed.
+        std::size_t found{0};    // The last one that was looked for; the next is mostly near it.
     };
     struct Partition {
         std::vector<OfClient> clients;  // By client.
@@ -122,8 +122,9 @@ private:
     // Nobody has a reference into its lists: see sim::LongList.
     static void let_go(Partition const& partition, std::size_t packs);
     static Send& add(Partition& partition, BatchRef const& batch, Moment at);
-    static void mark_read(Partition& partition, Send& send, RecordBatch const& batch, Offset from,
-                          Offset to);
+    // Of the one that was found last.
+    static void mark_read(Partition& partition, OfClient& client, RecordBatch const& batch,
+                          Offset from, Offset to);
     static void find_latest(Partition& partition);
     bool may_be_dropped(TopicPartition id, Partition const& partition, Send const& send,
                         std::int32_t place) const;

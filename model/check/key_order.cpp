@@ -57,10 +57,10 @@ void KeyOrderLaws::see(Fact const& fact)
 
 std::optional<Moment> KeyOrderLaws::first_given(Polls const& polls, Record const& record)
 {
-    auto const known = polls.find(record.partition);
-    if (known == polls.end())
+    Given const* const known = polls.find(record.partition);
+    if (known == nullptr)
         return std::nullopt;
-    std::vector<Poll> const& all = known->second.polls;
+    std::vector<Poll> const& all = known->polls;
     auto const behind =
         std::upper_bound(all.begin(), all.end(), record.offset.value,
                          [](std::int64_t offset, Poll const& poll) { return offset < poll.from; });
@@ -138,9 +138,11 @@ void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey con
 void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
 {
     polls_.for_each([](ReaderName const&, Polls& polls) {
-        for (auto& [partition, given] : polls)
-            std::sort(given.polls.begin(), given.polls.end(),
-                      [](Poll const& a, Poll const& b) { return a.from < b.from; });
+        polls.for_each([](TopicPartition, Given& given) {
+            auto const ascends = [](Poll const& a, Poll const& b) { return a.from < b.from; };
+            if (!std::is_sorted(given.polls.begin(), given.polls.end(), ascends))
+                std::sort(given.polls.begin(), given.polls.end(), ascends);
+        });
     });
     std::set<TopicId> doubtful = spread_;
     for (PartitionEnd const& partition : end.partitions) {

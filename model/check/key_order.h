@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/check/by_partition.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/readers.h"
 #include "model/check/verdicts.h"
@@ -34,7 +35,7 @@ private:
         OffsetRanges all;
         std::vector<Poll> polls;
     };
-    using Polls = std::map<TopicPartition, Given>;
+    using Polls = ByPartition<Given>;
     struct Record {
         std::uint64_t number{0};
         TopicPartition partition;

@@ -11,7 +11,8 @@ namespace odradek::kafka::check {
 
 void PollLaws::begin_anew(std::uint32_t client, TopicPartition partition)
 {
-    places_.erase({client, partition});
+    if (auto const known = places_.find(client); known != places_.end())
+        known->second[partition].reset();
 }
 
 void PollLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
@@ -33,11 +34,11 @@ void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Names const&
 {
     Reader const reader{now.client, now.partition};
     Moment const moment{fact.time, fact.event};
-    auto const known = places_.find(reader);
+    std::optional<Place>& known = places_[now.client][now.partition];
     bool first = true;
-    Place place = known == places_.end() ? Place{now.from, no_epoch} : known->second;
+    Place place = known.value_or(Place{now.from, no_epoch});
     for (BatchRef const& batch : now.batches) {
-        bool const follows = !first || known != places_.end();
+        bool const follows = !first || known.has_value();
         Offset const next = std::max(batch->base_offset, first ? now.from : batch->base_offset);
         if (follows) {
             verdicts.exercised(first ? law("nonmonotonic-poll") : law("int-nonmonotonic-poll"));
@@ -59,7 +60,7 @@ void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Names const&
         place = {batch->end_offset(), batch->leader_epoch};
         first = false;
     }
-    places_[reader] = {now.to, place.epoch};
+    known = {now.to, place.epoch};
 }
 
 void PollLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)

@@ -9,10 +9,12 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "model/check/by_partition.h"
 #include "model/check/verdicts.h"
 #include "model/observations/clients.h"
 
@@ -27,8 +29,6 @@ private:
     struct Reader {
         std::uint32_t client{0};
         TopicPartition partition;
-
-        auto operator<=>(Reader const&) const = default;
     };
     // Behind the last record that was given out.
     struct Place {
@@ -49,7 +49,7 @@ private:
                 Verdicts& verdicts);
     void begin_anew(std::uint32_t client, TopicPartition partition);
 
-    std::map<Reader, Place> places_;
+    std::map<std::uint32_t, ByPartition<std::optional<Place>>> places_;  // By client.
     std::vector<Joint> joints_;
     std::set<std::uint32_t> in_groups_;
 };

@@ -15,8 +15,8 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
         Progress& progress = readers_.of_client(given->client);
         progress.begun = progress.begun.value_or(now);
-        Position& position = progress.positions[given->partition];
-        if (given->to.value > position.next)
+        std::optional<Position>& position = progress.positions[given->partition];
+        if (!position || given->to.value > position->next)
             position = {given->to.value, now};
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         readers_.join(assigned->client, assigned->group);
@@ -27,8 +27,9 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         // Its application has chosen.
         readers_.of_client(moved->client).positions[moved->partition] = {moved->to.value, now};
     } else if (auto const* committed = get_if<PositionFromCommitted>(&fact.is)) {
-        Position& position = readers_.of_client(committed->client).positions[committed->partition];
-        position.next = std::max(position.next, committed->offset.value);
+        auto& position = readers_.of_client(committed->client).positions[committed->partition];
+        position = position.value_or(Position{});
+        position->next = std::max(position->next, committed->offset.value);
     } else if (auto const* at = get_if<OffsetReset>(&fact.is)) {
         reset(fact, *at, names, verdicts);
     }
@@ -38,13 +39,12 @@ void ResetLaws::reset(Fact const& fact, OffsetReset const& now, Names const& nam
                       Verdicts& verdicts)
 {
     auto& [begun, positions] = readers_.of_client(now.client);
-    auto const known = positions.find(now.partition);
-    bool const has_read = known != positions.end();
+    std::optional<Position> const known = positions[now.partition];
     std::optional<Moment> const created = created_[now.partition];
     bool const is_new = begun && created && created->time > begun->time;
-    if (!has_read && !is_new)
+    if (!known && !is_new)
         return;  // It begins.
-    Position const before = has_read ? known->second : Position{0, *created};
+    Position const before = known ? *known : Position{0, *created};
     verdicts.exercised(law("reset-skips-nothing"));
     positions[now.partition] = {now.to.value, {fact.time, fact.event}};
     if (now.to.value <= before.next)
@@ -63,8 +63,8 @@ void ResetLaws::reset(Fact const& fact, OffsetReset const& now, Names const& nam
                         who, offsets_text(before.next, now.to.value), where, now.to.value,
                         to_string(now.reason)),
             {{before.at,
-              !has_read ? fmt::format("{} is created", where)
-                        : fmt::format("{} has read {} up to offset {}", who, where, before.next)},
+              !known ? fmt::format("{} is created", where)
+                     : fmt::format("{} has read {} up to offset {}", who, where, before.next)},
              {{fact.time, fact.event},
               fmt::format("{} goes on at offset {}", names.client(now.client), now.to.value)}}));
 }

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 
 #include "model/check/by_partition.h"
@@ -26,7 +25,7 @@ private:
     };
     struct Progress {
         std::optional<Moment> begun;  // Its first poll that gave it something.
-        std::map<TopicPartition, Position> positions;
+        ByPartition<std::optional<Position>> positions;
     };
 
     void reset(Fact const& fact, OffsetReset const& now, Names const& names, Verdicts& verdicts);

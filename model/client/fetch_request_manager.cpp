@@ -43,8 +43,6 @@ void FetchRequestManager::mark_buffered(ReaderTurn const& at)
     busy.clear();
     at.requests.for_each<asked::Fetch>(
         [&](asked::Fetch const& fetch) { busy.push_back(fetch.node); });
-    for (AssignedPartition& partition : at.positions.all())
-        partition.buffered = false;
     for (Fetched const& fetched : buffer_) {
         AssignedPartition* const mine = at.positions.find(fetched.partition);
         if (mine == nullptr)
@@ -67,6 +65,9 @@ void FetchRequestManager::send_fetches(ReaderTurn const& at)
 {
     mark_buffered(at);
     find_asks(at);
+    for (Fetched const& fetched : buffer_)
+        if (AssignedPartition* const mine = at.positions.find(fetched.partition))
+            mine->buffered = false;
     for (NodeId const target : round_.targets)
         if (!at.metadata.update_due(at.env.now) && at.network.make_ready(at.env, target, at.out))
             send_fetch(at, target);

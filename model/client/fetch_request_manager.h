@@ -42,6 +42,7 @@ public:
     // nobody asks.
     Polled poll(ReaderTurn const& at, std::vector<GivenOut>* given, bool with_batches);
     void send_fetches(ReaderTurn const& at);
+    bool has_buffered() const { return !buffer_.empty(); }
 
     // What is buffered of partitions that have no position any more is dropped.
     void drop_lost(Positions const& positions);

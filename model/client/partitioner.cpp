@@ -17,6 +17,7 @@ std::vector<std::int64_t> cumulative_weights(PartitionLoad const& load)
     if (*least == *most && load.queued.size() == static_cast<std::size_t>(load.all))
         return weights;
     std::int64_t sum = 0;
+    weights.reserve(load.queued.size());
     for (std::int32_t const queued : load.queued) {
         sum += *most + 1 - queued;
         weights.push_back(sum);

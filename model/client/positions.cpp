@@ -4,6 +4,7 @@
 
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
+#include "sim/partition_point.h"
 
 namespace odradek::kafka {
 
@@ -50,14 +51,23 @@ Asked* one_to(ReaderTurn const& at, std::vector<ToNode<Asked>>& requests, NodeId
 // -- What it has --------------------------------------------------------------------------------
 AssignedPartition* Positions::find(TopicPartition partition)
 {
-    auto const at =
-        std::lower_bound(partitions_.begin(), partitions_.end(), partition, has_lower_id);
-    return at != partitions_.end() && at->id == partition ? &*at : nullptr;
+    std::size_t const at = sim::partition_point(
+        partitions_.data(), partitions_.size(), [&](AssignedPartition const& known) {
+            return in_one_word(known.id) < in_one_word(partition);
+        });
+    return at != partitions_.size() && partitions_[at].id == partition ? &partitions_[at] : nullptr;
 }
 
 AssignedPartition const* Positions::find(TopicPartition partition) const
 {
     return const_cast<Positions*>(this)->find(partition);
+}
+
+bool Positions::all_known() const
+{
+    return std::all_of(partitions_.begin(), partitions_.end(), [](AssignedPartition const& one) {
+        return one.state == AssignedPartition::State::fetching;
+    });
 }
 
 AssignedPartition& Positions::add(TopicPartition partition)

@@ -23,6 +23,8 @@ public:
     std::vector<AssignedPartition> const& all() const { return partitions_; }
     AssignedPartition* find(TopicPartition partition);
     AssignedPartition const* find(TopicPartition partition) const;
+    // Nobody has to be asked where any of them is read.
+    bool all_known() const;
     // Not there yet.
     AssignedPartition& add(TopicPartition partition);
     // These and no others: what stays keeps its position.

@@ -202,13 +202,15 @@ void Reader::run(Env const& env, Out& out)
         positions_.look_at_leaders(at);
     }
     metadata_.maybe_update(env, network_, out);
-    while (env.now >= busy_until_) {
+    bool has_asked = false;  // For all there is to ask, by the last poll().
+    while (env.now >= busy_until_ && !has_asked) {
         std::uint64_t const read = statistics_.records;
         FetchRequestManager::Polled const polled = fetcher_.poll(at, nullptr, false);
         if (polled == FetchRequestManager::Polled::throws)
             return stop(env, words::StopReason::throws, out);
         if (polled == FetchRequestManager::Polled::nothing)
             break;
+        has_asked = !fetcher_.has_buffered();
         busy_until_ = env.now;
         for (std::uint64_t works = work_.per_record() ? statistics_.records - read : 1; works > 0;
              --works)
@@ -216,13 +218,14 @@ void Reader::run(Env const& env, Out& out)
     }
     // Without records a poll() is waiting, and while the application is busy nothing is asked for
     // that the last poll() has not asked for already.
-    if (env.now >= busy_until_) {
+    if (env.now >= busy_until_ && !positions_.all_known()) {
         positions_.send_epochs(at);
         if (!positions_.reset_missing(at))
             return stop(env, words::StopReason::throws, out);
         positions_.send_list_offsets(at);
-        fetcher_.send_fetches(at);
     }
+    if (env.now >= busy_until_ && !has_asked)
+        fetcher_.send_fetches(at);
     metadata_.maybe_update(env, network_, out);
     arm_wake(env, out);
 }

@@ -98,8 +98,10 @@ void Reader::poll_group(Env const& env, Out& out)
     if (stopped())
         return;
     if (stage_ == Stage::polling && !call_.waits) {
-        positions_.send_epochs(turn);
-        positions_.send_list_offsets(turn);
+        if (!positions_.all_known()) {
+            positions_.send_epochs(turn);
+            positions_.send_list_offsets(turn);
+        }
         fetcher_.send_fetches(turn);
     }
     group_->set_polling(env, stage_ == Stage::polling);

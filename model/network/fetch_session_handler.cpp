@@ -2,18 +2,20 @@
 
 #include <algorithm>
 
+#include "sim/partition_point.h"
+
 namespace odradek::kafka {
 
 std::vector<FetchPartition>::iterator FetchSessionHandler::place_of(TopicPartition partition)
 {
-    // Asked in ascending order, as whole sessions mostly are, the place is the next or the end.
+    // Asked in ascending order, as whole sessions mostly are, the place is the next.
     if (next_ < asked_.size() && asked_[next_].partition == partition)
         return asked_.begin() + static_cast<std::ptrdiff_t>(next_);
-    if (asked_.empty() || asked_.back().partition < partition)
-        return asked_.end();
-    return std::lower_bound(
-        asked_.begin(), asked_.end(), partition,
-        [](FetchPartition const& known, TopicPartition id) { return known.partition < id; });
+    std::size_t const place =
+        sim::partition_point(asked_.data(), asked_.size(), [&](FetchPartition const& known) {
+            return in_one_word(known.partition) < in_one_word(partition);
+        });
+    return asked_.begin() + static_cast<std::ptrdiff_t>(place);
 }
 
 FetchPartition const* FetchSessionHandler::asked(TopicPartition partition) const

@@ -210,7 +210,8 @@ bool FetchManager::enough(ReplicaContext const& at, PartitionTable const& partit
 {
     FetchHold const held = hold(at);
     FetchPartition const& wanted = session.parts[part].asked;
-    Partition const* const partition = partitions.find(wanted.partition);
+    std::uint32_t const slot = session.parts[part].slot;
+    Partition const* const partition = slot != PartitionTable::none ? partitions.at(slot) : nullptr;
     if (partition == nullptr || partition->must_answer(waiting.fetch, wanted))
         return true;
     if (held.holds(waiting.fetch, *partition))

@@ -78,12 +78,24 @@ void FetchPurgatory::take(WaitId id, std::vector<Ready>& ready)
 }
 
 // All that it says of itself. Its partitions are in the session.
-static FetchRequest without_partitions(FetchRequest const& fetch)
+static void copy_without_partitions(FetchRequest const& fetch, FetchRequest& copy)
 {
-    auto const& [replica, replica_epoch, max_wait, min_bytes, max_bytes, read_committed, session,
-                 session_epoch, rack, partitions, forgotten, cluster, session_content] = fetch;
-    return {replica,       replica_epoch, max_wait, min_bytes, max_bytes, read_committed, session,
-            session_epoch, rack,          {},       {},        cluster,   session_content};
+    auto& [replica, replica_epoch, max_wait, min_bytes, max_bytes, read_committed, session,
+           session_epoch, rack, partitions, forgotten, cluster, session_content] = copy;
+    replica = fetch.replica;
+    replica_epoch = fetch.replica_epoch;
+    max_wait = fetch.max_wait;
+    min_bytes = fetch.min_bytes;
+    max_bytes = fetch.max_bytes;
+    read_committed = fetch.read_committed;
+    session = fetch.session;
+    session_epoch = fetch.session_epoch;
+    if (rack != fetch.rack)
+        rack = fetch.rack;
+    partitions.clear();
+    forgotten.clear();
+    cluster = fetch.cluster;
+    session_content = fetch.session_content;
 }
 
 WaitId FetchPurgatory::add_session(Env const& env, RequestId request, FetchRequest const& fetch,
@@ -92,7 +104,7 @@ WaitId FetchPurgatory::add_session(Env const& env, RequestId request, FetchReque
     WaitId const id = waiting_.add();
     Waiting& delayed = waiting_[id];
     delayed.request = request;
-    delayed.fetch = without_partitions(fetch);
+    copy_without_partitions(fetch, delayed.fetch);
     delayed.in = in;
     deadlines_.add(env, deadline, id, out);
     return id;

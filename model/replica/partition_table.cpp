@@ -6,18 +6,6 @@
 
 namespace odradek::kafka {
 
-Partition* PartitionTable::find(TopicPartition partition)
-{
-    std::uint32_t const slot = slot_of(partition);
-    return slot == none ? nullptr : &*slots_[slot];
-}
-
-Partition const* PartitionTable::find(TopicPartition partition) const
-{
-    std::uint32_t const slot = slot_of(partition);
-    return slot == none ? nullptr : &*slots_[slot];
-}
-
 std::uint32_t PartitionTable::slot_of_file(sim::FileId file) const
 {
     auto const owns = [&](std::uint32_t slot) {
@@ -42,12 +30,12 @@ std::uint32_t PartitionTable::add(Partition partition)
     std::uint32_t slot{};
     if (free_.empty()) {
         slot = slots();
-        slots_.emplace_back(std::move(partition));
+        slots_.add(std::move(partition));
         ids_.push_back(id);
     } else {
         slot = free_.back();
         free_.pop_back();
-        slots_[slot] = std::move(partition);
+        slots_[slot] = sim::Rare<Partition>(std::move(partition));
         ids_[slot] = id;
     }
     index_.set(id, slot);
@@ -61,7 +49,7 @@ void PartitionTable::remove(TopicPartition partition)
         return;
     index_.set(partition, none);
     ids_[slot].partition = -1;
-    slots_[slot].reset();
+    slots_[slot] = {};
     free_.push_back(slot);
 }
 

@@ -11,7 +11,8 @@
 
 #include "model/replica/partition.h"
 #include "model/replica/slot_index.h"
-#include "sim/chunks.h"
+#include "sim/numbered.h"
+#include "sim/rare.h"
 
 namespace odradek::kafka {
 
@@ -21,8 +22,15 @@ public:
 
     // `none` when it is not hosted.
     std::uint32_t slot_of(TopicPartition partition) const { return index_.find(partition); }
-    Partition* find(TopicPartition partition);
-    Partition const* find(TopicPartition partition) const;
+    Partition* find(TopicPartition partition)
+    {
+        return const_cast<Partition*>(std::as_const(*this).find(partition));
+    }
+    Partition const* find(TopicPartition partition) const
+    {
+        std::uint32_t const slot = slot_of(partition);
+        return slot == none ? nullptr : at(slot);
+    }
     std::size_t size() const { return slots_.size() - free_.size(); }
     // Slots are numbered from 0; one may be free.
     std::uint32_t slots() const { return static_cast<std::uint32_t>(slots_.size()); }
@@ -32,7 +40,7 @@ public:
     }
     Partition const* at(std::uint32_t slot) const
     {
-        std::optional<Partition> const& hosted = slots_[slot];
+        sim::Rare<Partition> const& hosted = slots_[slot];
         return hosted ? &*hosted : nullptr;
     }
     // Calls visit(TopicPartition) for each, by slot, and looks at none of them.
@@ -59,7 +67,7 @@ public:
                       Error unknown) const;
 
 private:
-    sim::Chunks<std::optional<Partition>> slots_;
+    sim::Numbered<sim::Rare<Partition>> slots_;
     std::vector<TopicPartition> ids_;  // By slot; of a free one partition -1.
     std::vector<std::uint32_t> free_;
     SlotIndex index_;

@@ -16,7 +16,7 @@ public:
 
     std::uint32_t find(TopicPartition partition) const
     {
-        return entries_[place_of(key_of(partition))].slot;
+        return entries_[place_of(in_one_word(partition))].slot;
     }
     // `none`: it is in no slot any more.
     void set(TopicPartition partition, std::uint32_t slot);
@@ -28,11 +28,6 @@ private:
         std::uint32_t slot{none};
     };
 
-    static std::uint64_t key_of(TopicPartition partition)
-    {
-        return std::uint64_t{partition.topic.value} << 32 |
-               static_cast<std::uint32_t>(partition.partition);
-    }
     // Where that key is, or the unused place where it would be.
     std::size_t place_of(std::uint64_t key) const
     {

@@ -76,12 +76,25 @@ void KafkaRaftServer::settle(Env const& env, Out& out)
         lifecycle_->set_controller(env, leader_, applied(), out);
         broker_->set_controller(env, leader_, out);
     }
-    if (broker_ && broker_->stopped() && !stopping_)
-        stop_raft(env, out);
     if (broker_)
-        broker_->throttle(env, out);
+        end_turn_of_broker(env, out);
     if (over_)
         out.exit();
+}
+
+void KafkaRaftServer::settle_broker(Env const& env, Out& out)
+{
+    look_at_broker(env, out);
+    end_turn_of_broker(env, out);
+    if (over_)
+        out.exit();
+}
+
+void KafkaRaftServer::end_turn_of_broker(Env const& env, Out& out)
+{
+    if (broker_->stopped() && !stopping_)
+        stop_raft(env, out);
+    broker_->throttle(env, out);
 }
 
 void KafkaRaftServer::take(Env const& env, RaftEvent const& event, Out& out)
@@ -213,6 +226,7 @@ void KafkaRaftServer::on_channel(Env const& env, ChannelEvent const& event, Out&
         break;
     default:
         broker_->on_channel(env, event, out);
+        return settle_broker(env, out);
     }
     settle(env, out);
 }
@@ -230,12 +244,14 @@ struct KafkaRaftServer::Answers {
     void operator()(QuorumRequests, Message const& message) const
     {
         server.raft_.on_request(env, request, message, out);
+        server.settle(env, out);
     }
     void operator()(ControllerRequests, Message const& message) const
     {
         if (!server.controller_)
             return refuse(message);
         server.controller_->on_request(env, request, message, out);
+        server.settle(env, out);
     }
     void operator()(BrokerRequests, Message const& message) const
     {
@@ -245,6 +261,7 @@ struct KafkaRaftServer::Answers {
         if (!server.broker_)
             return refuse(message);
         server.broker_->on_request(env, request, message, out);
+        server.settle_broker(env, out);
     }
     void operator()(ControlRequests, Message const& message) const { refuse(message); }
     void operator()(ZooKeeperControllerRequests, Message const& message) const { refuse(message); }
@@ -252,6 +269,7 @@ struct KafkaRaftServer::Answers {
     {
         out.note(words::NotForUs{request.client, name_of(message)});
         out.hang_up(request);
+        server.settle(env, out);
     }
 };
 
@@ -259,7 +277,6 @@ void KafkaRaftServer::on_request(Env const& env, RequestId request, Message cons
                                  Out& out)
 {
     ExpectedRequests::answer(message, Answers{*this, env, request, out});
-    settle(env, out);
 }
 
 void KafkaRaftServer::on_timer(Env const& env, Timer which, Out& out)
@@ -283,6 +300,7 @@ void KafkaRaftServer::on_timer(Env const& env, Timer which, Out& out)
         break;
     default:
         broker_->on_timer(env, which, out);
+        return settle_broker(env, out);
     }
     settle(env, out);
 }

@@ -57,6 +57,9 @@ private:
     // Carries between the log and who uses it until nothing is left to tell: what was decided into
     // the log, what is committed out of it.
     void settle(Env const& env, Out& out);
+    // The same after an input that only the broker had: it cannot reach the log.
+    void settle_broker(Env const& env, Out& out);
+    void end_turn_of_broker(Env const& env, Out& out);
     void take(Env const& env, RaftEvent const& event, Out& out);
     void publish(Env const& env, Out& out);
     void stop_raft(Env const& env, Out& out);

@@ -44,10 +44,7 @@ void Receipts::see(Observation const& fact)
 Receipts::Received const* Receipts::find(Reader const& reader, TopicPartition partition) const
 {
     auto const* const known = received_.find(reader);
-    if (known == nullptr)
-        return nullptr;
-    auto const found = known->find(partition);
-    return found == known->end() ? nullptr : &found->second;
+    return known != nullptr ? known->find(partition) : nullptr;
 }
 
 std::int64_t Receipts::received(Reader const& reader, TopicPartition partition, std::int64_t from,

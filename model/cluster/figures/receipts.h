@@ -4,10 +4,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <vector>
 
+#include "model/check/by_partition.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/readers.h"
 #include "model/cluster/result.h"
@@ -47,7 +47,7 @@ private:
                 ReceiptResult::Why why);
     Received const* find(Reader const& reader, TopicPartition partition) const;
 
-    check::Readers<std::map<TopicPartition, Received>> received_;
+    check::Readers<check::ByPartition<Received>> received_;
 };
 
 }  // namespace odradek::kafka
