@@ -71,6 +71,8 @@ enum class TimerKind : std::uint16_t {
     migration,            // the migration's driver looks whether it can go on
     // -- Of a machine
     open_files,  // whether the process may have as many open as there are
+    // -- Where nothing is reckoned
+    producer_record,  // the next record is due
 };
 constexpr Timer timer(TimerKind kind, std::uint32_t index = 0)
 {

@@ -79,6 +79,8 @@ TimerRow row_of(Timer timer)
         return {Owner::replicas, "log flush"};
     case TimerKind::producer_wake:
         return {Owner::producer, "records arrive"};
+    case TimerKind::producer_record:
+        return {Owner::producer, "a record arrives"};
     case TimerKind::producer_metadata:
         return {Owner::producer, "metadata refresh"};
     case TimerKind::reader_poll:

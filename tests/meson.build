@@ -256,6 +256,7 @@ cluster_tests = files(
   'cluster/long_logs_test.cpp',
   'cluster/parking_test.cpp',
   'cluster/reckoning_test.cpp',
+  'cluster/record_events_test.cpp',
   'cluster/migration_test.cpp',
   'cluster/notices_test.cpp',
   'cluster/outages_test.cpp',

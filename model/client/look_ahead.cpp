@@ -240,6 +240,12 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
     bool const only_fills = now.arrivals.keyed() && !config.partitioner_ignore_keys &&
                             transactions == nullptr && !can_send(now.sender, now.env);
     std::uint64_t const next = now.arrivals.next_number();
+    // The next record opens the batch that expires first, whether it can be sent or not.
+    Arrivals::Record record;
+    if (now.sender.may_send() && accumulator.incomplete() == 0 &&
+        now.arrivals.peek(now.env, 0, record))
+        horizon =
+            std::min(horizon, std::max(record.due, now.last_return) + config.delivery_timeout);
     if (only_fills && all_find_room(now, asks_metadata)) {
         stands_ = false;
         return end_of_sight(now, horizon);
@@ -254,13 +260,14 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
         return until;
     };
     // It waits for memory, or for a partition to be chosen. If nothing can be sent before some
-    // other event, this call, or its batch, has its deadlines all the same.
+    // other event, this call, or its batch, has its deadlines all the same. In a transaction more
+    // comes of a record than being sent: it adds its partition, or is the last. And a record that
+    // is not like this one may be too large.
     auto const waits = [&] {
-        return can_send(now.sender, now.env)
+        return transactions != nullptr || !now.arrivals.all_alike() || can_send(now.sender, now.env)
                    ? due_
                    : std::min(horizon, due_ + std::min(config.max_block, config.delivery_timeout));
     };
-    Arrivals::Record record;
     // Records mostly come one like the other: what only their topic, key and size decide is looked
     // up for the first of them.
     Arrivals::Record alike;

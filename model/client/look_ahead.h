@@ -1,10 +1,9 @@
 // Which of the records to come changes what a producer's Sender would do: the one that opens, fills
 // or cannot open a batch that could be sent. Only for that one the producer has to wake up; all
 // before it join others. Arrivals are looked at ahead of time, in the same order and with the same
-// draws with which send() will be called for them; so a producer by itself sends what it would with
-// an event for every record. Who does something to its process has it take those that have come
-// first (Producer::take_overdue). In a cluster the two can still part, as where several producers
-// act at one moment or on machines; `--check-reckoning` looks ahead on both sides and misses that.
+// draws with which send() will be called for them; so a producer sends what it would with an event
+// for every record, which is how `--check-reckoning` runs it (Producer::on_record). Who does
+// something to its process has it take those that have come first (Producer::take_overdue).
 //
 // While nothing can be sent, because no leader is reached or there is no producer id yet, arrivals
 // only fill batches. Then the next look goes on where the last one ended, and a producer that waits

@@ -95,6 +95,8 @@ void Producer::on_timer(Env const& env, Timer which, Out& out)
         catch_up(env, out);
         sender_.metadata().on_timer();
         break;
+    case TimerKind::producer_record:
+        return on_record(env, out);
     default:
         return;
     }
@@ -126,10 +128,15 @@ void Producer::set_rate(Env const& env, std::optional<Rate> rate, Out& out)
     run(env, out);
 }
 
-bool Producer::is_behind(Instant now) const
+bool Producer::looks_ahead() const
 {
     bool const has_more = served_ ? arrivals_.offered() != 0 : !arrivals_.limit_reached();
-    return has_more && !finished_ && !call_ && !arrivals_.next_is_after(now - Duration{1});
+    return has_more && !finished_ && !call_;
+}
+
+bool Producer::is_behind(Instant now) const
+{
+    return looks_ahead() && !arrivals_.next_is_after(now - Duration{1});
 }
 
 // One that is due at this very moment comes behind what is done to the process, as its timer would.
@@ -144,6 +151,16 @@ void Producer::take_overdue(Env const& env, Out& out)
 // -- The end of every handler -------------------------------------------------------------------
 // Does all that can be done now, then sleeps until something changes.
 void Producer::run(Env const& env, Out& out)
+{
+    work(env, out);
+    if (finished_)
+        return;
+    arm_wake(env, out);
+    if (!env.reckons)
+        arm_record(env, out);
+}
+
+void Producer::work(Env const& env, Out& out)
 {
     bool again = false;
     do {
@@ -165,8 +182,6 @@ void Producer::run(Env const& env, Out& out)
     sender_.maybe_update_metadata(env, out);
     drive_transactions(env, out);
     finish_if_done(env, out);
-    if (!finished_)
-        arm_wake(env, out);
 }
 
 void Producer::learn_topics()

@@ -48,6 +48,10 @@ public:
     // its clock is changed, it takes those that were due before now; false: it has none.
     bool is_behind(Instant now) const;
     void take_overdue(Env const& env, Out& out);
+    // How large records are depends on their times. Before its clock is changed it is told to look
+    // ahead anew, which it does at once after that.
+    bool looks_ahead() const;
+    void look_again(Env const& env, Out& out);
 
     // -- For an application in the same process (client/transformer.h), which says by itself what
     // is sent and when a transaction begins and ends. Each of these is one of KafkaProducer's
@@ -91,8 +95,8 @@ public:
     std::optional<Duration> time_of_send() const { return config_.send_call; }
     // No record is left to send and none is unsettled.
     bool finished() const { return finished_; }
-    // For tests: wakes up for every record instead of only for those that change something. Slow,
-    // and must make no difference.
+    // For tests: it does not look ahead at all, and wakes up for every record. Slow, and must make
+    // no difference to a producer that is alone.
     void wake_for_every_record(bool every) { every_record_ = every; }
 
 private:
@@ -130,6 +134,7 @@ private:
     Sender::Turn turn(Env const& env, Out& out);
     Sender new_sender() const;
     void run(Env const& env, Out& out);
+    void work(Env const& env, Out& out);
     void learn_topics();
     bool catch_up(Env const& env, Out& out);
     bool accept(Env const& env, Out& out);
@@ -155,6 +160,9 @@ private:
     void arm_wake(Env const& env, Out& out);
     Instant next_wake(Env const& env);
     Instant wake_for_batches(Env const& env, Instant next);
+    // Where nothing is reckoned (Env::reckons), each record has an event besides.
+    void arm_record(Env const& env, Out& out);
+    void on_record(Env const& env, Out& out);
     bool hurries() const { return flushing_ || (call_ && call_->for_memory); }
 
     std::uint32_t client_;

@@ -18,6 +18,36 @@ void Producer::arm_wake(Env const& env, Out& out)
         out.arm(timer(TimerKind::producer_wake), next - env.now);
 }
 
+void Producer::look_again(Env const& env, Out& out)
+{
+    wake_armed_ = env.now;
+    out.arm(timer(TimerKind::producer_wake), {});
+}
+
+void Producer::arm_record(Env const& env, Out& out)
+{
+    Arrivals::Record record;
+    if (call_ || sending_over(env) || !arrivals_.peek(env, 0, record))
+        return;
+    if (Instant const due = std::max(record.due, last_return_); due > env.now)
+        out.arm(timer(TimerKind::producer_record), due - env.now);
+}
+
+// The look-ahead has said that it changes nothing. If that is so, the timer of the wake-up stays as
+// it is, and with it this producer's turn among all that wake at one moment: the run is the same.
+// Else the record has here the effect that the look-ahead has missed.
+void Producer::on_record(Env const& env, Out& out)
+{
+    if (env.now >= wake_armed_)
+        return;
+    work(env, out);
+    if (finished_)
+        return;
+    if (wake_for_batches(env, wake_armed_) != wake_armed_)
+        arm_wake(env, out);
+    arm_record(env, out);
+}
+
 // The first moment before `next` at which a batch expires, or may be sent.
 Instant Producer::wake_for_batches(Env const& env, Instant next)
 {

@@ -44,6 +44,7 @@ Sender::Sender(std::uint32_t client, ProducerConfig const& config,
                ChosenPartitioner const& chooses, ProtocolSwitches const& switches, Channel channel)
     : idempotent_(config.enable_idempotence),
       split_again_in_halves_(switches.split_again_in_halves),
+      notes_waiting_(config.partitioner_availability_timeout > Duration{}),
       network_(network_config(config, channel)),
       metadata_(metadata_config(client, config), topics, bootstrap),
       accumulator_(config, topics.size(), chooses)
@@ -64,7 +65,8 @@ bool Sender::reachable(Env const& env, Accumulator::Queue const& queue) const
     if (queue.muted)
         return false;
     NodeId const* const leader = metadata_.view().leader_node(queue.partition);
-    return leader && (network_.ready(*leader) || network_.can_connect(env, *leader));
+    return leader &&
+           (notes_waiting_ || network_.ready(*leader) || network_.can_connect(env, *leader));
 }
 
 // -- A round ------------------------------------------------------------------------------------

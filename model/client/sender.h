@@ -98,7 +98,8 @@ public:
     bool has_producer_id() const { return sequences_.has_producer_id(); }
     Instant asks_for_id_at() const { return producer_id_retry_at_; }
     // Could a request go to the leader as soon as there is something to send? If not, an event of
-    // the network or of the metadata comes first.
+    // the network or of the metadata comes first. Or does the partitioner learn from it that the
+    // leader has something waiting?
     bool reachable(Env const& env, Accumulator::Queue const& queue) const;
     bool hurries(bool application) const
     {
@@ -161,6 +162,7 @@ private:
 
     bool idempotent_;
     bool split_again_in_halves_;
+    bool notes_waiting_;  // partitioner.availability.timeout.ms
     NetworkClient network_;
     UnderWay<Metadata::Asked, asked::Produce, asked::InitProducerId, asked::OfTransaction>
         requests_;

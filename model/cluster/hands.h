@@ -69,6 +69,7 @@ private:
     void take_back(Done const& done);
 
     void bring_up_to_date(NodeId node);  // Before it is killed or paused, or its clock changed.
+    void before_clock_changes(NodeId node);
     void pause(NodeId node);
     void resume(NodeId node);
     void went_on(NodeId node);  // It stands still no longer, if it did.

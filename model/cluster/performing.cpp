@@ -91,7 +91,7 @@ void Cluster::Hands::take_back(Done const& done)
         }
         void operator()(ClockFault const& is) const
         {
-            hands.bring_up_to_date(is.node);
+            hands.before_clock_changes(is.node);
             end_fault(hands.engine_, is);
         }
     };
@@ -334,7 +334,7 @@ void Cluster::Hands::act_on_process(Action const& action, NodeId node, Done& don
         keep(add_disk_faults(engine_, action, node, situation_));
         break;
     case Verb::clock:
-        bring_up_to_date(node);
+        before_clock_changes(node);
         keep(add_clock_faults(engine_, std::get<ClockDetails>(action.with), node));
         break;
     default:

@@ -23,6 +23,16 @@ void Cluster::Hands::bring_up_to_date(NodeId node)
         cluster_.after_event();
 }
 
+void Cluster::Hands::before_clock_changes(NodeId node)
+{
+    bring_up_to_date(node);
+    Producer const* const producer = engine_.process(node).as<Producer>();
+    if (producer != nullptr && producer->looks_ahead())
+        engine_.call(node, "clock", [](Process& process, Env const& env, Out& out) {
+            process.as<Producer>()->look_again(env, out);
+        });
+}
+
 void Cluster::Hands::crash(NodeId node)
 {
     disturb();

@@ -478,7 +478,7 @@ static void run_options(Options& options, RunArguments& a)
         "Run twice at the same time, with memory laid out otherwise, and compare each "
         "event: every run, or a share of them such as 5%.");
     options.flag("--check-reckoning", a.check_reckoning,
-                 "Run it also with every idle fetch made and every record taken by itself, and "
+                 "Run it also with every idle fetch made and an event for every record, and "
                  "compare the digests of what came of both.");
 }
 
