@@ -73,6 +73,10 @@ void Cluster::Hands::pause(NodeId node)
 {
     disturb();
     bring_up_to_date(node);
+    if (roster_.is_broker(node))
+        engine_.call(node, "pause", [](Process& process, Env const& env, Out& out) {
+            process.as<Broker>()->before_pause(env, out);
+        });
     parts_.lives.pause(engine_, node);
     parts_.availability.has_controller(engine_.now(),
                                        cluster_.situation().controllers().any_has_taken_over());

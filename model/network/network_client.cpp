@@ -239,11 +239,25 @@ std::vector<NetworkClient::Lost> NetworkClient::on_timer(Env const& env, Out& ou
         closed.push_back(on_disconnected(env, peer, out));
         closed.back().timed_out = !idle_over;
     }
-    Instant next = Instant::never();
-    for (Connection const& connection : connections_)
-        next = std::min(next, deadline_of(env, connection));
-    arm(env, next, out);
+    arm(env, first_deadline(env), out);
     return closed;
+}
+
+void NetworkClient::arm_exactly(Env const& env, Out& out)
+{
+    if (armed_ <= env.now)
+        return;  // It is about to come.
+    armed_ = Instant::never();
+    out.cancel(timer(TimerKind::network_client, static_cast<std::uint32_t>(config_.channel)));
+    arm(env, first_deadline(env), out);
+}
+
+Instant NetworkClient::first_deadline(Env const& env) const
+{
+    Instant first = Instant::never();
+    for (Connection const& connection : connections_)
+        first = std::min(first, deadline_of(env, connection));
+    return first;
 }
 
 // -- Parked requests

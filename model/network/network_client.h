@@ -99,6 +99,8 @@ public:
     // Timer TimerKind::network_client with index = channel: closes what has waited too long. For
     // each connection closed, the requests lost. The owner then goes on as after on_disconnected.
     std::vector<Lost> on_timer(Env const& env, Out& out);
+    // That timer may come early; from now on it comes for the first deadline, and not before.
+    void arm_exactly(Env const& env, Out& out);
     // Closes the connection as if it had broken: the backoff begins, and what was under way is
     // lost.
     Lost disconnect(Env const& env, NodeId node, Out& out);
@@ -156,6 +158,7 @@ private:
     // Of all that are under way there: whose time is over first. There is one.
     Request const& most_urgent(Connection const& connection) const;
     Instant deadline_of(Env const& env, Connection const& connection) const;
+    Instant first_deadline(Env const& env) const;
     void arm(Env const& env, Instant deadline, Out& out);
     static void tell(Lost const& lost, sim::DisconnectReason reason, Out& out);
 

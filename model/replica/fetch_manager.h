@@ -79,6 +79,7 @@ public:
                  std::vector<FetchSessions::Watch> const& watches);
 
     void on_timer(ReplicaContext const& at, PartitionTable& partitions);
+    void arm_exactly(Env const& env, Out& out) { purgatory_.arm_exactly(env, out); }
     // One that we parked must be answered in real again.
     void on_unparked(ReplicaContext const& at, RequestId request, sim::ParkedRound const& round);
 

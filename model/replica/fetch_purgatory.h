@@ -79,6 +79,7 @@ public:
                std::vector<Ready>& ready);
     // Those whose deadline has come, to be taken or left.
     void on_timer(Env const& env, std::vector<WaitId>& due, Out& out);
+    void arm_exactly(Env const& env, Out& out) { deadlines_.arm_exactly(env, out); }
 
     std::size_t size() const { return waiting_.size(); }
     bool watched(std::uint32_t slot) const

@@ -42,6 +42,7 @@ public:
     void on_list_offsets_response(ReplicaContext const& at, PartitionTable& partitions, Peer peer,
                                   std::int32_t correlation, ListOffsetsResponse const& response,
                                   std::vector<std::uint32_t>& changed);
+    void arm_exactly(Env const& env, Out& out) { client_.arm_exactly(env, out); }
     // The leader keeps our fetch instead of answering it emptily again and again (sim/network.h).
     void on_parked(ReplicaContext const& at, PartitionTable& partitions, Peer peer,
                    std::int32_t correlation);

@@ -153,6 +153,14 @@ void ReplicaManager::on_unparked(Env const& env, RequestId request, sim::ParkedR
     fetches_.on_unparked(context(env, out), request, round);
 }
 
+// A timer that serves many deadlines may come early, for one that is gone. In a pause it would take
+// a turn before answers that came in time, and whether it does would depend on what was parked.
+void ReplicaManager::before_pause(Env const& env, Out& out)
+{
+    fetchers_.arm_exactly(env, out);
+    fetches_.arm_exactly(env, out);
+}
+
 void ReplicaManager::on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out)
 {
     if (fetchers_.owns(peer))

@@ -122,6 +122,12 @@ public:
         armed_ = Instant::never();
         arm(env, out);
     }
+    // For the first that is there, and not before.
+    void arm_exactly(Env const& env, Out& out)
+    {
+        out.cancel(timer(kind_));
+        on_timer(env, out);
+    }
 
 private:
     struct Entry {

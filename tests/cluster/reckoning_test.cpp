@@ -44,6 +44,19 @@ TEST_CASE(
     }
 }
 
+TEST_CASE("a follower that is paused past its socket timeout goes on alike, whatever was parked")
+{
+    for (int at_ms = 20'000; at_ms <= 22'500; at_ms += 500) {
+        CAPTURE(at_ms);
+        std::vector<std::string> const set{
+            "/workloads/payments/rate=30/m", "/run/duration=45s", "/run/settle=5s",
+            R"(/cluster/config={"replica.socket.timeout.ms":3000})",
+            R"(/timeline=[{"do":"pause","target":"broker:2","for":"15s","at":")" +
+                std::to_string(at_ms) + R"(ms"}])"};
+        CHECK(outcome_of(set, true).digest == outcome_of(set, false).digest);
+    }
+}
+
 TEST_CASE("runs of equal records make the same batches and latencies as single records")
 {
     std::string const of = "/workloads/payments/";
