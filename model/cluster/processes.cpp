@@ -95,6 +95,9 @@ void Cluster::Hands::went_on(NodeId node)
         return;
     parts_.availability.has_controller(engine_.now(),
                                        cluster_.situation().controllers().any_has_taken_over());
+    // What it was told meanwhile; its next event may be far away.
+    if (parts_.waiting.any_for(node))
+        give_waiting(node);
 }
 
 void Cluster::Hands::lose_power(NodeId node, std::optional<PowerLoss> model)

@@ -112,6 +112,15 @@ TEST_CASE("send() throws at once for a record that is too large, though nobody i
          R"(/timeline=[{"at":"6s","do":"isolate","target":"clients","for":"12s"}])"}));
 }
 
+TEST_CASE("a rate that is set while its producer is paused counts from the end of the pause")
+{
+    ModelCluster cluster(with({"rate=1/m", "records=100", R"(/timeline=[
+        {"at":"6s","do":"pause","target":"clients","for":"1s"},
+        {"at":"6500ms","do":"set-workload","with":{"workload":"payments","rate":"100/s"}}])"}));
+    cluster.run_until(8.9);
+    CHECK(cluster.producer().statistics().records_acknowledged == 100);
+}
+
 // A producer, and two things that go wrong.
 Settings drawn_producer(sim::Words& words)
 {
