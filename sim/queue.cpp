@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "sim/partition_point.h"
 #include "sim/written_before_read.h"
 
 namespace odradek::sim {
@@ -64,12 +63,11 @@ Queue::Queue()
             return add_with_care(time, cause);
         return number(room_in(slot, moment_of(time)), time, cause);
     }
-    // A message mostly arrives before all timers, and behind few other messages.
-    constexpr std::uint32_t few = 24;
-    std::span<Event const> const front = upcoming();
-    if (front_begin_ == 0 || (front.size() > few && time >= front[few].time))
+    // From the nearer end: messages mostly arrive before the timers, and timers go behind others.
+    if (front_begin_ == front_end_ || front_begin_ == 0 || front_end_ == front_capacity)
         return add_with_care(time, cause);
-    return number(room_among_first(time), time, cause);
+    bool const is_early = time < front_[(front_begin_ + front_end_) / 2].time;
+    return number(is_early ? room_among_first(time) : room_among_last(time), time, cause);
 }
 
 [[gnu::flatten, gnu::noinline]] Event& Queue::add_with_care(Instant time, std::uint64_t cause)
@@ -91,12 +89,21 @@ Event& Queue::number(Event& event, Instant time, std::uint64_t cause)
     return event;
 }
 
+// Some event of the front is later.
 Event& Queue::room_among_first(Instant time)
 {
     Event* at = front_.data() + --front_begin_;
-    for (Event const* const last = front_.data() + front_end_ - 1; at != last && at[1].time <= time;
-         ++at)
+    for (; at[1].time <= time; ++at)
         at[0] = at[1];
+    return *at;
+}
+
+// Some event of the front is not later.
+Event& Queue::room_among_last(Instant time)
+{
+    Event* at = front_.data() + front_end_++;
+    for (; at[-1].time > time; --at)
+        at[0] = at[-1];
     return *at;
 }
 
@@ -219,7 +226,7 @@ void Queue::take(Place place, std::uint32_t count, Batch& batch)
     end_ = base_ + 1;
 }
 
-void Queue::refill()
+[[gnu::noinline]] void Queue::refill()
 {
     if (measured_count_ > looked_at_least + std::min<std::uint64_t>(size_, looked_at_most))
         follow_density();
@@ -295,28 +302,21 @@ void Queue::sort_into_front(Batch const& batch)
     front_end_ = front_margin + count;
 }
 
-// A push before `end_`: few, because the front is short, and mostly at its beginning, because what
-// happens at once or soon is common in a simulation.
+// A push before `end_` into a front that is empty, or has come to one end of its room.
 [[gnu::noinline]] Event& Queue::room_in_front(Instant time)
 {
-    std::uint32_t const at =
-        front_begin_ + static_cast<std::uint32_t>(
-                           partition_point(front_.data() + front_begin_, front_end_ - front_begin_,
-                                           [&](Event const& known) { return known.time <= time; }));
-    bool const begin_is_nearer = at - front_begin_ < front_end_ - at;
-    auto const begin = front_.begin();
-    if (front_begin_ > 0 && (begin_is_nearer || front_end_ == front_capacity)) {
-        std::copy(begin + front_begin_, begin + at, begin + front_begin_ - 1);
-        --front_begin_;
-        return front_[at - 1];
+    std::uint32_t const count = front_end_ - front_begin_;
+    if (count + 2 > front_capacity) {
+        settle(moment_of(last_), unit_);
+        return room_in_slot(moment_of(time));
     }
-    if (front_end_ < front_capacity) {
-        std::copy_backward(begin + at, begin + front_end_, begin + front_end_ + 1);
-        ++front_end_;
-        return front_[at];
-    }
-    settle(moment_of(last_), unit_);
-    return room_in_slot(moment_of(time));
+    // Taking moves it towards the end, so more room is left there.
+    std::uint32_t const begin = 1 + (front_capacity - count - 2) / 4;
+    std::memmove(front_.data() + begin, front_.data() + front_begin_, count * sizeof(Event));
+    front_begin_ = begin;
+    front_end_ = begin + count;
+    bool const is_last = count == 0 || time >= front_[front_end_ - 1].time;
+    return is_last ? front_[front_end_++] : room_among_first(time);
 }
 
 // Puts everything, the front too, into the slots of another base or unit. The base is at or before

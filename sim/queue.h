@@ -132,7 +132,8 @@ private:
     // Each of these makes room for an event of that time; the caller writes it there.
     Event& room_in(Slot& slot, std::uint64_t time)  // Its last block has some.
     {
-        slot.min = std::min(slot.min, time);
+        std::uint64_t const earliest = slot.min;  // Of values, so that nothing is guessed.
+        slot.min = earliest < time ? earliest : time;
         return blocks_[slot.tail * std::size_t{block_events} + slot.count++ % block_events];
     }
     Event& room_in_slot(std::uint64_t time)
@@ -144,6 +145,7 @@ private:
         return room_in(slot, time);
     }
     Event& room_among_first(Instant time);
+    Event& room_among_last(Instant time);
     Event& room_in_front(Instant time);
 
     Event& add(Instant time, std::uint64_t cause);
