@@ -39,14 +39,30 @@ std::uint64_t Chance::word(std::uint64_t seed, Site site, Actor actor, std::uint
     return askers_[place_of(key)] = {key, Words(start_of(site, actor))};
 }
 
-[[gnu::noinline]] Chance::Asker& Chance::take_seat(Seat seat, Site site, Actor actor)
+Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
 {
-    if (seat == Seat{})
-        return asker(site, actor);
     while (seated_.size() <= seat.value)
         seated_.add();
-    ENSURE(seated_[seat.value].key == nobody, "a seat is of one actor and one question");
-    return seated_[seat.value] = {key_of(site, actor), Words(start_of(site, actor))};
+    Seated& self = seated_[seat.value];
+    if (self.key == nobody)
+        self = {{key_of(site, actor), Words(start_of(site, actor))}};
+    ENSURE(self.key == key_of(site, actor), "a seat is of one actor and one question");
+    return self;
+}
+
+[[gnu::noinline]] std::int64_t Chance::sample_afresh(Seat seat, Site const& site, Actor actor,
+                                                     Distribution const& distribution,
+                                                     std::uint32_t edition)
+{
+    if (seat == Seat{})
+        return sample_int(site, actor, distribution);
+    Seated& self = take_seat(seat, site, actor);
+    self.next = unknown;
+    self.edition = edition;
+    std::int64_t const answer = sample_of(self, site, actor, distribution);
+    if (!taped_ && answer >= 0 && answer < unknown)  // Else the next would hardly be of use.
+        draw_next(self, distribution);
+    return answer;
 }
 
 void Chance::grow()
@@ -66,6 +82,15 @@ std::uint64_t Chance::asked(Site site, Actor actor) const
                                      [key](Asker const& one) { return one.key == key; });
     Asker const& self = seated != seated_.end() ? *seated : askers_[place_of(key)];
     return self.key != nobody ? self.starts.given_since(start_of(site, actor)) : 0;
+}
+
+[[gnu::noinline]] std::uint64_t Chance::below_with_care(Site const& site, Actor actor,
+                                                        std::uint64_t n)
+{
+    Asker& self = asker(site, actor);
+    auto const drawn = static_cast<std::int64_t>(Words(self.starts.next()).below(n));
+    return static_cast<std::uint64_t>(
+        taped_ ? settle(site, actor, self, drawn, 0, static_cast<std::int64_t>(n - 1)) : drawn);
 }
 
 bool Chance::happens(Site site, Actor actor, Ratio probability)

@@ -3,6 +3,7 @@
 // tape.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -81,15 +82,16 @@ public:
     std::uint64_t seed() const { return seed_; }
 
     // Uniform in [0, n). 1 <= n <= 2^63.
-    std::uint64_t below(Site const& site, Actor actor, std::uint64_t n)
+    [[gnu::flatten]] std::uint64_t below(Site const& site, Actor actor, std::uint64_t n)
     {
         ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
         if (n == 1)
             return 0;
-        Asker& self = asker(site, actor);
-        auto const drawn = static_cast<std::int64_t>(Words(self.starts.next()).below(n));
-        return static_cast<std::uint64_t>(
-            taped_ ? settle(site, actor, self, drawn, 0, static_cast<std::int64_t>(n - 1)) : drawn);
+        // What is rare has a function of its own, so that this one has no registers to save.
+        Asker& self = *(askers_.data() + place_of(key_of(site, actor)));
+        if (self.key == nobody || taped_)
+            return below_with_care(site, actor, n);
+        return Words(self.starts.next()).below(n);
     }
 
     // True with the given probability.
@@ -104,17 +106,25 @@ public:
         return {sample_int(site, actor, distribution)};
     }
     std::int64_t sample_int(Site site, Actor actor, Distribution const& distribution);
-    // The same, for the many who ask one question all the time: nobody searches for them. Each has
-    // a seat of its own, numbered from 1 without many gaps, and never asks it without.
+    // The same, for the many who ask one question all the time: nobody searches for them, and each
+    // answer is worked out when the one before is given, so that nobody waits for it. Each has a
+    // seat of its own, numbered from 1 without many gaps, and never asks it without. `edition` is
+    // another number whenever the distribution is another one.
     [[gnu::always_inline]] Duration sample(Seat seat, Site const& site, Actor actor,
-                                           Distribution const& distribution)
+                                           Distribution const& distribution,
+                                           std::uint32_t edition = 0)
     {
         if (distribution.is_constant())
             return {distribution.lowest()};
-        bool const sits =
-            seat.value < seated_.size() && seated_[seat.value].key == key_of(site, actor);
-        return {sample_of(sits ? seated_[seat.value] : take_seat(seat, site, actor), site, actor,
-                          distribution)};
+        if (seat.value >= seated_.size() || taped_)
+            return {sample_afresh(seat, site, actor, distribution, edition)};
+        Seated& self = seated_[seat.value];
+        if (self.key != key_of(site, actor) || self.edition != edition || self.next == unknown)
+            return {sample_afresh(seat, site, actor, distribution, edition)};
+        Duration const answer{self.next};
+        self.starts.skip();
+        draw_next(self, distribution);
+        return answer;
     }
 
     // One of the items, all equally likely. At least one item.
@@ -174,6 +184,11 @@ private:
         Words starts{0};  // Of the words of its decisions.
     };
     static constexpr std::uint64_t nobody = 0;
+    static constexpr std::uint32_t unknown = UINT32_MAX;
+    struct Seated : Asker {
+        std::uint32_t next{unknown};  // The answer to come, if it has room here.
+        std::uint32_t edition{0};     // Of the distribution that it is of.
+    };
     struct Override {
         std::uint64_t site;
         Actor actor;
@@ -213,8 +228,16 @@ private:
         Asker& found = *(askers_.data() + place_of(key_of(site, actor)));
         return found.key != nobody ? found : add_asker(site, actor);
     }
+    std::uint64_t below_with_care(Site const& site, Actor actor, std::uint64_t n);
     Asker& add_asker(Site site, Actor actor);
-    Asker& take_seat(Seat seat, Site site, Actor actor);
+    Seated& take_seat(Seat seat, Site site, Actor actor);
+    std::int64_t sample_afresh(Seat seat, Site const& site, Actor actor,
+                               Distribution const& distribution, std::uint32_t edition);
+    [[gnu::always_inline]] static void draw_next(Seated& self, Distribution const& distribution)
+    {
+        auto const next = static_cast<std::uint64_t>(distribution.sample_from(self.starts.peek()));
+        self.next = static_cast<std::uint32_t>(std::min<std::uint64_t>(next, unknown));
+    }
     void grow();
     [[gnu::always_inline]] std::int64_t sample_of(Asker& self, Site const& site, Actor actor,
                                                   Distribution const& distribution)
@@ -234,7 +257,7 @@ private:
         askers_;      // Open addressing, a power of two; looked up in, never walked in order.
     unsigned shift_;  // Leaves of a key as many bits as a place has.
     std::size_t askers_count_{0};
-    Numbered<Asker> seated_;
+    Numbered<Seated> seated_;
     bool taped_{false};  // Recording, or overrides exist: the slow path.
     bool recording_{false};
     std::vector<Decision> recorded_;

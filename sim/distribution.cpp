@@ -1,6 +1,7 @@
 #include "sim/distribution.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <numeric>
 #include <string_view>
@@ -52,10 +53,8 @@ std::int64_t minus_ln_q56(std::uint64_t word)
 std::int64_t power_of_two(std::int64_t exponent_q54)
 {
     std::int64_t const exponent = exponent_q54 >> 54;
-    if (exponent >= 63)
-        return int64_max;
-    if (exponent < -1)
-        return 0;
+    if (exponent < -1 || exponent >= 63)
+        return exponent < 0 ? 0 : int64_max;
     std::uint64_t const bits = static_cast<std::uint64_t>(exponent_q54);
     std::uint64_t const power_q62 = tables::power[bits >> 46 & 255];
     std::uint64_t const x_q72 =
@@ -74,8 +73,30 @@ std::int64_t power_of_two(std::int64_t exponent_q54)
         1);
 }
 
-// The standard normal value below which a share of word / 2^64 lies: from -9.1 to 9.1. A cubic
-// between two of 16 points in each halving of the tail, with the exact slopes.
+// A cubic between two points of the tail, with the exact slopes: in units of 2^-31, but the first
+// term, which is of 2^-27.
+struct Cubic {
+    std::int32_t start;
+    std::int32_t linear;
+    std::int32_t square;
+    std::int32_t cube;
+};
+constexpr auto tail_cubics = [] {
+    std::array<Cubic, std::size(tables::tail_z)> cubics{};
+    for (std::size_t at = 0; at < cubics.size(); ++at) {
+        if (at % 17 == 16)
+            continue;  // The last point of its halving.
+        std::int32_t const rise = 16 * (tables::tail_z[at + 1] - tables::tail_z[at]);
+        std::int32_t const slope = tables::tail_slope[at];
+        std::int32_t const next_slope = tables::tail_slope[at + 1];
+        cubics[at] = {tables::tail_z[at], slope, 3 * rise - 2 * slope - next_slope,
+                      slope + next_slope - 2 * rise};
+    }
+    return cubics;
+}();
+
+// The standard normal value below which a share of word / 2^64 lies: from -9.1 to 9.1. Each
+// halving of the tail has 16 cubics.
 std::int64_t normal_q40(std::uint64_t word)
 {
     std::uint64_t const upper = 0 - (word >> 63);  // All ones or none, so that nothing is guessed.
@@ -85,15 +106,10 @@ std::int64_t normal_q40(std::uint64_t word)
     std::size_t const at = static_cast<std::size_t>(zeros - 1) * 17 +
                            static_cast<std::size_t>(mantissa_q63 >> 59 & 15);
     std::int64_t const t_q32 = static_cast<std::int64_t>(mantissa_q63 << 5 >> 32);
-    std::int64_t const z0_q40 = std::int64_t{tables::tail_z[at]} << 13;
-    std::int64_t const z1_q40 = std::int64_t{tables::tail_z[at + 1]} << 13;
-    std::int64_t const slope0_q40 = std::int64_t{tables::tail_slope[at]} << 9;
-    std::int64_t const slope1_q40 = std::int64_t{tables::tail_slope[at + 1]} << 9;
-    std::int64_t const rise_q40 = z1_q40 - z0_q40;
-    std::int64_t z_q40 = slope0_q40 + slope1_q40 - 2 * rise_q40;
-    z_q40 = (z_q40 * t_q32 >> 32) + 3 * rise_q40 - 2 * slope0_q40 - slope1_q40;
-    z_q40 = (z_q40 * t_q32 >> 32) + slope0_q40;
-    z_q40 = times(z_q40, t_q32, 32) + z0_q40;
+    Cubic const& cubic = tail_cubics[at];
+    std::int64_t z_q40 = (cubic.cube * t_q32 >> 23) + (std::int64_t{cubic.square} << 9);
+    z_q40 = (z_q40 * t_q32 >> 32) + (std::int64_t{cubic.linear} << 9);
+    z_q40 = times(z_q40, t_q32, 32) + (std::int64_t{cubic.start} << 13);
     std::int64_t const sign = ~static_cast<std::int64_t>(upper);  // The lower tail is negative.
     return (z_q40 ^ sign) - sign;
 }

@@ -102,11 +102,15 @@ void Link::unblock()
 
 void Link::release()
 {
-    ENSURE(holds_ > 0, "only a held link is released");
-    --holds_;
+    ENSURE(is_held(), "only a held link is released");
+    --odds_->holds;
 }
 
-void Link::set_quality(LinkQuality const& own) { compose(own); }
+void Link::set_quality(LinkQuality const& own)
+{
+    ++edition_;
+    compose(own);
+}
 
 void Link::add_fault(LinkQuality const& own, std::uint32_t number, LinkFault const& fault)
 {

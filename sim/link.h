@@ -101,17 +101,16 @@ public:
     }
 
     bool is_blocked() const { return blocks_ != 0; }
-    bool is_held() const { return holds_ != 0; }
+    bool is_held() const { return odds_ && odds_->holds != 0; }
     // Nothing is wrong with it and nothing is ever lost on it.
     bool is_steady() const
     {
-        return blocks_ == 0 && holds_ == 0 &&
-               (!odds_ ||
-                (odds_->faults.empty() && odds_->loss.is_never() && odds_->reset.is_never()));
+        return blocks_ == 0 && (!odds_ || (odds_->holds == 0 && odds_->faults.empty() &&
+                                           odds_->loss.is_never() && odds_->reset.is_never()));
     }
     void block() { ++blocks_; }
     void unblock();
-    void hold() { ++holds_; }
+    void hold() { ++odds_.get().holds; }
     void release();
 
     void set_quality(LinkQuality const& own);
@@ -132,7 +131,7 @@ public:
     }
     [[gnu::always_inline]] Duration own_latency(Chance& chance, LinkQuality const& own) const
     {
-        return chance.sample(seat_, latency_site, pair_, own.latency);
+        return chance.sample(seat_, latency_site, pair_, own.latency, edition_);
     }
     // One packet without content: only the latency counts.
     Duration latency(Chance& chance, LinkQuality const& own);
@@ -154,6 +153,7 @@ private:
         Ratio reset;
         std::vector<ActiveFault> faults;  // In the order they began.
         std::uint32_t faults_begun{0};
+        std::uint32_t holds{0};
         bool are_on{false};  // Now; they stay when a fault is over.
     };
 
@@ -164,8 +164,8 @@ private:
 
     std::uint32_t pair_;  // Whose draws these are.
     Seat seat_;
+    std::uint32_t edition_{0};  // Of its own quality.
     std::uint32_t blocks_{0};
-    std::uint32_t holds_{0};
     // The link's own quality and the faults, composed anew whenever one of them changes.
     std::uint64_t bandwidth_{0};
     Rare<Odds> odds_;

@@ -393,6 +393,8 @@ private:
     void schedule_connect_retry(Agenda&, std::uint32_t index);
     void schedule_next_request(Agenda&, std::uint32_t index);
     void put_under_way(Agenda&, std::uint32_t index, End sender, std::uint32_t place);
+    void put_under_way(Agenda&, Connection& connection, std::uint32_t index, End sender,
+                       Segment& segment, std::uint32_t place);
     void send_packet(Agenda&, Chance&, std::uint32_t index, End sender, Segment::Kind kind,
                      Instant departure);
     [[gnu::always_inline]] inline void send_message(Agenda&, Chance&, std::uint32_t index,

@@ -21,10 +21,18 @@ std::uint64_t Network::schedule(Agenda& agenda, Instant time, Step step, std::ui
 
 void Network::put_under_way(Agenda& agenda, std::uint32_t index, End sender, std::uint32_t place)
 {
+    put_under_way(agenda, connections_[index], index, sender, segments_[place], place);
+}
+
+// The same, where both are at hand.
+void Network::put_under_way(Agenda& agenda, Connection& connection, std::uint32_t index, End sender,
+                            Segment& segment, std::uint32_t place)
+{
     Step const step = sender == End::client ? Step::arrival_at_server : Step::arrival_at_client;
-    segments_.append(connections_[index].lanes[at(sender)].under_way, place);
-    Segment& segment = segments_[place];
-    segment.event = schedule(agenda, segment.arrival, step, index, other(sender));
+    segments_.append(connection.lanes[at(sender)].under_way, place);
+    segment.event = agenda.schedule(
+        segment.arrival, EventKind::network, static_cast<std::uint8_t>(step),
+        connection.nodes[at(other(sender))], std::uint64_t{connection.generation} << 32 | index);
 }
 
 void Network::send_packet(Agenda& agenda, Chance& chance, std::uint32_t index, End sender,
@@ -66,7 +74,8 @@ void Network::send_fin(Agenda& agenda, Chance& chance, std::uint32_t index, End 
                                                            std::uint32_t index, End sender,
                                                            std::uint32_t place, std::uint64_t bytes)
 {
-    Lane& lane = connections_[index].lanes[at(sender)];
+    Connection& connection = connections_[index];
+    Lane& lane = connection.lanes[at(sender)];
     Segment& segment = segments_[place];
     segment.departure = later(later(agenda.now(), segment.departure), lane.last_departure);
     lane.last_departure = segment.departure;
@@ -82,7 +91,7 @@ void Network::send_fin(Agenda& agenda, Chance& chance, std::uint32_t index, End 
     }
     segment.arrival = later(segment.arrival, lane.last_arrival);
     lane.last_arrival = segment.arrival;
-    put_under_way(agenda, index, sender, place);
+    put_under_way(agenda, connection, index, sender, segment, place);
 }
 
 [[gnu::noinline]] void Network::cross_with_care(Instant now, Chance& chance, std::uint32_t index,

@@ -28,6 +28,10 @@ public:
         return mix64(state_);
     }
 
+    // What next() would give; skip() goes on as it does.
+    constexpr std::uint64_t peek() const { return mix64(state_ + step); }
+    constexpr void skip() { state_ += step; }
+
     // How many words it has given, if it began there.
     constexpr std::uint64_t given_since(std::uint64_t start) const
     {

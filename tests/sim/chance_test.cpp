@@ -169,6 +169,31 @@ TEST_CASE("who has a seat is given the same answers, and is counted and overridd
     CHECK(seated.unmet().empty());
 }
 
+TEST_CASE("no answer to who has a seat depends on whether it was worked out before")
+{
+    // Small, with some too large to be kept, with some below zero, and without a choice.
+    std::vector<Distribution> const distributions{link_latency, Lognormal{3_s, 20_s},
+                                                  Normal{1_ms, 2_ms}, Constant{5_ms}};
+    Chance seated(5);
+    Chance plain(5);
+    Words turns(1);
+    std::uint32_t edition = 0;
+    for (int i = 0; i < 5000; ++i) {
+        if (turns.below(10) == 0)
+            edition += static_cast<std::uint32_t>(1 + turns.below(3));
+        if (turns.below(10) == 0) {
+            bool const records = turns.below(3) == 0;
+            seated.record(records);
+            plain.record(records);
+        }
+        Distribution const& now = distributions[edition % distributions.size()];
+        REQUIRE(seated.sample(Seat{3}, latency, 9, now, edition) == plain.sample(latency, 9, now));
+        REQUIRE(seated.asked(latency, 9) == plain.asked(latency, 9));
+    }
+    CHECK(seated.recorded().size() > 500);
+    CHECK(seated.recorded() == plain.recorded());
+}
+
 TEST_CASE("other dice give who has a seat other answers, from the first on")
 {
     Chance chance(5);

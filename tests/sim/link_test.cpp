@@ -250,6 +250,18 @@ TEST_CASE("faults on one link do not share their draws")
     CHECK(next == second.latency(two, own));
 }
 
+TEST_CASE("the first message after a change of a link's quality has the new latency")
+{
+    LinkQuality const near{.latency = Uniform{1_ms, 2_ms}};
+    LinkQuality const far{.latency = Uniform{100_ms, 200_ms}};
+    Chance chance(1);
+    Link link(7, Seat{1});
+    link.set_quality(near);
+    CHECK(late(link, near, chance, 2_ms, 5) == 0);
+    link.set_quality(far);
+    CHECK(late(link, far, chance, 99_ms, 5) == 5);
+}
+
 TEST_CASE("one link's draws are its own")
 {
     LinkQuality const own{.latency = Uniform{0_ms, 10_ms}};
