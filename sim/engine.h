@@ -33,7 +33,6 @@
 #include "sim/ensure.h"
 #include "sim/fifo.h"
 #include "sim/machine.h"
-#include "sim/memory_backend.h"
 #include "sim/network.h"
 #include "sim/node.h"
 #include "sim/numbered.h"
@@ -98,7 +97,8 @@ public:
         NodeId const id{static_cast<std::uint16_t>(nodes_.size())};
         network_.add_node(id, host);
         Process blueprint = process;
-        nodes_.add(id, host, std::move(name), std::move(blueprint), std::move(process));
+        nodes_.add(id, host, std::move(name), std::move(blueprint), std::move(process))
+            .has_true_clock = hosts_[host.value].has_true_clock;
         return id;
     }
     // From its next start on its work takes time.
@@ -123,22 +123,34 @@ public:
     Process const& process(NodeId node) const { return nodes_[node.value].process; }
     Process& process(NodeId node) { return nodes_[node.value].process; }
     // Null: it computes in no time.
-    Machine const* machine(NodeId node) const
+    [[gnu::always_inline]] Machine const* machine(NodeId node) const
     {
         std::uint32_t const work = nodes_[node.value].work;
         return work != no_work ? &works_[work].machine : nullptr;
     }
-    Machine* machine(NodeId node)
+    [[gnu::always_inline]] Machine* machine(NodeId node)
     {
         return const_cast<Machine*>(std::as_const(*this).machine(node));
     }
-    ProcessState state(NodeId node) const { return nodes_[node.value].state; }
-    bool running(NodeId node) const { return state(node) != ProcessState::down; }
+    [[gnu::always_inline]] ProcessState state(NodeId node) const
+    {
+        return nodes_[node.value].state;
+    }
+    [[gnu::always_inline]] bool running(NodeId node) const
+    {
+        return state(node) != ProcessState::down;
+    }
     std::uint32_t incarnation(NodeId node) const { return nodes_[node.value].incarnation; }
     bool has_power(HostId host) const { return hosts_[host.value].power_losses == 0; }
     Disk& disk(HostId host) { return hosts_[host.value].disk; }
     Disk const& disk(HostId host) const { return hosts_[host.value].disk; }
-    Clock& clock(HostId host) { return hosts_[host.value].clock; }
+    Clock& clock(HostId host)
+    {
+        if (std::exchange(hosts_[host.value].has_true_clock, false))
+            for (Node& node : nodes_)
+                node.has_true_clock = node.has_true_clock && node.host != host;
+        return hosts_[host.value].clock;
+    }
     Clock const& clock(HostId host) const { return hosts_[host.value].clock; }
     // What processes on that host are told (Env::wall).
     Instant wall(HostId host) const { return clock(host).wall(now()) + wall_begins_; }
@@ -308,6 +320,7 @@ private:
         ProcessState state{ProcessState::down};
         bool has_begun{false};       // This incarnation has been given its start.
         bool backlog_is_due{false};  // An event that takes from the backlog is in the agenda.
+        bool has_true_clock{true};   // As its host says.
         std::uint32_t incarnation{0};
         std::uint32_t work{no_work};  // Into works_, if it has a machine.
         Timers timers;
@@ -320,6 +333,7 @@ private:
         Clock clock;
         Disk disk;
         int power_losses{0};
+        bool has_true_clock{true};  // Nobody could change it: it reads the world's time.
     };
     // Something that goes on when the disk does: an operation on a stalled disk, or what a process
     // may not send before. Wishes of one handler call are next to each other.
@@ -331,22 +345,25 @@ private:
         std::optional<Message> message;
     };
 
+    [[gnu::always_inline]] Instant monotonic(Node const& n) const
+    {
+        return n.has_true_clock ? now() : clock(n.host).monotonic(now());
+    }
     [[gnu::always_inline]] Env env_of(Node const& n, Duration worked = {})
     {
         Host& host = hosts_[n.host.value];
-        Clock const& clock = host.clock;
-        bool const drifts = !clock.is_steady();
-        Instant const monotonic = drifts ? clock.monotonic(now()) : clock.steady_monotonic(now());
+        bool const is_true = n.has_true_clock;
+        Instant const own = is_true ? now() : host.clock.monotonic(now());
         return {.self = n.id,
                 .incarnation = n.incarnation,
-                .now = monotonic,
-                .wall = clock.wall_at(monotonic) + wall_begins_,
+                .now = own,
+                .wall = (is_true ? own : host.clock.wall_at(own)) + wall_begins_,
                 .chance = &chance_,
                 .disk = &host.disk,
                 .network = &network_,
                 .disturbances = disturbances_,
                 .world = now(),
-                .drifts = drifts,
+                .drifts = !is_true && !host.clock.is_steady(),
                 .worked = worked,
                 .reckons = reckons_};
     }
@@ -359,7 +376,7 @@ private:
             last_.what.clear();
     }
     template <class What>
-    [[gnu::always_inline]] void note_input(NodeId node, What&& what)
+    [[gnu::always_inline]] void note_input(NodeId node, What what)
     {
         last_.to_process = true;
         last_.node = node;
@@ -367,7 +384,7 @@ private:
             say_input(what);
     }
     template <class What>
-    [[gnu::noinline, gnu::cold]] void say_input(What& what)
+    [[gnu::noinline, gnu::cold]] void say_input(What what)
     {
         last_.what = what();
     }
@@ -380,7 +397,7 @@ private:
     [[gnu::always_inline]] inline void on_network(Event const& event);
     void on_unusual_network(Event const& event);
     void on_process_event(Event const& event);
-    void on_timer_event(Event const& event);
+    [[gnu::always_inline]] inline void on_timer_event(Event const& event);
     void on_disk_event(Event const& event);
     [[gnu::always_inline]] inline void give(Node& node, Input const& input);
     void give_later(Node& node, Input const& input);

@@ -22,13 +22,11 @@ template <class Model>
 void Engine<Model>::step()
 {
     begin_output();
-    Event const& next = agenda_.next();
     if (network_.is_large())
         look_ahead();
-    last_.event = next;
-    recent_.add(next);
-    agenda_.take();
-    Event const& event = last_.event;
+    Event const event = agenda_.take();
+    last_.event = event;
+    recent_.add(event);
     ++events_handled_;
     digest_.add(static_cast<std::uint64_t>(event.time.ns));
     digest_.add(event.seq ^ std::uint64_t{event.node} << 48 ^ std::uint64_t{event.kind} << 40);
@@ -43,10 +41,10 @@ void Engine<Model>::step()
         case EventKind::flushed:
         case EventKind::disk_error:
         case EventKind::read:
-            on_disk_event(event);
+            on_disk_event(last_.event);
             break;
         case EventKind::process:
-            on_process_event(event);
+            on_process_event(last_.event);
             break;
         case EventKind::fault:
         case EventKind::tick:
@@ -65,6 +63,7 @@ void Engine<Model>::look_ahead()
 {
     constexpr std::size_t far = 8;
     constexpr std::size_t near = 4;
+    agenda_.next();
     std::span<Event const> const known = agenda_.upcoming();
     std::size_t const far_end = std::min(far, known.size());
     std::size_t const near_end = std::min(near, known.size());
@@ -75,7 +74,6 @@ void Engine<Model>::look_ahead()
     for (std::size_t at = std::exchange(seen_near_, near_end - 1); at < near_end; ++at) {
         Event const& event = known[at];
         Node const& node = nodes_[event.node];
-        __builtin_prefetch(hosts_.data() + node.host.value);
         node.timers.prefetch(static_cast<std::uint32_t>(event.payload >> 32));
         network_.prefetch_second(event, chance_);
     }
@@ -96,8 +94,8 @@ template <class Model>
 void Engine<Model>::on_network(Event const& event)
 {
     Node& node = nodes_[event.node];
-    if (!network_.is_read_at_once(now(), event))
-        on_unusual_network(event);
+    if (!network_.is_read_at_once(event.time, event))
+        on_unusual_network(last_.event);
     else if (node.is_ready())
         handle_message(node, network_.read_at_once(event), {});
     else
@@ -128,7 +126,7 @@ void Engine<Model>::on_timer_event(Event const& event)
     slot.pending = false;
     if (!slot.armed)
         return;
-    if (hosts_[node.host.value].clock.monotonic(now()) < slot.deadline) {
+    if (monotonic(node) < slot.deadline) {
         schedule_timer(id, number);  // Moved away meanwhile, or the clock is slow.
         return;
     }
@@ -241,8 +239,8 @@ void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration 
                 static_cast<std::uint64_t>(Input::Kind::network));
     Message& message = messages_[in.handle];  // None comes or goes while a handler runs.
     Model::add_to(digest_, message);
-    note_input(node.id, [this, &message, from = in.peer.node] {
-        return fmt::format("{} from {}", Model::name_of(message), name_of_node(from));
+    note_input(node.id, [this, handle = in.handle, from = in.peer.node] {
+        return fmt::format("{} from {}", Model::name_of(messages_[handle]), name_of_node(from));
     });
     last_.is_message = true;
     if (is_request)
@@ -263,7 +261,7 @@ void Engine<Model>::handle_timer(Node& node, std::uint32_t number)
     slot.armed = false;
     digest_.add(std::uint64_t{node.id.value} << 8 | static_cast<std::uint64_t>(Input::Kind::timer));
     Timer const timer = slot.timer;
-    note_input(node.id, [&] { return fmt::format("timer {}", Model::timer_name(timer)); });
+    note_input(node.id, [timer] { return fmt::format("timer {}", Model::timer_name(timer)); });
     node.process.on_timer(env, timer, out_);
     carry_out(node);
 }
@@ -404,9 +402,8 @@ void Engine<Model>::arm(Node& node, Timer timer, Duration delay)
     Timers::Slot& slot = node.timers[number];
     slot.armed = true;
     delay = std::max(delay, Duration{});
-    Clock const& clock = hosts_[node.host.value].clock;
-    slot.deadline = clock.monotonic(now()) + delay;
-    if (clock.is_steady() && slot.deadline != Instant::never())
+    slot.deadline = monotonic(node) + delay;
+    if (node.has_true_clock || hosts_[node.host.value].clock.is_steady())
         schedule_timer(node.id, slot, number, now() + delay);
     else
         schedule_timer(node.id, number);

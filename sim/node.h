@@ -177,7 +177,11 @@ public:
     void reply(RequestId request, Value&& message)
     {
         Wish& wish = add(WishKind::reply);
-        wish.request = request;
+        // By its parts: as a whole it is copied through memory, and waits for itself there.
+        wish.request.connection = request.connection;
+        wish.request.generation = request.generation;
+        wish.request.correlation = request.correlation;
+        wish.request.client = request.client;
         wish.index = static_cast<std::uint32_t>(messages_.size());
         messages_.emplace_back(std::forward<Value>(message));
     }

@@ -497,6 +497,26 @@ TEST_CASE("timers measure by the clock of their host")
     CHECK(pair.log(pair.a).size() == 1);
 }
 
+TEST_CASE("a clock that is wrong is so for all on its host, also who comes later, and nobody else")
+{
+    Pair pair(true);
+    HostId const host = pair.engine.host_of(pair.a);
+    pair.engine.clock(host).step(5_s);
+    NodeId const later = pair.engine.add_process(host, "later", {});
+    NodeId const elsewhere = pair.engine.add_process(host.next(), "elsewhere", {});
+    pair.engine.start(later);
+    pair.engine.start(elsewhere);
+    pair.until(1_s);
+    auto const wall_of = [&](NodeId node) {
+        Instant wall;
+        pair.has(node, [&](auto&, Env const& env, auto&) { wall = env.wall; });
+        return wall;
+    };
+    for (NodeId const node : {pair.a, pair.b, later})
+        CHECK(wall_of(node) == at(6_s));
+    CHECK(wall_of(elsewhere) == at(1_s));
+}
+
 // -- Wishes and the disk
 
 TEST_CASE("what is sent after disk work waits for it, what is sent before does not")
