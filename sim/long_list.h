@@ -17,6 +17,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/ensure.h"
+#include "sim/numbered.h"
 #include "sim/older_items.h"
 #include "sim/rare.h"
 #include "sim/shelf.h"
@@ -31,8 +33,16 @@ public:
     class Reader;
 
     LongList() = default;
-    LongList(std::vector<T> items) : recent_(std::move(items)) {}
-    LongList(std::initializer_list<T> items) : recent_(items) {}
+    LongList(std::vector<T> items) : recent_(std::move(items)) { count(); }
+    LongList(std::initializer_list<T> items) : recent_(items) { count(); }
+    LongList(LongList const&) = default;
+    LongList(LongList&& other) noexcept { swap(other); }
+    LongList& operator=(LongList other) noexcept
+    {
+        swap(other);
+        return *this;
+    }
+    ~LongList() = default;
     operator std::vector<T>() const { return {begin(), end()}; }
     // Of each item of another list the one blob that it has. What is packed of them stays so.
     template <class Item>
@@ -41,6 +51,7 @@ public:
         LongList list;
         if (items.older_)
             list.older_.get().share_blobs_of(*items.older_);
+        list.count();
         auto reader = items.one_by_one();
         for (std::size_t index = list.put_away(); index < reader.size(); ++index)
             list.push_back(reader[index].*blob);
@@ -48,12 +59,12 @@ public:
     }
 
     // -- Looking. What is unpacked for it stays so until let_go(), or until the list has grown.
-    std::size_t size() const { return put_away() + recent_.size(); }
+    std::size_t size() const { return std::size_t{older_count_} + recent_count_; }
     bool empty() const { return recent_.empty(); }
     T const& operator[](std::size_t index) const
     {
         std::size_t const older = put_away();
-        return index >= older ? recent_[index - older] : look_back(index, false);
+        return index >= older ? recent(index - older) : look_back(index, false);
     }
     T const& front() const { return (*this)[0]; }
     T const& back() const { return recent_.back(); }
@@ -68,7 +79,7 @@ public:
             older_->close_all_but(packs);
     }
     // So many of the first items are packed.
-    std::size_t put_away() const { return older_ ? older_->size() : 0; }
+    std::size_t put_away() const { return older_count_; }
     // So many of the first items of both are known to be equal without a look; more may be.
     std::size_t packed_alike(LongList const& other) const
     {
@@ -79,18 +90,21 @@ public:
     T& change(std::size_t index)
     {
         std::size_t const older = put_away();
-        return index >= older ? recent_[index - older] : look_back(index, true);
+        return index >= older ? const_cast<T&>(recent(index - older)) : look_back(index, true);
     }
     // `needed`: so many of the last items are looked at again soon, and better not put away.
     void push_back(T item, std::size_t needed = 0)
     {
         make_room(needed);
         recent_.push_back(std::move(item));
+        ++recent_count_;
     }
     T& insert(std::size_t index, T item)
     {
         make_room(0);
-        return *recent_.insert(reopen(index), std::move(item));
+        T& inserted = *recent_.insert(reopen(index), std::move(item));
+        ++recent_count_;
+        return inserted;
     }
     void pop_back() { truncate(size() - 1); }
     // Only the first `count` stay.
@@ -103,6 +117,7 @@ public:
         auto const from = reopen(first);
         auto const at = recent_.erase(from, from + static_cast<std::ptrdiff_t>(last - first));
         recent_.insert(at, items.begin(), items.end());
+        count();
     }
     // Those from `first` on are taken out.
     LongList split(std::size_t first)
@@ -124,13 +139,31 @@ private:
     template <class Item>
     friend class LongList;
 
+    void swap(LongList& other) noexcept
+    {
+        std::swap(older_count_, other.older_count_);
+        std::swap(recent_count_, other.recent_count_);
+        recent_.swap(other.recent_);
+        std::swap(older_, other.older_);
+    }
+    void count()
+    {
+        std::size_t const older = older_ ? older_->size() : 0;
+        ENSURE(older + recent_.size() <= INT32_MAX, "a list has fewer than 2^31 items");
+        older_count_ = static_cast<std::uint32_t>(older);
+        recent_count_ = static_cast<std::uint32_t>(recent_.size());
+    }
+    [[gnu::always_inline]] T const& recent(std::size_t index) const
+    {
+        return *(recent_.data() + numbered(index, recent_count_));
+    }
     [[gnu::noinline]] T& look_back(std::size_t index, bool changes) const
     {
         return older_->at(index, changes);
     }
     void make_room(std::size_t needed)
     {
-        if (recent_.size() < (older_ ? 2 * older_->pack_size() : shelving.long_list))
+        if (recent_count_ < (older_ ? 2 * older_->pack_size() : shelving.long_list))
             return;
         std::size_t const pack = older_.get().pack_size();
         std::size_t const left = std::clamp(needed, pack, 16 * pack);
@@ -140,17 +173,23 @@ private:
     [[gnu::noinline]] void put_older_away(std::size_t left)
     {
         older_->take_from(recent_, left);
+        count();
         if (recent_.capacity() >= 4 * recent_.size())
             recent_.shrink_to_fit();
     }
     // That item and all behind it are at hand.
     typename std::vector<T>::iterator reopen(std::size_t index)
     {
-        if (index < put_away())
+        if (index < put_away()) {
             older_->give_back(index, recent_);
+            count();
+        }
         return recent_.begin() + static_cast<std::ptrdiff_t>(index - put_away());
     }
 
+    // The sizes of the two below, which nearly every look needs and would have to work out.
+    std::uint32_t older_count_{0};
+    std::uint32_t recent_count_{0};
     std::vector<T> recent_;
     mutable Rare<OlderItems<T>> older_;
 };
@@ -211,11 +250,11 @@ public:
 
     explicit Reader(LongList const& list) : list_(list), older_(list.put_away()) {}
 
-    std::size_t size() const { return older_ + list_.recent_.size(); }
+    std::size_t size() const { return list_.size(); }
     T const& operator[](std::size_t index)
     {
         if (index >= older_)
-            return list_.recent_[index - older_];
+            return list_.recent(index - older_);
         if (index != shown_)
             read(index);
         return item_;

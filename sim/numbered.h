@@ -16,6 +16,14 @@ namespace odradek::sim {
     break_law(__FILE__, __LINE__, "only what is there is looked up by its number");
 }
 
+// That number, which is of one of so many things.
+[[gnu::always_inline]] inline std::size_t numbered(std::size_t number, std::size_t count)
+{
+    if (__builtin_expect(number >= count, 0))
+        break_numbering();
+    return number;
+}
+
 // It is searched soon: the memory of its first two cache lines is asked for.
 template <class T>
 [[gnu::always_inline]] inline void prefetch_front(std::vector<T> const& items)
@@ -72,13 +80,19 @@ public:
         ++size_;
         return added;
     }
+    // The last one gets the number of that one.
+    void remove(std::size_t number)
+    {
+        if (checked(number) != size_ - 1)
+            items_[number] = std::move(items_.back());
+        items_.pop_back();
+        --size_;
+    }
 
 private:
     [[gnu::always_inline]] std::size_t checked(std::size_t number) const
     {
-        if (__builtin_expect(number >= size_, 0))
-            break_numbering();
-        return number;
+        return numbered(number, size_);
     }
 
     std::size_t size_{0};

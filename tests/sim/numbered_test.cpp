@@ -26,6 +26,20 @@ TEST_CASE("what is numbered is found by its number, and a copy grows by itself")
     CHECK(copy[37] == "one more");
 }
 
+TEST_CASE("the last one takes the number of what is removed, and its own is none any more")
+{
+    Numbered<std::string> list;
+    for (char const* const name : {"a", "b", "c"})
+        list.add(name);
+    list.remove(0);
+    CHECK(list[0] == "c");
+    list.remove(1);
+    CHECK(list[0] == "c");
+    CHECK_THROWS_AS(list[1], BrokenLaw);
+    CHECK_THROWS_AS(list.remove(1), BrokenLaw);
+    CHECK(list.size() == 1);
+}
+
 TEST_CASE("a number that nothing has stops the run, but its memory may be asked for")
 {
     Numbered<int> list;
