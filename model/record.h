@@ -98,6 +98,7 @@ public:
     Epoch leader_epoch{no_epoch};  // partitionLeaderEpoch: outside the CRC.
     // -- Made by the sender.
     std::int32_t record_count{0};  // Fewer than the batch has offsets once it was compacted.
+    sim::Ref<KeptRecords> kept;    // By compaction; empty: all. Who asks for its end looks here.
     std::uint32_t size_bytes{0};   // Whole batch on disk and wire, header included, compressed.
     ProducerId producer_id{no_producer};
     std::int16_t producer_epoch{-1};
@@ -123,7 +124,6 @@ public:
     sim::Ref<RecordNumbers> numbers;   // Empty: consecutive numbers.
     sim::Ref<RecordKeys> keys;         // Empty: the shape says.
     sim::Ref<RecordTimes> times;       // Empty: all at base_timestamp.
-    sim::Ref<KeptRecords> kept;        // Empty: all.
     sim::Ref<BatchContents> contents;  // Not synthetic: what it is instead.
 
     std::int32_t last_offset_delta() const

@@ -3,10 +3,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <vector>
 
 #include "model/types.h"
 #include "sim/chunks.h"
+#include "sim/numbered.h"
 
 namespace odradek::kafka::check {
 
@@ -47,8 +47,8 @@ public:
 private:
     [[gnu::noinline]] T& make(std::size_t topic, std::size_t number)
     {
-        if (topics_.size() <= topic)
-            topics_.resize(topic + 1);
+        while (topics_.size() <= topic)
+            topics_.add();
         ENSURE(number <= INT32_MAX, "partitions are numbered from 0");
         while (topics_[topic].size() <= number)
             topics_[topic].emplace_back();
@@ -64,7 +64,7 @@ private:
                       topics[topic][number]);
     }
 
-    std::vector<sim::Chunks<T>> topics_;
+    sim::Numbered<sim::Chunks<T>> topics_;
 };
 
 }  // namespace odradek::kafka::check

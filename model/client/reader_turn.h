@@ -71,7 +71,7 @@ struct ReaderTurn {
     ReaderStatistics& statistics;
 
     template <class Asked>
-    void send(NodeId node, typename Asked::Request request, Asked asked) const
+    void send(NodeId node, typename Asked::Request&& request, Asked asked) const
     {
         requests.send(network, env, node, std::move(request), std::move(asked), out);
     }

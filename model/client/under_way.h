@@ -60,8 +60,8 @@ class UnderWay {
 public:
     // The connection must be ready.
     template <class Asked>
-    void send(NetworkClient& network, Env const& env, NodeId node, typename Asked::Request request,
-              Asked asked, Out& out, Duration timeout = {})
+    void send(NetworkClient& network, Env const& env, NodeId node,
+              typename Asked::Request&& request, Asked asked, Out& out, Duration timeout = {})
     {
         network.send(env, node, std::move(request), add(std::move(asked)), out, timeout);
     }

@@ -58,6 +58,21 @@ static std::uint64_t fingerprint_of(One const& message)
         return fields_of(message);
 }
 
+template <class One>
+[[gnu::flatten]] static std::uint64_t size_of_frequent(One const& message)
+{
+    return sim::wire_size(message);
+}
+
+template <class One>
+static std::uint64_t size_of(One const& message)
+{
+    if constexpr (is_frequent<One>)
+        return size_of_frequent(message);
+    else
+        return sim::wire_size(message);
+}
+
 sim::Kind const& Message::kind(std::uint32_t id) { return AllMessages::find(id); }
 
 char const* name_of(Message const& message)
@@ -67,7 +82,7 @@ char const* name_of(Message const& message)
 
 std::uint64_t wire_size(Message const& message)
 {
-    return frame_bytes + visit([](auto const& m) { return sim::wire_size(m); }, message);
+    return frame_bytes + visit([](auto const& m) { return size_of(m); }, message);
 }
 
 void add_to(sim::Digest& digest, Message const& message)

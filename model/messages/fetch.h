@@ -7,11 +7,11 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "model/errors.h"
 #include "model/messages/produce.h"
+#include "model/messages/seldom_text.h"
 #include "model/messages/tagged.h"
 #include "model/record.h"
 #include "model/types.h"
@@ -104,7 +104,7 @@ struct FetchRequest {
     // partitions being those that are new or asked for differently.
     std::int32_t session{0};
     std::int32_t session_epoch{-1};
-    std::string rack;  // The consumer's client.rack; empty: none (KIP-392).
+    SeldomText rack;  // The consumer's client.rack; empty: none (KIP-392).
     std::vector<FetchPartition> partitions;
     std::vector<TopicPartition> forgotten;  // Of the session.
     ClusterId cluster{any_cluster};         // Of the metadata log only.

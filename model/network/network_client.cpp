@@ -43,7 +43,7 @@ NetworkClient::Connection& NetworkClient::get(NodeId node)
     if (index_.size() <= node.value)
         index_.resize(node.value + std::size_t{1}, none);
     index_[node.value] = static_cast<std::uint32_t>(connections_.size());
-    Connection& added = connections_.emplace_back();
+    Connection& added = connections_.add();
     added.node = node;
     return added;
 }
@@ -107,20 +107,16 @@ Instant NetworkClient::retry_at(Env const& env, NodeId node) const
     return std::max(env.now, connection->retry_at);
 }
 
-std::int32_t NetworkClient::send(Env const& env, NodeId node, Message&& message,
-                                 std::uint64_t cookie, Out& out, Duration timeout)
+void NetworkClient::await(Env const& env, Request const& request, Out& out)
 {
-    Connection* connection = find(node);
+    Connection* connection = find(request.node);
     ENSURE(connection != nullptr && connection->state == State::open,
            "a request is sent over an open connection");
-    std::int32_t const correlation = next_correlation_++;
-    own_timeouts_ = own_timeouts_ || timeout != Duration{};
-    connection->requests.push_back({node, correlation, cookie, env.now, false, timeout});
+    own_timeouts_ = own_timeouts_ || request.timeout != Duration{};
+    connection->requests.push_back(request);
     connection->last_used = env.now;
     ++in_flight_;
-    out.send({node, static_cast<std::uint8_t>(config_.channel)}, correlation, std::move(message));
     arm(env, deadline_of(env, *connection), out);
-    return correlation;
 }
 
 std::int32_t NetworkClient::send_and_forget(Env const& env, NodeId node, Message message, Out& out)
@@ -320,17 +316,15 @@ void NetworkClient::close(NodeId node, Out& out)
     in_flight_ -= connection->requests.size();
     std::uint32_t const place = index_[node.value];
     index_[node.value] = none;
-    if (connection != &connections_.back()) {
-        *connection = std::move(connections_.back());
-        index_[connection->node.value] = place;
-    }
-    connections_.pop_back();
+    connections_.remove(place);
+    if (place < connections_.size())
+        index_[connections_[place].node.value] = place;
 }
 
 void NetworkClient::close_all(Out& out)
 {
-    while (!connections_.empty())
-        close(connections_.back().node, out);
+    while (connections_.size() != 0)
+        close(connections_[connections_.size() - 1].node, out);
 }
 
 Instant NetworkClient::timeout_of(Request const& request) const

@@ -6,10 +6,12 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "model/errors.h"
 #include "model/out.h"
+#include "sim/numbered.h"
 
 namespace odradek::kafka {
 
@@ -67,8 +69,17 @@ public:
     Instant retry_at(Env const& env, NodeId node) const;
     // The connection must be ready. Returns the correlation number.
     // `timeout`: of this request alone; nothing: request_timeout.
-    std::int32_t send(Env const& env, NodeId node, Message&& message, std::uint64_t cookie,
-                      Out& out, Duration timeout = {});
+    template <class Asking>
+    std::int32_t send(Env const& env, NodeId node, Asking&& request, std::uint64_t cookie, Out& out,
+                      Duration timeout = {})
+    {
+        // It becomes a message where the engine finds it, not on its way there.
+        std::int32_t const correlation = next_correlation_++;
+        out.send({node, static_cast<std::uint8_t>(config_.channel)}, correlation,
+                 std::forward<Asking>(request));
+        await(env, {node, correlation, cookie, env.now, false, timeout}, out);
+        return correlation;
+    }
     // A request without a response (acks=0): is over as soon as it is handed to the connection.
     std::int32_t send_and_forget(Env const& env, NodeId node, Message message, Out& out);
     std::size_t in_flight(NodeId node) const;
@@ -153,6 +164,7 @@ private:
     Connection* find(NodeId node);
     Connection const* find(NodeId node) const;
     Connection& get(NodeId node);
+    void await(Env const& env, Request const& request, Out& out);
     Instant timeout_of(Request const& request) const;
     Instant idle_until(Connection const& connection) const;
     // Of all that are under way there: whose time is over first. There is one.
@@ -164,7 +176,7 @@ private:
 
     Config config_;
     static constexpr std::uint32_t none = 0xffffffff;
-    std::vector<Connection> connections_;
+    sim::Numbered<Connection> connections_;
     std::vector<std::uint32_t> index_;  // By node: where its connection is.
     std::size_t in_flight_{0};
     std::int32_t next_correlation_{0};

@@ -90,8 +90,7 @@ static void copy_without_partitions(FetchRequest const& fetch, FetchRequest& cop
     read_committed = fetch.read_committed;
     session = fetch.session;
     session_epoch = fetch.session_epoch;
-    if (rack != fetch.rack)
-        rack = fetch.rack;
+    rack = fetch.rack;
     partitions.clear();
     forgotten.clear();
     cluster = fetch.cluster;

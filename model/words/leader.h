@@ -106,7 +106,7 @@ struct FetchDiverges {
 };
 struct SentToReplica {
     std::string const& partition;
-    std::string const& rack;
+    std::string_view rack;
     Offset offset;
     BrokerId to;
     Offset its_end;

@@ -19,8 +19,13 @@ void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
         holds_alternative<MetadataHighWatermarkAdvanced>(fact))
         return;
     outages_.see(now, fact);
-    if (holds_alternative<HighWatermarkAdvanced>(fact))
-        return;
+    if (!holds_alternative<HighWatermarkAdvanced>(fact))
+        see_seldom(now, fact, result);
+}
+
+[[gnu::noinline]] void Figures::see_seldom(sim::Instant now, Observation const& fact,
+                                           RunResult& result)
+{
     groups_.see(now, fact);
     receipts_.see(fact);
     failures_.see(fact);

@@ -45,6 +45,8 @@ public:
     ReadingFigures const* reading() const { return reading_ ? &*reading_ : nullptr; }
 
 private:
+    void see_seldom(sim::Instant now, Observation const& fact, RunResult& result);
+
     GroupFigures groups_;
     OutageFigures outages_;
     TransactionFigures transactions_;

@@ -48,8 +48,8 @@ public:
     void add(One one) { orders_.push_back(std::move(one)); }
     bool any_for(NodeId node) const
     {
-        return std::any_of(orders_.begin(), orders_.end(),
-                           [&](One const& one) { return one.node == node; });
+        return !orders_.empty() && std::any_of(orders_.begin(), orders_.end(),
+                                               [&](One const& one) { return one.node == node; });
     }
     std::vector<One> take(NodeId node);
     std::size_t size() const { return orders_.size(); }

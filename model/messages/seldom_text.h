@@ -1,0 +1,32 @@
+// A text of a message that is nearly always empty. A message is moved several times on its way, and
+// this then costs a pointer, where a std::string is copied by a call.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/rare.h"
+
+namespace odradek::kafka {
+
+class SeldomText {
+public:
+    SeldomText() = default;
+    SeldomText& operator=(std::string_view text)
+    {
+        text_ = text.empty() ? sim::Rare<std::string>() : sim::Rare<std::string>(std::string(text));
+        return *this;
+    }
+
+    bool empty() const { return !text_; }
+    operator std::string_view() const { return text_ ? *text_ : std::string_view(); }
+    bool operator==(SeldomText const& other) const
+    {
+        return std::string_view(*this) == std::string_view(other);
+    }
+
+private:
+    sim::Rare<std::string> text_;
+};
+
+}  // namespace odradek::kafka
