@@ -22,6 +22,8 @@ add_project_arguments(
     # An index past the end stops the run in release builds too. Newer mesons do this themselves.
     '-U_GLIBCXX_ASSERTIONS',
     '-D_GLIBCXX_ASSERTIONS=1',
+    # For a structure of some hundred bytes g++ has a string instruction, which is slow to start.
+    '-mstringop-strategy=libcall',
     # A hidden name, a base class that leaks and a silent cast are bugs in waiting.
     '-Wshadow',
     '-Wnon-virtual-dtor',
