@@ -376,6 +376,17 @@ foreach row : [
   )
 endforeach
 
+if allocator_dep.found()
+  test('block_cache',
+    executable('block_cache_tests', 'block_cache_test.cpp',
+      link_whole: test_main,
+      dependencies: [block_cache_dep, sim_dep, doctest_dep, threads_dep],
+      override_options: test_options,
+    ),
+    suite: 'block_cache',
+  )
+endif
+
 # Every scenario is run by the built program, which exits with 0 only if it showed what it must.
 # One row each: the file in scenarios/, timeout in seconds.
 foreach row : [

@@ -8,9 +8,13 @@ allocator_dep = dependency('', required: false)
 if get_option('b_sanitize') == 'none' and host_machine.system() == 'linux'
   if cxx.find_library('mimalloc', has_headers: 'mimalloc.h', required: false).found()
     # Hardly anything asks it by name: it takes the place of malloc.
-    allocator_dep = declare_dependency(
-      sources: files('block_cache.cpp', 'large_pages.cpp'),
+    block_cache_dep = declare_dependency(
+      sources: files('block_cache.cpp'),
       link_args: ['-Wl,--push-state,--no-as-needed', '-lmimalloc', '-Wl,--pop-state'],
+    )
+    allocator_dep = declare_dependency(
+      sources: files('large_pages.cpp'),
+      dependencies: block_cache_dep,
     )
   endif
 endif

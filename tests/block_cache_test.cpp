@@ -1,0 +1,81 @@
+// The program's operator new and delete (tools/block_cache.cpp), linked into this one.
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <new>
+#include <thread>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "sim/words.h"
+
+// clang++ 14 does not know of it by itself.
+void operator delete(void* block, std::size_t size) noexcept;
+
+namespace odradek::tests::block_cache_test {
+
+namespace {
+
+using Block = std::vector<std::uint8_t>;
+
+Block drawn_block(sim::Words& words)
+{
+    // Mostly of few sizes, so that blocks are used again; on both sides of the largest kept.
+    std::size_t const size = 1 + (words.below(4) == 0 ? words.below(600) : words.below(24));
+    Block block(size);
+    std::fill(block.begin(), block.end(), static_cast<std::uint8_t>(words.next()));
+    return block;
+}
+
+bool is_as_written(Block const& block)
+{
+    return std::all_of(block.begin(), block.end(),
+                       [&](std::uint8_t byte) { return byte == block.front(); });
+}
+
+// Replaces blocks at random, and answers how many were not what had been written into them.
+int churn(std::vector<Block>& blocks, std::uint64_t seed)
+{
+    sim::Words words(seed);
+    int spoilt = 0;
+    for (int i = 0; i < 50'000; ++i) {
+        Block& block = blocks[words.below(blocks.size())];
+        spoilt += is_as_written(block) ? 0 : 1;
+        block = drawn_block(words);
+    }
+    return spoilt;
+}
+
+}  // namespace
+
+TEST_CASE("a small block that was just freed is the next one of its size")
+{
+    ::operator delete(::operator new(8), 8);  // The first that a thread frees goes back.
+    for (std::size_t const size : {1U, 8U, 9U, 200U, 512U}) {
+        CAPTURE(size);
+        std::array<void*, 2> blocks{::operator new(size), ::operator new(size)};
+        std::array<void*, 2> const were = blocks;
+        for (void* const block : blocks)
+            ::operator delete(block, size);
+        blocks[1] = ::operator new(size);
+        blocks[0] = ::operator new(size);
+        CHECK(blocks == were);
+        for (void* const block : blocks)
+            ::operator delete(block, size);
+    }
+}
+
+TEST_CASE("no block in use is written to, also where threads free what others have asked for")
+{
+    std::vector<Block> blocks(5'000);
+    for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+        int spoilt = churn(blocks, seed);
+        std::thread([&] { spoilt += churn(blocks, 100 + seed); }).join();
+        CHECK(spoilt == 0);
+        blocks = std::vector<Block>(blocks.size());  // More at once than are kept.
+    }
+}
+
+}  // namespace odradek::tests::block_cache_test
