@@ -22,8 +22,6 @@ add_project_arguments(
     # An index past the end stops the run in release builds too. Newer mesons do this themselves.
     '-U_GLIBCXX_ASSERTIONS',
     '-D_GLIBCXX_ASSERTIONS=1',
-    # For a structure of some hundred bytes g++ has a string instruction, which is slow to start.
-    '-mstringop-strategy=libcall',
     # A hidden name, a base class that leaks and a silent cast are bugs in waiting.
     '-Wshadow',
     '-Wnon-virtual-dtor',
@@ -46,6 +44,9 @@ jumbo = get_option('jumbo')
 jumbo_args = jumbo ? ['-w'] : []
 if jumbo and cxx.get_id() == 'gcc'
   jumbo_args += '--param=ggc-min-heapsize=1000000'
+  # It would clear a structure of some hundred bytes by an instruction that is slow to start. Not in
+  # other builds: tools that read their commands with clang do not know the option.
+  jumbo_args += cxx.get_supported_arguments('-mstringop-strategy=libcall')
 endif
 one_file = files('one_file.cpp.in')
 
