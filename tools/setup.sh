@@ -44,6 +44,7 @@ page  cmd:node               nodejs              nodejs              nodejs     
 page  cmd:npm                npm                 npm                 npm             npm           npm                    -
 browser cmd:chromium         chromium            chromium            chromium        chromium      chromium               -
 clang cmd:clang++                clang               clang               clang           clang         clang                  -
+sanitizers runtime:address       libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
 bench hdr:benchmark/benchmark.h  libbenchmark-dev    google-benchmark-devel benchmark    benchmark-dev benchmark-devel        google-benchmark
 '
 
@@ -58,7 +59,7 @@ die() {
   exit 1
 }
 
-# is_there cmd:meson | hdr:fmt/format.h | py:jsonschema
+# is_there cmd:meson | hdr:fmt/format.h | py:jsonschema | runtime:address
 is_there() {
   case $1 in
     cmd:c++) command -v "${CXX:-c++}" >/dev/null 2>&1 || [ -n "${CXX:-}" ] ;;
@@ -69,6 +70,10 @@ is_there() {
       # Unquoted on purpose: CXX may be "ccache g++".
       # shellcheck disable=SC2086
       printf '#include <%s>\n' "${1#hdr:}" | ${CXX:-c++} -std=c++20 -E -x c++ - >/dev/null 2>&1
+      ;;
+    runtime:*)
+      echo 'int main() {}' |
+        clang++ "-fsanitize=${1#runtime:}" -x c++ - -o /dev/null >/dev/null 2>&1
       ;;
     py:*)
       # Meson runs under the system's Python, which need not be the first on PATH.
