@@ -27,6 +27,13 @@ void* operator new(std::size_t size) { return take(size); }
 
 void* operator new[](std::size_t size) { return take(size); }
 
+// Of std::stable_sort. A sanitizer has its own, whose blocks are not for std::free.
+void* operator new(std::size_t size, std::nothrow_t const&) noexcept
+{
+    ++count;
+    return std::malloc(size == 0 ? 1 : size);
+}
+
 void operator delete(void* memory) noexcept { std::free(memory); }
 
 void operator delete[](void* memory) noexcept { std::free(memory); }
