@@ -63,7 +63,7 @@ void Engine<Model>::look_ahead()
 {
     constexpr std::size_t far = 8;
     constexpr std::size_t near = 4;
-    agenda_.next();
+    agenda_.next();  // Then some are known.
     std::span<Event const> const known = agenda_.upcoming();
     std::size_t const far_end = std::min(far, known.size());
     std::size_t const near_end = std::min(near, known.size());
@@ -403,7 +403,8 @@ void Engine<Model>::arm(Node& node, Timer timer, Duration delay)
     slot.armed = true;
     delay = std::max(delay, Duration{});
     slot.deadline = monotonic(node) + delay;
-    if (node.has_true_clock || hosts_[node.host.value].clock.is_steady())
+    bool const is_steady = node.has_true_clock || hosts_[node.host.value].clock.is_steady();
+    if (is_steady && slot.deadline != Instant::never())
         schedule_timer(node.id, slot, number, now() + delay);
     else
         schedule_timer(node.id, number);

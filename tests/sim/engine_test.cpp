@@ -497,6 +497,19 @@ TEST_CASE("timers measure by the clock of their host")
     CHECK(pair.log(pair.a).size() == 1);
 }
 
+TEST_CASE("a timer for never is no event, also by a clock that has gained time")
+{
+    Pair pair;
+    HostId const host = pair.engine.host_of(pair.a);
+    pair.engine.clock(host).add_drift(pair.engine.now(), 250'000);
+    pair.until(4_s);
+    pair.engine.clock(host).add_drift(pair.engine.now(), -250'000);
+    pair.has(pair.a, [](auto&, Env const& env, probe::Out& out) {
+        out.arm({1}, Instant::never() - env.now);
+    });
+    CHECK(pair.engine.events_pending() == 0);
+}
+
 TEST_CASE("a clock that is wrong is so for all on its host, also who comes later, and nobody else")
 {
     Pair pair(true);
