@@ -36,13 +36,9 @@ public:
     {
         return Instant{is_frozen() ? frozen_at_ : ticks(now)} + offset_;
     }
-    // The same, of a clock that neither drifts nor stands still ...
+    // It neither drifts nor stands still.
     bool is_steady() const { return rate_ == million && !is_frozen(); }
-    Instant steady_monotonic(Instant now) const
-    {
-        return {start_ticks_ + (now - start_).ns - lost_};
-    }
-    // ... and of any, when its monotonic reading is that.
+    // The wall reading when the monotonic one is that.
     Instant wall_at(Instant monotonic) const { return monotonic + Duration{lost_} + offset_; }
     // How far the wall reading is ahead of the world.
     Duration error(Instant now) const { return wall(now) - now; }

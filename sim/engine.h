@@ -333,7 +333,7 @@ private:
         Clock clock;
         Disk disk;
         int power_losses{0};
-        bool has_true_clock{true};  // Nobody could change it: it reads the world's time.
+        bool has_true_clock{true};  // Not handed out to be changed: it has the world's time.
     };
     // Something that goes on when the disk does: an operation on a stalled disk, or what a process
     // may not send before. Wishes of one handler call are next to each other.

@@ -17,6 +17,7 @@ sim_sources = files(
   'disk_paths.cpp',
   'disk_power_loss.cpp',
   'distribution.cpp',
+  'distribution_text.cpp',
   'engine_failure.cpp',
   'ensure.cpp',
   'extent.cpp',
