@@ -107,6 +107,8 @@ public:
         for (std::uint32_t const number : listed_)
             visit(std::as_const(queues_[number]));
     }
+    // Ascending numbers: of all queues that have a batch, and of some that had one.
+    std::vector<std::uint32_t> const& listed() const { return listed_; }
     BatchPool& pool() { return pool_; }
     BatchPool const& pool() const { return pool_; }
     // When the first batch of the queue may be sent: full (or another behind it), waited for
@@ -168,7 +170,7 @@ private:
     ChosenPartitioner chooses_;
     std::vector<Topic> topics_;
     std::vector<Queue> queues_;
-    std::vector<std::uint32_t> listed_;  // Ascending: queues with a batch, and some that had one.
+    std::vector<std::uint32_t> listed_;
     BatchPool pool_;
     std::uint32_t last_appended_{0};
     std::uint32_t learnt_{0};

@@ -164,11 +164,19 @@ void Sender::drain(Turn const& at, NodeId node, std::vector<std::uint32_t> const
     if (from == drain_from_.end())
         from = drain_from_.insert(drain_from_.end(), {node, 0});
 
-    std::size_t index = from->second % led.size();
+    // Only those are looked at that may have a batch. The round ends before where it began.
+    std::vector<std::uint32_t> const& listed = accumulator_.listed();
+    std::size_t const start = from->second % led.size();
+    auto next = std::lower_bound(listed.begin(), listed.end(), led[start]);
     std::int64_t size = 0;
-    for (std::size_t seen = 0; seen < led.size(); ++seen, index = (index + 1) % led.size()) {
-        from->second = index;
-        Accumulator::Queue& queue = accumulator_.queues()[led[index]];
+    for (std::size_t seen = 0; seen < listed.size(); ++seen, ++next) {
+        if (next == listed.end())
+            next = listed.begin();
+        auto const place = std::lower_bound(led.begin(), led.end(), *next);
+        if (place == led.end() || *place != *next)
+            continue;
+        from->second = static_cast<std::size_t>(place - led.begin());
+        Accumulator::Queue& queue = accumulator_.queues()[*next];
         if (queue.muted || queue.batches.empty())
             continue;
         BatchId const id = queue.batches.front();
@@ -179,9 +187,9 @@ void Sender::drain(Turn const& at, NodeId node, std::vector<std::uint32_t> const
         if (backing_off)
             continue;
         if (!drained.empty() && size + first.size_bytes > at.config.max_request_size)
-            break;
-        if (idempotent_ && !may_drain(led[index], first))
-            break;
+            return;
+        if (idempotent_ && !may_drain(*next, first))
+            return;
         queue.batches.pop_front();
         accumulator_.close(first);
         if (idempotent_)
@@ -196,6 +204,7 @@ void Sender::drain(Turn const& at, NodeId node, std::vector<std::uint32_t> const
         }
         drained.push_back(id);
     }
+    from->second = (start == 0 ? led.size() : start) - 1;
 }
 
 bool Sender::may_drain(std::uint32_t queue, ProducerBatch const& first) const
