@@ -123,6 +123,7 @@ model_sources = [
   'client/producer_statistics.cpp',
   'client/producer_transactions.cpp',
   'client/producer_wake.cpp',
+  'client/read_replicas.cpp',
   'client/reader.cpp',
   'client/reader_group.cpp',
   'client/sender.cpp',

@@ -47,8 +47,6 @@ struct AssignedPartition {
     Offset behind_record{no_offset};
     bool paused{false};              // By the application.
     bool pending_revocation{false};  // What is given out now could not be committed any more.
-    bool under_way{false};           // In a fetch.
-    bool buffered{false};            // While fetches are made: something of it waits for a poll.
     // Read from there and not from the leader, until then (KIP-392).
     BrokerId preferred{no_broker};
     Instant preferred_until;

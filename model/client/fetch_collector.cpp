@@ -38,12 +38,12 @@ FetchRequestManager::poll(ReaderTurn const& at, std::vector<GivenOut>* given, bo
     std::size_t place = 0;  // Behind what is kept for partitions that are paused.
     while (room > 0 && place < buffer_.size()) {
         Fetched& fetched = buffer_[place];
-        AssignedPartition* const mine = at.positions.find(fetched.partition);
+        AssignedPartition const* const mine = at.positions.find(fetched.partition);
         if (mine != nullptr && mine->paused && mine->has_position()) {
             ++place;
             continue;
         }
-        Next const next = look_at(at, fetched);
+        Next const next = look_at(at, mine, fetched);
         if (next == Next::throws)
             return Polled::throws;
         if (next == Next::dropped) {
@@ -74,19 +74,20 @@ FetchRequestManager::poll(ReaderTurn const& at, std::vector<GivenOut>* given, bo
 
 // Is there something in it for the position where the application is? Errors are met here, when it
 // is their turn.
-FetchRequestManager::Next FetchRequestManager::look_at(ReaderTurn const& at, Fetched& fetched)
+FetchRequestManager::Next
+FetchRequestManager::look_at(ReaderTurn const& at, AssignedPartition const* mine, Fetched& fetched)
 {
-    AssignedPartition* const mine = at.positions.find(fetched.partition);
     if (mine == nullptr || mine->state != AssignedPartition::State::fetching ||
         mine->pending_revocation || mine->position.offset != fetched.next) {
         ++at.statistics.discarded;
         return Next::dropped;
     }
     if (fetched.error != Error::none)
-        return on_fetch_error(at, *mine, fetched);
+        return on_fetch_error(at, at.positions.change(*mine), fetched);
     if (fetched.preferred != no_broker && fetched.preferred != mine->preferred) {
-        mine->preferred = fetched.preferred;
-        mine->preferred_until = at.env.now + at.config.metadata_max_age;
+        AssignedPartition& changed = at.positions.change(*mine);
+        changed.preferred = fetched.preferred;
+        changed.preferred_until = at.env.now + at.config.metadata_max_age;
         at.out.note(words::ReadReplica{words::ReadReplica::Kind::chosen,
                                        at.named(fetched.partition), mine->preferred,
                                        at.config.client_rack, at.config.metadata_max_age});
@@ -125,7 +126,7 @@ FetchRequestManager::Next FetchRequestManager::on_fetch_error(ReaderTurn const& 
     return Next::dropped;
 }
 
-std::int64_t FetchRequestManager::give_out(ReaderTurn const& at, AssignedPartition& mine,
+std::int64_t FetchRequestManager::give_out(ReaderTurn const& at, AssignedPartition const& mine,
                                            Fetched& fetched, std::int64_t room,
                                            std::vector<GivenOut>* given, bool with_batches)
 {
@@ -172,10 +173,9 @@ std::int64_t FetchRequestManager::give_out(ReaderTurn const& at, AssignedPartiti
             fetched.batches.pop();
     }
     if (consumed.from < fetched.next) {
-        mine.position.offset = fetched.next;
-        mine.position.epoch = epoch;
-        if (behind_record != no_offset)
-            mine.behind_record = behind_record;
+        Positions::Place const place = at.positions.place_of(mine);
+        at.positions.advance(place, fetched.next, epoch, behind_record);
+        replicas_.advanced(at.positions, place);
         if (given != nullptr)
             given->push_back({fetched.partition, consumed.from, fetched.next, epoch, behind_record,
                               with_batches ? consumed.batches : std::vector<BatchRef>{}});

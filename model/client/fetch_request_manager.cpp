@@ -4,8 +4,6 @@
 
 namespace odradek::kafka {
 
-using words::ReadReplica;
-
 static FetchRequest request_of(ConsumerConfig const& config)
 {
     FetchRequest request;
@@ -17,13 +15,20 @@ static FetchRequest request_of(ConsumerConfig const& config)
     return request;
 }
 
-// Of no_broker: beyond all.
-static std::size_t bit_of(BrokerId broker) { return static_cast<std::uint32_t>(broker.value); }
+// Calls visit(place) for each from `first` on, then for those before, as long as it says true.
+template <class Visit>
+static void go_around(ReadReplicas::Places places, Positions::Place first, Visit visit)
+{
+    auto const middle = std::lower_bound(places.begin(), places.end(), first);
+    if (std::find_if_not(middle, places.end(), visit) == places.end())
+        static_cast<void>(std::find_if_not(places.begin(), middle, visit));
+}
 
 void FetchRequestManager::forget()
 {
     buffer_.clear();
     sessions_.clear();
+    replicas_ = {};
     fetch_from_ = 0;
 }
 
@@ -35,85 +40,86 @@ FetchSessionHandler& FetchRequestManager::session_of(NodeId node)
     return sessions_.emplace_back(node, FetchSessionHandler{}).second;
 }
 
-// Finds the replicas that are not to be asked now: a fetch is under way to them, or what they gave
-// was not taken yet.
-void FetchRequestManager::mark_buffered(ReaderTurn const& at)
+// Also finds the replicas that are not to be asked now: a fetch is under way to them, or what they
+// gave was not taken yet.
+void FetchRequestManager::find_buffered(ReaderTurn const& at)
 {
     std::vector<NodeId>& busy = round_.busy;
     busy.clear();
     at.requests.for_each<asked::Fetch>(
         [&](asked::Fetch const& fetch) { busy.push_back(fetch.node); });
+    round_.buffered.clear();
     for (Fetched const& fetched : buffer_) {
-        AssignedPartition* const mine = at.positions.find(fetched.partition);
+        AssignedPartition const* const mine = at.positions.find(fetched.partition);
         if (mine == nullptr)
             continue;
-        mine->buffered = true;
+        round_.buffered.push_back(at.positions.place_of(*mine));
         if (awaits_buffered_ && mine->fetchable())
-            if (NodeId const* const node = read_replica(at, *mine))
+            if (NodeId const* const node = ReadReplicas::select(at, *mine))
                 busy.push_back(*node);
     }
+    std::sort(round_.buffered.begin(), round_.buffered.end());
     std::sort(busy.begin(), busy.end());
-    round_.busy_leaders.reset();
-    for (NodeId const node : busy)
-        if (std::size_t const id = bit_of(at.metadata.view().broker_at(node)); id < Round::ids)
-            round_.busy_leaders[id] = true;
+}
+
+bool FetchRequestManager::is_buffered(Positions::Place place) const
+{
+    return std::binary_search(round_.buffered.begin(), round_.buffered.end(), place);
 }
 
 // One fetch to every replica that has none under way, for the partitions of which nothing is
 // buffered; what is buffered is forgotten by the session until it is asked for again.
 void FetchRequestManager::send_fetches(ReaderTurn const& at)
 {
-    mark_buffered(at);
-    find_asks(at);
-    for (Fetched const& fetched : buffer_)
-        if (AssignedPartition* const mine = at.positions.find(fetched.partition))
-            mine->buffered = false;
-    for (NodeId const target : round_.targets)
-        if (!at.metadata.update_due(at.env.now) && at.network.make_ready(at.env, target, at.out))
-            send_fetch(at, target);
-}
-
-void FetchRequestManager::find_asks(ReaderTurn const& at)
-{
-    std::vector<NodeId> const& busy = round_.busy;
-    std::vector<NodeId>& targets = round_.targets;
-    targets.clear();
-    round_.asks.clear();
-    std::vector<AssignedPartition>& partitions = at.positions.all();
-    std::size_t const count = partitions.size();
-    std::size_t next = count == 0 ? 0 : fetch_from_ % count;
-    for (std::size_t i = 0; i < count; ++i) {
-        std::size_t const place = std::exchange(next, next + 1 == count ? 0 : next + 1);
-        AssignedPartition& partition = partitions[place];
-        // Mostly its leader has a fetch: that is seen first.
-        std::size_t const leader = bit_of(partition.position.leader.leader);
-        if (leader < Round::ids && round_.busy_leaders[leader] && partition.preferred == no_broker)
-            continue;
-        if (!partition.fetchable() || at.env.now < partition.retry_at || partition.buffered)
-            continue;
-        NodeId const* const replica = read_replica(at, partition);
-        if (!replica) {
-            at.metadata.request_update();
-            continue;
-        }
-        if (std::binary_search(busy.begin(), busy.end(), *replica))
-            continue;
-        if (std::find(targets.begin(), targets.end(), *replica) == targets.end())
-            targets.push_back(*replica);
-        round_.asks.emplace_back(*replica, place);
+    std::size_t const count = at.positions.all().size();
+    auto const first = static_cast<Positions::Place>(count == 0 ? 0 : fetch_from_ % count);
+    find_buffered(at);
+    replicas_.update(at, first, round_.buffered);
+    find_targets(at, first);
+    for (auto const& [turn, target] : round_.targets) {
+        ReadReplicas::Replica& replica = replicas_.all()[target];
+        if (!at.metadata.update_due(at.env.now) &&
+            at.network.make_ready(at.env, replica.node, at.out))
+            send_fetch(at, replica, first);
     }
 }
 
-void FetchRequestManager::send_fetch(ReaderTurn const& at, NodeId target)
+// In the order in which their partitions come, from that one on.
+void FetchRequestManager::find_targets(ReaderTurn const& at, Positions::Place first)
+{
+    std::size_t const count = at.positions.all().size();
+    round_.targets.clear();
+    for (std::size_t target = 0; target < replicas_.all().size(); ++target) {
+        ReadReplicas::Replica const& replica = replicas_.all()[target];
+        if (std::binary_search(round_.busy.begin(), round_.busy.end(), replica.node))
+            continue;
+        go_around(replica.places, first, [&](Positions::Place const place) {
+            if (is_buffered(place))
+                return true;
+            round_.targets.emplace_back(place >= first ? place - first : place + count - first,
+                                        target);
+            return false;
+        });
+    }
+    std::sort(round_.targets.begin(), round_.targets.end());
+}
+
+void FetchRequestManager::send_fetch(ReaderTurn const& at, ReadReplicas::Replica& replica,
+                                     Positions::Place first)
 {
     FetchRequest message = request_of(at.config);
-    FetchSessionHandler& session = session_of(target);
+    FetchSessionHandler& session = session_of(replica.node);
+    bool const wants_all = std::none_of(
+        round_.buffered.begin(), round_.buffered.end(), [&](Positions::Place const place) {
+            return std::binary_search(replica.places.begin(), replica.places.end(), place);
+        });
+    bool const only_moved = wants_all && replica.knows_all && !session.full();
     session.begin(message);
     std::vector<TopicPartition>& wanted = round_.wanted;
     wanted.clear();
-    for (auto const& [node, place] : round_.asks) {
-        if (node != target)
-            continue;
+    go_around(only_moved ? replica.moved : replica.places, first, [&](Positions::Place place) {
+        if (!wants_all && is_buffered(place))
+            return true;
         AssignedPartition const& mine = at.positions.all()[place];
         FetchPartition asked;
         asked.partition = mine.id;
@@ -122,36 +128,19 @@ void FetchRequestManager::send_fetch(ReaderTurn const& at, NodeId target)
         asked.max_bytes = at.config.max_partition_fetch_bytes;
         session.ask(message, asked);
         wanted.push_back(mine.id);
-    }
+        return true;
+    });
     // All of them are in it by now.
-    if (session.size() != wanted.size()) {
+    if (!only_moved && session.size() != wanted.size()) {
         std::sort(wanted.begin(), wanted.end());
         session.forget_others(message, wanted);
     }
+    replica.knows_all = wants_all;
+    replica.moved.clear();
     ++at.statistics.fetches;
     // A response may be full before the last partition's turn: begin with another one next time.
     ++fetch_from_;
-    at.send(target, std::move(message), asked::Fetch{target});
-}
-
-// AbstractFetch.selectReadReplica. A leader is needed all the same.
-NodeId const* FetchRequestManager::read_replica(ReaderTurn const& at, AssignedPartition& partition)
-{
-    ClusterView const& view = at.metadata.view();
-    NodeId const* const leader = view.node_of(partition.position.leader.leader);
-    if (!leader || partition.preferred == no_broker)
-        return leader;
-    BrokerId const preferred = partition.preferred;
-    NodeId const* const node = view.node_of(preferred);
-    bool const old = at.env.now > partition.preferred_until;
-    if (!old && node)
-        return node;
-    at.out.note(ReadReplica{old ? ReadReplica::Kind::old : ReadReplica::Kind::gone,
-                            at.named(partition.id), preferred});
-    partition.preferred = no_broker;
-    if (!old)
-        at.metadata.request_update();
-    return leader;
+    at.send(replica.node, std::move(message), asked::Fetch{replica.node});
 }
 
 // -- Answers ------------------------------------------------------------------------------------

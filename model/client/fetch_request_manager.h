@@ -4,13 +4,13 @@
 // FetchRequestManager, Fetcher, FetchCollector, CompletedFetch}.
 #pragma once
 
-#include <bitset>
 #include <cstdint>
 #include <deque>
 #include <utility>
 #include <vector>
 
 #include "model/client/positions.h"
+#include "model/client/read_replicas.h"
 #include "model/messages/fetch.h"
 #include "model/network/fetch_session_handler.h"
 #include "sim/fifo.h"
@@ -70,33 +70,31 @@ private:
     };
     // What send_fetches() writes on; kept, so that a round allocates nothing.
     struct Round {
-        static constexpr std::size_t ids = 1024;
-
-        std::vector<NodeId> busy;       // Not to be asked now; ascending.
-        std::bitset<ids> busy_leaders;  // The same by broker id, of those that have a low one.
-        std::vector<NodeId> targets;
-        std::vector<std::pair<NodeId, std::size_t>> asks;  // Whom, for which of the positions.
+        std::vector<NodeId> busy;                // Not to be asked now.
+        std::vector<Positions::Place> buffered;  // Something of them waits for a poll; ascending.
+        // Behind how many partitions the first one of a replica comes, and which replica.
+        std::vector<std::pair<std::size_t, std::size_t>> targets;
         std::vector<TopicPartition> wanted;
     };
     // -- fetch_request_manager.cpp
-    // The replica to read from: the preferred one as long as it counts and is known, or the leader.
-    static NodeId const* read_replica(ReaderTurn const& at, AssignedPartition& partition);
-    void mark_buffered(ReaderTurn const& at);
-    void find_asks(ReaderTurn const& at);
-    void send_fetch(ReaderTurn const& at, NodeId target);
+    void find_buffered(ReaderTurn const& at);
+    bool is_buffered(Positions::Place place) const;
+    void find_targets(ReaderTurn const& at, Positions::Place first);
+    void send_fetch(ReaderTurn const& at, ReadReplicas::Replica& replica, Positions::Place first);
     FetchSessionHandler& session_of(NodeId node);
     // -- fetch_collector.cpp
     enum class Next : std::uint8_t { gives, dropped, throws };
-    Next look_at(ReaderTurn const& at, Fetched& fetched);
+    Next look_at(ReaderTurn const& at, AssignedPartition const* mine, Fetched& fetched);
     Next on_fetch_error(ReaderTurn const& at, AssignedPartition& mine, Fetched const& fetched);
     // How many records.
-    std::int64_t give_out(ReaderTurn const& at, AssignedPartition& mine, Fetched& fetched,
+    std::int64_t give_out(ReaderTurn const& at, AssignedPartition const& mine, Fetched& fetched,
                           std::int64_t room, std::vector<GivenOut>* given, bool with_batches);
 
     bool awaits_buffered_;
     std::deque<Fetched> buffer_;  // In the order in which it came.
     BatchRef stuck_at_;           // The corrupt batch at its front, once somebody was told.
     std::vector<std::pair<NodeId, FetchSessionHandler>> sessions_;
+    ReadReplicas replicas_;
     std::size_t fetch_from_{0};  // Rotates which partition a fetch names first.
     Round round_;
 };

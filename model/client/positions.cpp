@@ -1,6 +1,7 @@
 #include "model/client/positions.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
@@ -49,7 +50,7 @@ Asked* one_to(ReaderTurn const& at, std::vector<ToNode<Asked>>& requests, NodeId
 }  // namespace
 
 // -- What it has --------------------------------------------------------------------------------
-AssignedPartition* Positions::find(TopicPartition partition)
+AssignedPartition const* Positions::find(TopicPartition partition) const
 {
     std::size_t const at = sim::partition_point(
         partitions_.data(), partitions_.size(), [&](AssignedPartition const& known) {
@@ -58,23 +59,57 @@ AssignedPartition* Positions::find(TopicPartition partition)
     return at != partitions_.size() && partitions_[at].id == partition ? &partitions_[at] : nullptr;
 }
 
-AssignedPartition const* Positions::find(TopicPartition partition) const
-{
-    return const_cast<Positions*>(this)->find(partition);
-}
-
 bool Positions::all_known() const
 {
-    return std::all_of(partitions_.begin(), partitions_.end(), [](AssignedPartition const& one) {
-        return one.state == AssignedPartition::State::fetching;
-    });
+    if (std::exchange(all_known_.changes, changes_) != changes_)
+        all_known_.value =
+            std::all_of(partitions_.begin(), partitions_.end(), [](AssignedPartition const& one) {
+                return one.state == AssignedPartition::State::fetching;
+            });
+    return all_known_.value;
+}
+
+std::vector<TopicPartition> Positions::initializing() const
+{
+    std::vector<TopicPartition> found;
+    if (!all_known())
+        for (AssignedPartition const& partition : partitions_)
+            if (partition.state == AssignedPartition::State::initializing)
+                found.push_back(partition.id);
+    return found;
+}
+
+Instant Positions::next_retry(Instant now) const
+{
+    if (next_retry_.changes == changes_ && next_retry_.value > now)
+        return next_retry_.value;
+    next_retry_ = {changes_, Instant::never()};
+    for (AssignedPartition const& partition : partitions_)
+        if (partition.retry_at > now)
+            next_retry_.value = std::min(next_retry_.value, partition.retry_at);
+    return next_retry_.value;
+}
+
+AssignedPartition* Positions::change(TopicPartition partition)
+{
+    AssignedPartition const* const mine = find(partition);
+    return mine != nullptr ? &change(*mine) : nullptr;
+}
+
+void Positions::advance(Place place, Offset to, Epoch epoch, Offset behind_record)
+{
+    AssignedPartition& mine = partitions_[place];
+    mine.position.offset = to;
+    mine.position.epoch = epoch;
+    if (behind_record != no_offset)
+        mine.behind_record = behind_record;
 }
 
 AssignedPartition& Positions::add(TopicPartition partition)
 {
     auto const at =
         std::lower_bound(partitions_.begin(), partitions_.end(), partition, has_lower_id);
-    AssignedPartition& added = *partitions_.insert(at, AssignedPartition{});
+    AssignedPartition& added = *change_all().insert(at, AssignedPartition{});
     added.id = partition;
     added.paused = paused_;
     return added;
@@ -94,20 +129,20 @@ void Positions::assign(Instant now, std::vector<TopicPartition> const& partition
         added.retry_at = now;
         added.paused = paused_;
     }
-    partitions_ = std::move(kept);
+    change_all() = std::move(kept);
 }
 
 void Positions::set_paused(bool paused)
 {
     paused_ = paused;
-    for (AssignedPartition& partition : partitions_)
+    for (AssignedPartition& partition : change_all())
         partition.paused = paused;
 }
 
 void Positions::follow_topics(ReaderTurn const& at)
 {
     bool moved = false;
-    for (AssignedPartition& mine : partitions_) {
+    for (AssignedPartition& mine : change_all()) {
         ClusterView::Topic const* const now = at.metadata.view().successor(mine.id.topic);
         if (now == nullptr)
             continue;
@@ -127,21 +162,21 @@ void Positions::follow_topics(ReaderTurn const& at)
 // validatePositionsOnMetadataChange
 void Positions::look_at_leaders(ReaderTurn const& at)
 {
-    for (AssignedPartition& partition : partitions_)
+    for (AssignedPartition& partition : change_all())
         partition.meet(at.leader_of(partition.id), validates_);
 }
 
 void Positions::meet_leader(ReaderTurn const& at, TopicPartition partition)
 {
-    if (AssignedPartition* const mine = find(partition))
+    if (AssignedPartition* const mine = change(partition))
         mine->meet(at.leader_of(partition), validates_);
 }
 
 void Positions::forget_replica(BrokerId replica)
 {
-    for (AssignedPartition& partition : partitions_)
+    for (AssignedPartition const& partition : partitions_)
         if (replica != no_broker && partition.preferred == replica)
-            partition.preferred = no_broker;
+            change(partition).preferred = no_broker;
 }
 
 void Positions::seek(ReaderTurn const& at, AssignedPartition& mine, std::int64_t to)
@@ -178,9 +213,9 @@ bool Positions::await_reset(ReaderTurn const& at, AssignedPartition& partition,
 
 bool Positions::reset_missing(ReaderTurn const& at)
 {
-    for (AssignedPartition& partition : partitions_)
+    for (AssignedPartition const& partition : partitions_)
         if (partition.state == AssignedPartition::State::initializing &&
-            !await_reset(at, partition, words::ResetReason::no_position))
+            !await_reset(at, change(partition), words::ResetReason::no_position))
             return false;
     return true;
 }
@@ -200,7 +235,7 @@ void Positions::send_list_offsets(ReaderTurn const& at)
         ListOffsetsRequest message;
         message.read_committed = at.config.isolation_level == IsolationLevel::read_committed;
         for (TopicPartition const id : asked.partitions) {
-            AssignedPartition& mine = *find(id);
+            AssignedPartition& mine = *change(id);
             mine.retry_at = at.env.now + at.config.request_timeout;
             if (mine.reset_to >= 0)  // So long ago, as of now (KIP-1106).
                 mine.reset_to = reset_timestamp(at);
@@ -215,7 +250,7 @@ void Positions::on_list_offsets(ReaderTurn const& at, asked::ListOffsets const& 
                                 ListOffsetsResponse const& response)
 {
     for (TopicPartition const id : asked.partitions) {
-        AssignedPartition* const mine = find(id);
+        AssignedPartition* const mine = change(id);
         if (mine == nullptr || mine->state != AssignedPartition::State::awaits_reset)
             continue;
         auto const answer =
@@ -264,7 +299,7 @@ void Positions::send_epochs(ReaderTurn const& at)
             continue;
         OffsetsForLeaderEpochRequest message;
         for (std::size_t i = 0; i < asked.partitions.size(); ++i) {
-            find(asked.partitions[i])->retry_at = at.env.now + at.config.request_timeout;
+            change(asked.partitions[i])->retry_at = at.env.now + at.config.request_timeout;
             message.partitions.push_back(
                 {asked.partitions[i], asked.positions[i].leader.epoch, asked.positions[i].epoch});
         }
@@ -278,7 +313,7 @@ bool Positions::on_epochs(ReaderTurn const& at, asked::EpochEnds const& asked,
     for (EpochEndOffset const& answer : response.partitions) {
         auto const place =
             std::find(asked.partitions.begin(), asked.partitions.end(), answer.partition);
-        AssignedPartition* const mine = find(answer.partition);
+        AssignedPartition* const mine = change(answer.partition);
         if (place == asked.partitions.end() || mine == nullptr ||
             mine->state != AssignedPartition::State::awaits_validation)
             continue;
@@ -324,7 +359,7 @@ bool Positions::on_epoch_end(ReaderTurn const& at, AssignedPartition& mine,
 void Positions::retry_later(ReaderTurn const& at, std::vector<TopicPartition> const& partitions)
 {
     for (TopicPartition const partition : partitions)
-        if (AssignedPartition* const known = find(partition))
+        if (AssignedPartition* const known = change(partition))
             wait_before_retry(at, *known);
 }
 

@@ -16,15 +16,39 @@ public:
     // `validates`: with each new leader (KIP-320).
     explicit Positions(bool validates) : validates_(validates) {}
 
-    void forget() { partitions_.clear(); }
+    void forget() { change_all().clear(); }
 
     // By topic id and number, ascending.
-    std::vector<AssignedPartition>& all() { return partitions_; }
     std::vector<AssignedPartition> const& all() const { return partitions_; }
-    AssignedPartition* find(TopicPartition partition);
     AssignedPartition const* find(TopicPartition partition) const;
+    using Place = std::uint32_t;  // In all().
+    Place place_of(AssignedPartition const& mine) const
+    {
+        return static_cast<Place>(&mine - partitions_.data());
+    }
     // Nobody has to be asked where any of them is read.
     bool all_known() const;
+    // Those whose committed offset is not known yet.
+    std::vector<TopicPartition> initializing() const;
+    // When the next one that waits may be asked for again; never(): none waits.
+    Instant next_retry(Instant now) const;
+
+    // Another one whenever anything of a partition may be, but for what advance() does. So who has
+    // asked to change one does it before he asks anything else.
+    std::uint64_t changes() const { return changes_; }
+    AssignedPartition& change(AssignedPartition const& mine)
+    {
+        return change_all()[place_of(mine)];
+    }
+    // Null: it is none of them.
+    AssignedPartition* change(TopicPartition partition);
+    std::vector<AssignedPartition>& change_all()
+    {
+        ++changes_;
+        return partitions_;
+    }
+    // Records were given out; `behind_record` is unknown if there was none among them.
+    void advance(Place place, Offset to, Epoch epoch, Offset behind_record);
     // Not there yet.
     AssignedPartition& add(TopicPartition partition);
     // These and no others: what stays keeps its position.
@@ -68,6 +92,15 @@ private:
     bool validates_;
     bool paused_{false};
     std::vector<AssignedPartition> partitions_;
+    std::uint64_t changes_{1};
+    // What every poll() asks, as of so many changes.
+    template <class Value>
+    struct Remembered {
+        std::uint64_t changes{0};
+        Value value{};
+    };
+    mutable Remembered<bool> all_known_;
+    mutable Remembered<Instant> next_retry_;
 };
 
 }  // namespace odradek::kafka

@@ -274,7 +274,7 @@ void Reader::seek(Env const& env, std::string const& topic, std::optional<std::i
         return;
     ReaderTurn const at = turn(env, out);
     ClusterView::Topic const* const known = metadata_.view().topic(topic);
-    for (AssignedPartition& mine : positions_.all())
+    for (AssignedPartition& mine : positions_.change_all())
         if ((topic.empty() || (known != nullptr && known->id == mine.id.topic)) &&
             (!partition || *partition == mine.id.partition))
             positions_.seek(at, mine, to.offset);
@@ -337,9 +337,7 @@ void Reader::arm_wake(Env const& env, Out& out)
     if (busy_until_ > env.now) {
         next = std::min(next, busy_until_);
     } else {
-        for (AssignedPartition const& partition : positions_.all())
-            if (partition.retry_at > env.now)
-                next = std::min(next, partition.retry_at);
+        next = std::min(next, positions_.next_retry(env.now));
         if (group_)
             next = std::min(next, group_->wake_at(env.now));
         if (call_.waits)

@@ -37,11 +37,7 @@ bool Reader::call_waits(ConsumerCoordinator::Call const& at)
         if (std::exchange(call_.waits, false))
             return false;
     }
-    std::vector<AssignedPartition> const& mine = positions_.all();
-    call_.waits = group_->holds_poll(
-        at, std::any_of(mine.begin(), mine.end(), [](AssignedPartition const& partition) {
-            return partition.state == AssignedPartition::State::initializing;
-        }));
+    call_.waits = group_->holds_poll(at, !positions_.initializing().empty());
     return call_.waits;
 }
 
@@ -74,11 +70,7 @@ void Reader::poll_group(Env const& env, Out& out)
             group_->poll(at);
         if (group_->failed())
             return stop(env, words::StopReason::no_member, out);
-        std::vector<TopicPartition> unknown;
-        for (AssignedPartition const& partition : positions_.all())
-            if (partition.state == AssignedPartition::State::initializing)
-                unknown.push_back(partition.id);
-        if (!unknown.empty())
+        if (std::vector<TopicPartition> const unknown = positions_.initializing(); !unknown.empty())
             group_->fetch_committed(at, unknown);
         if (call_waits(at))
             break;
@@ -132,7 +124,7 @@ void Reader::after_poll(ConsumerCoordinator::Call const& at)
     }
     if (workload_.work == Work::paused)
         for (GivenOut const& given : work_.given())
-            positions_.find(given.partition)->paused = true;
+            positions_.change(given.partition)->paused = true;
     work_.hand_over(at.env, takes);
 }
 
@@ -147,7 +139,7 @@ void Reader::finish_handed(ConsumerCoordinator::Call const& at)
         std::vector<OffsetCommitPartition> offsets;
         for (GivenOut const& one : *done) {
             if (workload_.work == Work::paused)
-                positions_.find(one.partition)->paused = positions_.paused();
+                positions_.change(one.partition)->paused = positions_.paused();
             Offset const behind = by_record ? one.behind_record : one.to;
             if (behind != no_offset)
                 offsets.push_back({one.partition, behind, one.epoch, {}});
@@ -231,7 +223,7 @@ void Reader::drop_work()
 void Reader::rewind(Env const& env, Out& out)
 {
     drop_work();
-    for (AssignedPartition& partition : positions_.all())
+    for (AssignedPartition& partition : positions_.change_all())
         if (partition.has_position()) {
             partition.state = AssignedPartition::State::initializing;
             partition.retry_at = env.now;

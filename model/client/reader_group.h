@@ -23,12 +23,12 @@ public:
     void stop_fetching(std::vector<TopicPartition> const& partitions) override
     {
         for (TopicPartition const id : partitions)
-            if (AssignedPartition* const mine = at_.positions.find(id))
+            if (AssignedPartition* const mine = at_.positions.change(id))
                 mine->pending_revocation = true;
     }
     void on_committed(FetchedOffset const& committed) override
     {
-        AssignedPartition* const mine = at_.positions.find(committed.partition);
+        AssignedPartition* const mine = at_.positions.change(committed.partition);
         if (mine == nullptr || mine->state != AssignedPartition::State::initializing)
             return;
         if (committed.offset == no_offset) {

@@ -82,6 +82,30 @@ TEST_CASE("runs of equal records make the same batches and latencies as single r
     }
 }
 
+TEST_CASE(
+    "a consumer that remembers whom it reads from fetches as one that looks at every partition")
+{
+    std::string const of = "/workloads/audit/";
+    for (std::vector<std::string> set : std::vector<std::vector<std::string>>{
+             {},
+             // Records wait for a poll, and their partitions leave the session meanwhile.
+             {R"(/run/kafka="3.9")", of + "processing=40ms", of + "config/max.poll.records=2"},
+             // It is sent to a follower, for two seconds each time.
+             {of + "rack=b", of + "config/metadata.max.age.ms=2000",
+              R"(/cluster/config={"replica.selector.class":
+                  "org.apache.kafka.common.replica.RackAwareReplicaSelector"})"},
+         }) {
+        CAPTURE(sim::print(set));
+        set.insert(set.end(),
+                   {R"(/topics/orders={"partitions":12,"replicationFactor":3})",
+                    R"(/workloads/payments/key={"gen":"uniform","cardinality":100})",
+                    R"(/timeline=[{"at":"8s","do":"crash","target":"broker:2","for":"12s"},
+                        {"at":"24s","do":"seek","target":"client:audit","with":{"to":3}}])",
+                    "/run/duration=30s", "/run/settle=5s"});
+        CHECK(outcome_of(set, true).digest == outcome_of(set, false).digest);
+    }
+}
+
 // 100 a second from 5 s on, which linger: the producer wakes for hardly any of them.
 std::vector<std::string> lingering(std::string const& timeline)
 {

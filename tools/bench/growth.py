@@ -42,6 +42,12 @@ def partitions(times: int) -> Scenario:
     return scenario(60, topics=topic(900 * times), workloads={"load": producer(1000)})
 
 
+def read_partitions(times: int) -> Scenario:
+    load = producer(300, arrival="poisson", key={"gen": "uniform", "cardinality": 100_000})
+    audit = {"type": "reader", "topics": ["orders"], "start": "5s"}
+    return scenario(60, topics=topic(600 * times), workloads={"load": load, "audit": audit})
+
+
 def brokers(times: int) -> Scenario:
     return scenario(60, brokers=30 * times, topics=topic(3000), workloads={"load": producer(1000)})
 
@@ -77,6 +83,7 @@ class Growing(NamedTuple):
 GROWING = [
     Growing("records", 200_000, records),
     Growing("partitions", 900, partitions),
+    Growing("partitions, read", 600, read_partitions),
     Growing("brokers", 30, brokers),
     Growing("members of a group", 50, members),
     Growing("groups", 5, groups),
