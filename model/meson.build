@@ -136,6 +136,7 @@ model_sources = [
   'cluster/cluster.cpp',
   'cluster/controllers.cpp',
   'cluster/deed.cpp',
+  'cluster/docket.cpp',
   'cluster/faults/chaos.cpp',
   'cluster/faults/chaos_budget.cpp',
   'cluster/faults/faults.cpp',

@@ -262,6 +262,7 @@ cluster_tests = files(
   'cluster/outages_test.cpp',
   'cluster/quorum_test.cpp',
   'cluster/quotas_test.cpp',
+  'cluster/docket_test.cpp',
   'cluster/expectation_test.cpp',
   'cluster/replication_test.cpp',
   'cluster/restart_test.cpp',

@@ -53,7 +53,7 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
       engine_(std::in_place, seed, run_begins),
       roster_(populate(*engine_, names_, *scenario_, seed, storage)),
       parts_(std::in_place, scenario_, engine_->node_count()),
-      judges_(judged_in(scenario_->expect)),
+      docket_(judged_in(scenario_->expect)),
       settle_begin_(sim::Instant{} + scenario_->run.duration),
       end_(settle_begin_ + scenario_->run.settle)
 {
@@ -98,7 +98,7 @@ check::ClusterEnd Cluster::state() const
 {
     return cluster_end(situation(), settling_ ? now() - settle_begin_ : sim::Duration{});
 }
-history::History Cluster::history() const { return judges_.history(state(), names_); }
+history::History Cluster::history() const { return judges().history(state(), names_); }
 
 std::size_t Cluster::watch(Condition const& condition)
 {
@@ -313,16 +313,16 @@ void Cluster::finish()
     parts_->measures.end(now(), read);
     check::ClusterEnd const end = state();
     if (result_.inconclusive_because.empty())
-        judges_.finish(end, names_);
+        judges().finish(end, names_);
     result_.digest = digest();
     result_.events = engine_->events_handled();
     result_.end = now();
     result_.messages = engine_->network().messages_sent();
     result_.bytes_on_the_wire = engine_->network().bytes_sent();
-    result_.violations = judges_.violations();
-    result_.properties = judges_.properties();
+    result_.violations = judges().violations();
+    result_.properties = judges().properties();
     result_.groups = parts_->figures.groups().results(now());
-    for (auto const& [name, delivery] : judges_.deliveries())
+    for (auto const& [name, delivery] : judges().deliveries())
         for (GroupResult& group : result_.groups)
             if (group.name == name)
                 group.delivery = delivery;
@@ -341,10 +341,10 @@ void Cluster::finish()
             result_.availability.requests.push_back(
                 {done.what, parts_->availability.done_at(now(), done) - asked->second.at});
     if (result_.inconclusive_because.empty()) {
-        result_.receipts = receipt_results(parts_->figures.receipts(), judges_, end, cluster);
+        result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
         result_.notices =
             notices_of({parts_->script, parts_->deeds, parts_->operators, parts_->restarts,
-                        parts_->halts, parts_->figures.failures(), judges_},
+                        parts_->halts, parts_->figures.failures(), judges()},
                        result_, cluster);
     }
     judge_expectations(parts_->watches, parts_->measures.judge(read), end, cluster, result_);

@@ -18,6 +18,7 @@
 #include "model/check/judges.h"
 #include "model/client/admin.h"
 #include "model/cluster/deed.h"
+#include "model/cluster/docket.h"
 #include "model/cluster/engine.h"
 #include "model/cluster/names.h"
 #include "model/cluster/result.h"
@@ -69,7 +70,7 @@ public:
     // The listener is not copied with the cluster.
     void listen(Listener listener, sim::Telling telling = sim::Telling::decisions);
     // Keeps what clients do and are told, for history(). Say it before the first step.
-    void keep_history() { judges_.keep_history(); }
+    void keep_history() { judges().keep_history(); }
     // As operations, for `odradek check` and any judge of Jepsen's format.
     history::History history() const;
     // Is given every fact that the judges are; not copied with the cluster either.
@@ -87,8 +88,8 @@ public:
     Engine& engine() { return *engine_; }
     Engine const& engine() const { return *engine_; }
     Names const& names() const { return names_; }
-    // What the judges have said so far.
-    std::vector<check::Violation> const& violations() const { return judges_.violations(); }
+    // What the judges say so far; ask again after a step.
+    std::vector<check::Violation> const& violations() const { return judges().violations(); }
     std::string digest() const;
     // Everything as it is now, for who looks closer (model/cluster/situation.h).
     Situation situation() const;
@@ -151,6 +152,7 @@ private:
         ~Ear() = default;
     };
     MetricSource metrics() const;
+    check::Judges& judges() const { return docket_.judges(*engine_, names_); }
 
     // cluster.cpp
     void begin();
@@ -176,7 +178,7 @@ private:
     Names names_;
     Roster roster_;
     sim::Boxed<Parts> parts_;
-    check::Judges judges_;
+    mutable Docket docket_;
     RunResult result_;
     sim::Instant settle_begin_;
     sim::Instant end_;

@@ -171,7 +171,6 @@ void Cluster::give_observations(NodeId node)
 {
     std::vector<Observation> const& observations = engine_->observations();
     Parts& parts = *parts_;
-    std::string const& process = engine_->name_of_node(node);
     sim::Instant const time = engine_->now();
     parts.speaker = node;
     bool said_before = false;
@@ -183,16 +182,18 @@ void Cluster::give_observations(NodeId node)
             continue;
         if (scenario_->cluster.zookeeper && parts.repeated.has(observation))
             continue;
-        if (auto const* created = get_if<TopicCreated>(&observation))
+        if (auto const* created = get_if<TopicCreated>(&observation)) {
+            judges();  // What came before is said with the names of then.
             names_.add_topic(created->topic, created->name);
+        }
         if (holds_alternative<BrokerUnfenced>(observation))
             start_admin_when_ready();
         parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);
-        check::Fact const fact{time, engine_->last().event.seq, &process, observation};
-        judges_.see(fact, names_);
+        docket_.add(node, observation, *engine_, names_);
         if (ear_.of_facts)
-            ear_.of_facts(fact);
+            ear_.of_facts(
+                {time, engine_->last().event.seq, &engine_->name_of_node(node), observation});
         parts.watches.see(observation, names_);
         if (parts.ambushes.any())
             parts.ambushes.see(observation, names_, time);

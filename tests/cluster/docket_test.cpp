@@ -1,0 +1,63 @@
+// Judges see facts later than they are stated, many at once. Nobody can tell.
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "tests/support/model_cluster.h"
+
+namespace odradek::tests::docket_test {
+
+using kafka::check::Violation;
+using kafka::test::ModelCluster;
+
+// What only the leader has is acknowledged, and then another one leads and gives out other records.
+std::vector<std::string> losing()
+{
+    return {R"(/timeline=[{"at":"8s","do":"partition","between":["broker:1","broker:[2-3]"],
+                           "for":"12s"},
+                          {"at":"9s","do":"crash","target":"broker:1","for":"20s"}])",
+            R"(/workloads/payments/config={"acks":1,"enable.idempotence":false})",
+            "/run/duration=30s", "/run/settle=10s"};
+}
+
+std::vector<std::string> texts_of(std::vector<Violation> const& violations)
+{
+    std::vector<std::string> texts;
+    texts.reserve(violations.size());
+    for (Violation const& violation : violations)
+        texts.push_back(violation.name + ": " + violation.what);
+    return texts;
+}
+
+TEST_CASE("a violation is known as soon as the event is over that has brought it about")
+{
+    ModelCluster cluster(losing());
+    while (cluster.is.violations().empty() && cluster.is.step()) {
+    }
+    REQUIRE_FALSE(cluster.is.over());
+    CHECK(cluster.is.violations().front().time == cluster.is.now());
+}
+
+TEST_CASE("judges say the same whether they are asked all the time, in the end, or of a copy")
+{
+    ModelCluster asked(losing());
+    while (asked.is.step())
+        static_cast<void>(asked.is.violations());
+    ModelCluster left_alone(losing());
+    left_alone.run_until(8.5);
+    ModelCluster copy = left_alone;
+
+    kafka::RunResult const expected = asked.finish();
+    REQUIRE_FALSE(expected.violations.empty());
+    for (ModelCluster* const other : {&left_alone, &copy}) {
+        kafka::RunResult const result = other->finish();
+        CHECK(texts_of(result.violations) == texts_of(expected.violations));
+        REQUIRE(result.properties.size() == expected.properties.size());
+        for (std::size_t law = 0; law < result.properties.size(); ++law)
+            CHECK(result.properties[law].exercised == expected.properties[law].exercised);
+    }
+}
+
+}  // namespace odradek::tests::docket_test
