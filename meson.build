@@ -50,18 +50,30 @@ if jumbo and cxx.get_id() == 'gcc'
 endif
 one_file = files('one_file.cpp.in')
 
-# For sim/ and model/, where tools/optimize builds. What was counted lies beside the objects.
+# For sim/ and model/, where tools/optimize builds. What was counted lies in the build directory.
 profile = get_option('profile')
-if profile != 'none' and cxx.get_id() != 'gcc'
-  error('-Dprofile=' + profile + ' needs g++')
-endif
-profile_args = {
-  'none': [],
-  'generate': ['-fprofile-generate'],
+profile_args = []
+if profile != 'none' and cxx.get_id() not in ['gcc', 'clang']
+  error('-Dprofile=' + profile + ' needs g++ or clang++')
+elif profile == 'generate'
+  profile_args = ['-fprofile-generate']
+elif profile == 'use' and cxx.get_id() == 'gcc'
   # An event passes through some hundred small functions, of which -O2 would inline few.
-  'use': ['-fprofile-use', '-Wno-missing-profile', '-flto=auto', '-fno-plt',
-    '--param=max-inline-insns-auto=80', '--param=inline-unit-growth=100'],
-}[profile]
+  profile_args = ['-fprofile-use', '-Wno-missing-profile', '-flto=auto', '-fno-plt',
+    '--param=max-inline-insns-auto=80', '--param=inline-unit-growth=100']
+elif profile == 'use'
+  profile_args = ['-fprofile-use=' + meson.current_build_dir() / 'counts.profdata', '-flto=thin',
+    '-fno-plt']
+  # What an event runs through does not fit the processor's caches: so it is inlined across files
+  # but not at any price, lies side by side, and apart from what seldom runs.
+  add_project_link_arguments('-Wl,--lto-O3', '-Wl,-mllvm,-import-instr-limit=300',
+    '-Wl,-mllvm,-hot-callsite-threshold=1000', '-Wl,-mllvm,-enable-ext-tsp-block-placement',
+    language: 'cpp')
+  if host_machine.cpu_family() == 'x86_64'
+    add_project_link_arguments('-Wl,-mllvm,-enable-split-machine-functions',
+      '-Wl,-z,keep-text-section-prefix', language: 'cpp')
+  endif
+endif
 add_project_link_arguments(profile_args, language: 'cpp')
 
 # A project that takes this one in wants a fast simulator, however it builds its own code, soon, and

@@ -296,6 +296,7 @@ tools_lib = static_library('tools',
 )
 
 odradek = executable('odradek',
+  cpp_args: profile_args,  # So its operator new is inlined.
   # Of a template or an inline function the linker keeps the first copy that it meets: so first what
   # is compiled for speed.
   link_whole: [sim_lib] + model_libs + [tools_lib],

@@ -45,6 +45,10 @@ page  cmd:npm                npm                 npm                 npm        
 browser cmd:chromium         chromium            chromium            chromium        chromium      chromium               -
 clang cmd:clang++                clang               clang               clang           clang         clang                  -
 sanitizers runtime:address       libclang-rt-dev     compiler-rt         compiler-rt     compiler-rt   -                      -
+optimize cmd:clang++-19          clang-19            -                   -               -             -                      -
+optimize cmd:ld.lld-19           lld-19              -                   -               -             -                      -
+optimize cmd:llvm-profdata-19    llvm-19             -                   -               -             -                      -
+optimize counts:clang++-19       libclang-rt-19-dev  -                   -               -             -                      -
 bench hdr:benchmark/benchmark.h  libbenchmark-dev    google-benchmark-devel benchmark    benchmark-dev benchmark-devel        google-benchmark
 '
 
@@ -59,7 +63,7 @@ die() {
   exit 1
 }
 
-# is_there cmd:meson | hdr:fmt/format.h | py:jsonschema | runtime:address
+# is_there cmd:meson | hdr:fmt/format.h | py:jsonschema | runtime:address | counts:clang++
 is_there() {
   case $1 in
     cmd:c++) command -v "${CXX:-c++}" >/dev/null 2>&1 || [ -n "${CXX:-}" ] ;;
@@ -74,6 +78,9 @@ is_there() {
     runtime:*)
       echo 'int main() {}' |
         clang++ "-fsanitize=${1#runtime:}" -x c++ - -o /dev/null >/dev/null 2>&1
+      ;;
+    counts:*)
+      echo 'int main() {}' | "${1#counts:}" -fprofile-generate -x c++ - -o /dev/null >/dev/null 2>&1
       ;;
     py:*)
       # Meson runs under the system's Python, which need not be the first on PATH.
