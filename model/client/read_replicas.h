@@ -1,6 +1,6 @@
 // Which replica a consumer reads each of its partitions from, and which of them it has read on in
-// since that replica was asked. It is worked out again only when positions or metadata have
-// changed, so a fetch costs what was read and not what is assigned. Source:
+// since that replica was asked. It is worked out again only when metadata changes, or more of a
+// partition than its offset, so a fetch costs what was read and not what is assigned. Source:
 // AbstractFetch.{fetchablePartitions, selectReadReplica}; KIP-392.
 #pragma once
 
