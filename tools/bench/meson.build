@@ -50,3 +50,9 @@ if benchmark_dep.found()
     timeout: 600,
   )
 endif
+
+executable('time_by_cause',
+  'time_by_cause.cpp',
+  dependencies: model_dep,
+  build_by_default: false,
+)
