@@ -66,7 +66,7 @@ private:
     Clock::duration all_{};
 };
 
-// By the words of the story. A node that is both broker and controller counts as a controller.
+// By the words of the story; a fetch is of the metadata log if a controller has a part in it.
 Cause cause_of_last_event(kafka::Cluster const& cluster)
 {
     sim::Happening const& last = cluster.engine().last();
@@ -165,6 +165,13 @@ try {
     SharedScenario const scenario = read_first_variant(argv[1]);
     if (!scenario)
         return 2;
+    if (scenario->cluster.controllers.combined) {
+        fmt::print(stderr,
+                   "{} has combined nodes, whose fetches of the metadata log cannot be told from "
+                   "those of partitions; give it controllers of their own\n",
+                   argv[1]);
+        return 2;
+    }
     Times times;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed)
         time_run(scenario, seed, times);
