@@ -37,6 +37,7 @@
 #include "sim/chance.h"
 #include "sim/connection.h"
 #include "sim/disk.h"
+#include "sim/emplace.h"
 #include "sim/id.h"
 #include "sim/note.h"
 #include "sim/ref.h"
@@ -171,7 +172,7 @@ public:
         wish.peer = peer;
         wish.correlation = correlation;
         wish.index = static_cast<std::uint32_t>(messages_.size());
-        messages_.emplace_back(std::forward<Value>(message));
+        emplace(messages_, std::forward<Value>(message));
     }
     template <class Value = Message>
     void reply(RequestId request, Value&& message)
@@ -183,7 +184,7 @@ public:
         wish.request.correlation = request.correlation;
         wish.request.client = request.client;
         wish.index = static_cast<std::uint32_t>(messages_.size());
-        messages_.emplace_back(std::forward<Value>(message));
+        emplace(messages_, std::forward<Value>(message));
     }
     // The request needs no answer (acks=0): go on to the next of that connection.
     void finish(RequestId request) { add(WishKind::finish).request = request; }
@@ -337,7 +338,7 @@ public:
     template <class Fact = Observation>
     void observe(Fact&& fact)
     {
-        observations_.emplace_back(std::forward<Fact>(fact));
+        emplace(observations_, std::forward<Fact>(fact));
     }
 
     // -- For the engine and for tests
@@ -366,19 +367,11 @@ public:
     }
 
 private:
-    // Most calls have room, and so need no registers saved.
     [[gnu::flatten]] Wish& add(WishKind kind)
     {
-        if (wishes_.end() == wishes_.begin() + static_cast<std::ptrdiff_t>(wishes_.capacity()))
-            return add_to_full(kind);
-        Wish& wish = wishes_.emplace_back();
+        Wish& wish = emplace(wishes_);
         wish.kind = kind;
         return wish;
-    }
-    [[gnu::noinline]] Wish& add_to_full(WishKind kind)
-    {
-        wishes_.push_back({.kind = kind});
-        return wishes_.back();
     }
 
     std::vector<Wish> wishes_;
