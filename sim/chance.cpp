@@ -57,11 +57,22 @@ Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
     if (seat == Seat{})
         return sample_int(site, actor, distribution);
     Seated& self = take_seat(seat, site, actor);
-    self.next = unknown;
+    self.next.fill(unknown);
     self.edition = edition;
-    std::int64_t const answer = sample_of(self, site, actor, distribution);
-    if (!taped_ && answer >= 0 && answer < unknown)  // Else the next would hardly be of use.
-        draw_next(self, distribution);
+    return sample_of(self, site, actor, distribution);
+}
+
+// The answer that is due; those behind it are kept.
+[[gnu::noinline, gnu::flatten]] std::int64_t Chance::sample_ahead(Seated& self,
+                                                                  Distribution const& distribution)
+{
+    auto const kept = [](std::int64_t value) {
+        return static_cast<std::uint32_t>(
+            std::min<std::uint64_t>(static_cast<std::uint64_t>(value), unknown));
+    };
+    auto const [answer, second, third, fourth] = distribution.sample_several(self.starts);
+    self.next = {kept(second), kept(third), kept(fourth)};
+    self.starts.skip();
     return answer;
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -106,10 +107,10 @@ public:
         return {sample_int(site, actor, distribution)};
     }
     std::int64_t sample_int(Site site, Actor actor, Distribution const& distribution);
-    // The same, for the many who ask one question all the time: nobody searches for them, and each
-    // answer is worked out when the one before is given, so that nobody waits for it. Each has a
-    // seat of its own, numbered from 1 without many gaps, and never asks it without. `edition` is
-    // another number whenever the distribution is another one.
+    // The same, for the many who ask one question all the time: nobody searches for them, and
+    // their answers are worked out four at a time. Each has a seat of its own, numbered from 1
+    // without many gaps, and never asks it without. `edition` is another number whenever the
+    // distribution is another one.
     [[gnu::always_inline]] Duration sample(Seat seat, Site const& site, Actor actor,
                                            Distribution const& distribution,
                                            std::uint32_t edition = 0)
@@ -119,11 +120,13 @@ public:
         if (seat.value >= seated_.size() || taped_)
             return {sample_afresh(seat, site, actor, distribution, edition)};
         Seated& self = seated_[seat.value];
-        if (self.key != key_of(site, actor) || self.edition != edition || self.next == unknown)
+        if (self.key != key_of(site, actor) || self.edition != edition)
             return {sample_afresh(seat, site, actor, distribution, edition)};
-        Duration const answer{self.next};
+        if (self.next[0] == unknown)
+            return {sample_ahead(self, distribution)};
+        Duration const answer{self.next[0]};
+        self.next = {self.next[1], self.next[2], unknown};
         self.starts.skip();
-        draw_next(self, distribution);
         return answer;
     }
 
@@ -185,9 +188,10 @@ private:
     };
     static constexpr std::uint64_t nobody = 0;
     static constexpr std::uint32_t unknown = UINT32_MAX;
-    struct Seated : Asker {
-        std::uint32_t next{unknown};  // The answer to come, if it has room here.
-        std::uint32_t edition{0};     // Of the distribution that it is of.
+    struct alignas(32) Seated : Asker {
+        // The answers to come, of those that have room here.
+        std::array<std::uint32_t, 3> next{unknown, unknown, unknown};
+        std::uint32_t edition{0};  // Of the distribution that they are of.
     };
     struct Override {
         std::uint64_t site;
@@ -233,11 +237,7 @@ private:
     Seated& take_seat(Seat seat, Site site, Actor actor);
     std::int64_t sample_afresh(Seat seat, Site const& site, Actor actor,
                                Distribution const& distribution, std::uint32_t edition);
-    [[gnu::always_inline]] static void draw_next(Seated& self, Distribution const& distribution)
-    {
-        auto const next = static_cast<std::uint64_t>(distribution.sample_from(self.starts.peek()));
-        self.next = static_cast<std::uint32_t>(std::min<std::uint64_t>(next, unknown));
-    }
+    static std::int64_t sample_ahead(Seated& self, Distribution const& distribution);
     void grow();
     [[gnu::always_inline]] std::int64_t sample_of(Asker& self, Site const& site, Actor actor,
                                                   Distribution const& distribution)

@@ -435,6 +435,25 @@ std::int64_t Distribution::sample(Words& words) const
     return std::min(std::max(at_word(Words(start).next()), lowest_), highest_);
 }
 
+[[gnu::flatten]] Distribution::Several Distribution::sample_several(Words starts) const
+{
+    auto const each = [](auto value) { return Several{value(0), value(1), value(2), value(3)}; };
+    if (kind_ != Kind::lognormal)
+        return each([&](std::size_t) { return sample_from(starts.next()); });
+    Several const words =
+        each([&](std::size_t) { return static_cast<std::int64_t>(Words(starts.next()).next()); });
+    Several const normals =
+        each([&](std::size_t i) { return normal_q40(static_cast<std::uint64_t>(words[i])); });
+    return each([&](std::size_t i) {
+        return std::min(std::max(lognormal_at(normals[i]), lowest_), highest_);
+    });
+}
+
+std::int64_t Distribution::lognormal_at(std::int64_t z_q40) const
+{
+    return power_of_two(start_ + times(z_q40, slope_, 42));
+}
+
 // The value that a word stands for, of the shapes that take exactly one.
 std::int64_t Distribution::at_word(std::uint64_t word) const
 {
@@ -448,7 +467,7 @@ std::int64_t Distribution::at_word(std::uint64_t word) const
         return saturated(a_ + ((offset + (std::int64_t{1} << 39)) >> 40));
     }
     case Kind::lognormal:
-        return power_of_two(start_ + times(normal_q40(word), slope_, 42));
+        return lognormal_at(normal_q40(word));
     case Kind::pareto: {
         std::int64_t const depth_q56 = minus_ln_q56(std::max<std::uint64_t>(word, 1));
         Wide const rise_q56 = static_cast<Wide>(depth_q56) * slope_ >> 52;

@@ -8,6 +8,7 @@
 // integer.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -124,6 +125,10 @@ public:
     std::int64_t sample(Words& words) const;
     // The same, of the words that start there.
     std::int64_t sample_from(std::uint64_t start) const;
+    // The same for each of the next words of `starts`. One value is a long chain of products; a
+    // processor works on several such chains in hardly more time.
+    using Several = std::array<std::int64_t, 4>;
+    Several sample_several(Words starts) const;
 
     // True if only one value is possible.
     bool is_constant() const { return lowest_ == highest_; }
@@ -157,6 +162,7 @@ private:
     void set_bounds(std::int64_t lowest, std::int64_t highest);
     void clamp();
     std::int64_t draw(Words& words) const;
+    std::int64_t lognormal_at(std::int64_t z_q40) const;
     std::int64_t at_word(std::uint64_t word) const;
 
     Kind kind_;
