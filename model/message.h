@@ -6,6 +6,7 @@
 #include <string>
 
 #include "sim/digest.h"
+#include "sim/fingerprint.h"
 #include "sim/one_of.h"
 
 namespace odradek::kafka {
@@ -21,5 +22,7 @@ char const* name_of(Message const& message);
 // Bytes on the wire, frame and header included.
 std::uint64_t wire_size(Message const& message);
 void add_to(sim::Digest& digest, Message const& message);
+// Both at once.
+sim::SizeAndFingerprint size_and_fingerprint(Message const& message);
 
 }  // namespace odradek::kafka

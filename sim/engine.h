@@ -10,6 +10,8 @@
 //                               what a restart begins with, apart from the disk
 // and, if the work of processes takes time:
 //     Machine                   see sim/machine.h
+// and, if it can tell a message's size and the one word that add_to() adds in one go:
+//     static SizeAndFingerprint measure(Message)
 #pragma once
 
 #include <cstddef>
@@ -32,6 +34,7 @@
 #include "sim/engine_failure.h"
 #include "sim/ensure.h"
 #include "sim/fifo.h"
+#include "sim/fingerprint.h"
 #include "sim/machine.h"
 #include "sim/network.h"
 #include "sim/node.h"
@@ -273,6 +276,7 @@ public:
 private:
     enum class ProcessEvent : std::uint8_t { start, shutdown, backlog, worked };
     static constexpr bool has_machines = !std::is_same_v<Machine, NoMachine>;
+    static constexpr bool measures = requires(Message const& message) { Model::measure(message); };
     static constexpr std::uint32_t no_work = UINT32_MAX;
     static constexpr std::uint64_t called = 0xff;  // In the digest, instead of a kind of input.
 
@@ -449,12 +453,23 @@ private:
         free_messages_.add();
         free_messages_[free_count_++] = static_cast<std::uint32_t>(messages_.size());
         messages_.add();
+        if constexpr (measures)
+            fingerprints_.add();
     }
-    [[gnu::always_inline]] std::uint32_t keep(Message&& message)
+    [[gnu::always_inline]] static SizeAndFingerprint measure(Message const& message)
+    {
+        if constexpr (measures)
+            return Model::measure(message);
+        else
+            return {Model::wire_size(message), 0};
+    }
+    [[gnu::always_inline]] std::uint32_t keep(Message&& message, std::uint64_t fingerprint)
     {
         if (free_count_ == 0)
             add_free_message();
         std::uint32_t const handle = free_messages_[--free_count_];
+        if constexpr (measures)
+            fingerprints_[handle] = fingerprint;
         if constexpr (requires { message.take(message); })
             messages_[handle].take(message);
         else
@@ -489,6 +504,7 @@ private:
     Numbered<Node> nodes_;
     std::vector<Work<Machine, Input>> works_;
     Numbered<Message> messages_;             // On their way; the network carries their index.
+    Numbered<std::uint64_t> fingerprints_;   // Beside them, if the model measures.
     Numbered<std::uint32_t> free_messages_;  // Has room for all; the first free_count_ are.
     std::size_t free_count_{0};
     std::vector<Stalled> stalled_;      // In the order wished.

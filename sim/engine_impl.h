@@ -24,9 +24,10 @@ void Engine<Model>::step()
     begin_output();
     if (network_.is_large())
         look_ahead();
+    Event const& next = agenda_.next();
+    last_.event = next;
+    recent_.add(next);
     Event const event = agenda_.take();
-    last_.event = event;
-    recent_.add(event);
     ++events_handled_;
     digest_.add(static_cast<std::uint64_t>(event.time.ns));
     digest_.add(event.seq ^ std::uint64_t{event.node} << 48 ^ std::uint64_t{event.kind} << 40);
@@ -238,7 +239,10 @@ void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration 
     digest_.add(std::uint64_t{node.id.value} << 8 |
                 static_cast<std::uint64_t>(Input::Kind::network));
     Message& message = messages_[in.handle];  // None comes or goes while a handler runs.
-    Model::add_to(digest_, message);
+    if constexpr (measures)
+        digest_.add(fingerprints_[in.handle]);
+    else
+        Model::add_to(digest_, message);
     note_input(node.id, [this, handle = in.handle, from = in.peer.node] {
         return fmt::format("{} from {}", Model::name_of(messages_[handle]), name_of_node(from));
     });

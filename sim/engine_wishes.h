@@ -91,10 +91,10 @@ void Engine<Model>::carry_out_after_disk(NodeId node, Wish wish, Instant ready, 
 template <class Model>
 void Engine<Model>::send(Node const& node, Wish const& wish, Message& message, Instant ready)
 {
-    std::uint64_t const bytes = Model::wire_size(message);
+    auto const [bytes, fingerprint] = measure(message);
     if (node.work != no_work)
         ready = leaves(node, wish, message, bytes, ready);
-    std::uint32_t const handle = keep(std::move(message));
+    std::uint32_t const handle = keep(std::move(message), fingerprint);
     bool taken = false;
     if (wish.kind == WishKind::send)
         taken = network_.send(agenda_, chance_, node.id, wish.peer, wish.correlation, handle, bytes,
@@ -141,7 +141,9 @@ template <class Model>
 void Engine<Model>::carry_out_parked(NodeId node, Wish const& wish)
 {
     auto const name = [&](auto take) {
-        std::uint32_t const handle = keep(std::move(out_.messages()[wish.index]));
+        Message& message = out_.messages()[wish.index];
+        std::uint64_t const fingerprint = measure(message).fingerprint;
+        std::uint32_t const handle = keep(std::move(message), fingerprint);
         if (!take(handle))
             free_message(handle);
     };

@@ -24,4 +24,10 @@ private:
     std::uint64_t word_{0x243f6a8885a308d3};
 };
 
+// Of a message.
+struct SizeAndFingerprint {
+    std::uint64_t bytes{0};  // On the wire.
+    std::uint64_t fingerprint{0};
+};
+
 }  // namespace odradek::sim

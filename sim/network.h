@@ -343,6 +343,8 @@ private:
         bool is_paused{false};
         bool computes{false};
         std::vector<Dialed> dialed;  // Sorted by peer.
+        // By a hash of the peer: where in there it was found last. Only a hint.
+        mutable std::array<std::uint8_t, 32> found_at{};
         std::vector<BufferRule> buffers;
         AcceptRules accepts;
         std::vector<Waiting> waiting;  // Whom nobody has accepted yet, in order.

@@ -16,12 +16,17 @@ namespace odradek::sim {
 
 inline Network::Dialed const* Network::dialed_to(NodeId client, Peer server) const
 {
-    std::vector<Dialed> const& dialed = nodes_[client.value].dialed;
+    Node const& node = nodes_[client.value];
+    std::vector<Dialed> const& dialed = node.dialed;
     std::uint32_t const wanted = key_of(server);
-    Dialed const* const found =
-        dialed.data() + partition_point(dialed.data(), dialed.size(),
-                                        [=](Dialed const& entry) { return entry.server < wanted; });
-    return found != dialed.data() + dialed.size() && found->server == wanted ? found : nullptr;
+    std::uint8_t& hint =
+        node.found_at[(server.node.value + 7U * server.channel) % node.found_at.size()];
+    if (hint < dialed.size() && dialed[hint].server == wanted)
+        return &dialed[hint];
+    std::size_t const at = partition_point(
+        dialed.data(), dialed.size(), [=](Dialed const& entry) { return entry.server < wanted; });
+    hint = static_cast<std::uint8_t>(at);
+    return at < dialed.size() && dialed[at].server == wanted ? &dialed[at] : nullptr;
 }
 
 inline std::uint32_t Network::find_request(NodeId server, RequestId const& request) const

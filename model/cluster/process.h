@@ -110,6 +110,10 @@ struct KafkaModel {
     {
         kafka::add_to(digest, message);
     }
+    static sim::SizeAndFingerprint measure(Message const& message)
+    {
+        return size_and_fingerprint(message);
+    }
     static char const* name_of(Message const& message) { return kafka::name_of(message); }
     static char const* timer_name(Timer timer) { return kafka::name_of(timer); }
     // A server begins with what its disk gives back. An application remembers what it did (which

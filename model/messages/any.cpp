@@ -29,48 +29,18 @@ static constexpr bool have_answers(sim::Kinds<Each...>)
 static_assert(have_answers(AllMessages{}));
 
 template <class One>
-static std::uint64_t fields_of(One const& message)
+static sim::SizeAndFingerprint fields_of(One const& message)
 {
     sim::Fingerprint fingerprint;
     fingerprint.add(sim::kind_id<One>);
     sim::add_to(fingerprint, message);
-    return fingerprint.word();
+    return {frame_bytes + sim::wire_size(message), fingerprint.word()};
 }
 
-// Nearly all messages of a run are these four: no call is made for their fields.
 template <class One>
-static constexpr bool is_frequent =
-    std::is_same_v<One, FetchRequest> || std::is_same_v<One, FetchResponse> ||
-    std::is_same_v<One, ProduceRequest> || std::is_same_v<One, ProduceResponse>;
-
-template <class One>
-[[gnu::flatten]] static std::uint64_t fields_of_frequent(One const& message)
+[[gnu::flatten]] static sim::SizeAndFingerprint fields_of_frequent(One const& message)
 {
     return fields_of(message);
-}
-
-template <class One>
-static std::uint64_t fingerprint_of(One const& message)
-{
-    if constexpr (is_frequent<One>)
-        return fields_of_frequent(message);
-    else
-        return fields_of(message);
-}
-
-template <class One>
-[[gnu::flatten]] static std::uint64_t size_of_frequent(One const& message)
-{
-    return sim::wire_size(message);
-}
-
-template <class One>
-static std::uint64_t size_of(One const& message)
-{
-    if constexpr (is_frequent<One>)
-        return size_of_frequent(message);
-    else
-        return sim::wire_size(message);
 }
 
 sim::Kind const& Message::kind(std::uint32_t id) { return AllMessages::find(id); }
@@ -82,12 +52,26 @@ char const* name_of(Message const& message)
 
 std::uint64_t wire_size(Message const& message)
 {
-    return frame_bytes + visit([](auto const& m) { return size_of(m); }, message);
+    return frame_bytes + visit([](auto const& m) { return sim::wire_size(m); }, message);
 }
 
 void add_to(sim::Digest& digest, Message const& message)
 {
-    digest.add(visit([](auto const& m) { return fingerprint_of(m); }, message));
+    digest.add(size_and_fingerprint(message).fingerprint);
+}
+
+sim::SizeAndFingerprint size_and_fingerprint(Message const& message)
+{
+    // Nearly all messages of a run are these four: no call is made for their fields.
+    if (auto const* const fetch = get_if<FetchRequest>(&message))
+        return fields_of_frequent(*fetch);
+    if (auto const* const fetched = get_if<FetchResponse>(&message))
+        return fields_of_frequent(*fetched);
+    if (auto const* const produce = get_if<ProduceRequest>(&message))
+        return fields_of_frequent(*produce);
+    if (auto const* const produced = get_if<ProduceResponse>(&message))
+        return fields_of_frequent(*produced);
+    return visit([](auto const& m) { return fields_of(m); }, message);
 }
 
 }  // namespace odradek::kafka
