@@ -35,11 +35,12 @@ bool same_content(Blob const& a, Blob const& b)
 
 // -- Changes --------------------------------------------------------------------------------------
 
-void CachedFile::append(Ref<Blob> blob)
+void CachedFile::append(Ref<Blob> blob, ReadBack read_back)
 {
     std::uint64_t const bytes = blob->size();
     may_be_torn_ = may_be_torn_ || blob->damage() != Damage::none;
-    extents_.push_back({std::move(blob), bytes}, changes_ - durable_);
+    extents_.push_back({std::move(blob), bytes},
+                       read_back == ReadBack::soon ? changes_ - durable_ : 0);
     size_ += bytes;
     ++changes_;
 }
@@ -49,7 +50,7 @@ void CachedFile::turn(Turn::Kind kind, std::size_t kept)
     LongList<Extent> removed = extents_.split(kept);
     size_ -= bytes_of(removed);
     turns_.push_back({kind, changes_, kept, std::move(removed), {}, false});
-    ++changes_;
+    appends_from_ = ++changes_;
 }
 
 void CachedFile::cut(std::size_t extents)
@@ -235,6 +236,17 @@ void CachedFile::turn_durable(std::size_t index, Backend* backend, FileName& nam
         backend->replace(name, content);
 }
 
+// The journal numbers anew what was before a turn (commit), so marks from then tell nothing.
+void CachedFile::skip_durable_to(Mark mark)
+{
+    if (mark.changes <= durable_ || mark.changes < appends_from_ || !turns_.empty() || trouble_ ||
+        may_be_torn_)
+        return;
+    durable_extents_ += static_cast<std::size_t>(mark.changes - durable_);
+    durable_ = mark.changes;
+    durable_bytes_ = durable_valid_ = mark.size;
+}
+
 void CachedFile::make_durable(std::uint64_t changes, Backend* backend, FileName name)
 {
     if (changes <= durable_)
@@ -406,7 +418,7 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
                                         FileName const& name)
 {
     if (durable_ == changes_ && flaws().empty()) {
-        changes_ = taken_ = aged_ = durable_ = 0;
+        changes_ = taken_ = aged_ = durable_ = appends_from_ = 0;
         return {durable_valid_, 0, 0};
     }
     LongList<Extent> const shown = extents_;
@@ -434,7 +446,7 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
     turns_.clear();
     trouble_ = {};
     size_ = durable_bytes_;
-    changes_ = taken_ = aged_ = durable_ = 0;
+    changes_ = taken_ = aged_ = durable_ = appends_from_ = 0;
     ENSURE(bytes_of(extents_) == size_, "what a power loss leaves is what is durable");
 
     Loss loss{durable_valid_, 0, 0};

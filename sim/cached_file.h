@@ -32,7 +32,9 @@ public:
     std::uint64_t changes() const { return changes_; }
 
     // -- Changes ----------------------------------------------------------------------------------
-    void append(Ref<Blob> blob);
+    // `soon`: the extent is looked at when it becomes durable, and better not put away before.
+    enum class ReadBack : std::uint8_t { soon, perhaps };
+    void append(Ref<Blob> blob, ReadBack read_back = ReadBack::soon);
     void cut(std::size_t extents);
     void replace(Ref<Blob> blob);
     void remove();
@@ -78,6 +80,16 @@ public:
     std::uint64_t written_back(std::uint64_t more = 0) const;
     // The first `changes` changes are durable. Tells the backend, if there is one.
     void make_durable(std::uint64_t changes, Backend* backend, FileName name);
+
+    // What a file was after a change; 0 changes: it is not known.
+    struct Mark {
+        std::uint64_t changes{0};
+        std::uint64_t size{0};
+    };
+    Mark mark() const { return {changes_, size_}; }
+    // As make_durable() up to there, without a backend and without a look at any extent. Does
+    // nothing unless all since then are appends of which nothing is torn or lost.
+    void skip_durable_to(Mark mark);
 
     // Turns over one bit of a durable extent. The page cache shows the damage too, unless it still
     // has what was written and hides it until power is lost.
@@ -148,20 +160,22 @@ private:
     std::string_view path_after(std::size_t index) const;
     void turn_durable(std::size_t index, Backend* backend, FileName& name);
 
-    std::string path_;
+    // What an append looks at comes first.
     LongList<Extent> extents_;
-    std::vector<Turn> turns_;  // Ascending, all from `durable_` on.
-    Rare<Trouble> trouble_;
     std::uint64_t size_{0};
     std::uint64_t changes_{0};
+    bool exists_{true};
+    bool may_be_torn_{false};
+    std::vector<Turn> turns_;  // Ascending, all from `durable_` on.
+    Rare<Trouble> trouble_;
+    std::uint64_t appends_from_{0};   // No change from this one on was a turn.
     std::uint64_t taken_{0};          // How many changes some flush has taken charge of.
     std::uint64_t aged_{0};           // How many are old enough to be written back.
     std::uint64_t durable_{0};        // How many are durable.
     std::size_t durable_extents_{0};  // How many extents the durable content has,
     std::uint64_t durable_bytes_{0};  // their bytes,
     std::uint64_t durable_valid_{0};  // and how many of these are what was written.
-    bool exists_{true};
-    bool may_be_torn_{false};
+    std::string path_;
 };
 
 }  // namespace odradek::sim

@@ -226,10 +226,12 @@ Actor Disk::actor(FileId id) const { return Actor{host_.value} << 32 | id.value;
 // After a change of the file: it ages from now on.
 void Disk::changed(Instant now, FileId id)
 {
-    if (!dirty_.empty() && dirty_.back().file == id && dirty_.back().written == now)
+    if (!dirty_.empty() && dirty_.back().file == id && dirty_.back().written == now) {
         ++dirty_.back().changes;
-    else
-        dirty_.push({now, id, 1});
+        dirty_.back().after = files_[id].mark();
+    } else {
+        dirty_.push({now, id, 1, files_[id].mark()});
+    }
 }
 
 // The last change of the file goes to the journal.
@@ -270,7 +272,7 @@ Completion Disk::append(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
     put_off_ = now;
     CachedFile& file = existing(id);
     std::uint64_t const before = file.size();
-    file.append(std::move(blob));
+    file.append(std::move(blob), CachedFile::ReadBack::perhaps);
     used_ += file.size() - before;
     changed(now, id);
     return {now + draw(chance, write_latency, actor(id), conditions_.write)};
@@ -287,7 +289,8 @@ Completion Disk::append_with_care(Instant now, Chance& chance, FileId id, Ref<Bl
     if (error == DiskError::none) {
         if (cache_)
             stands = cache_->write(now, id, file.size(), bytes, conditions_.bandwidth);
-        file.append(std::move(blob));
+        file.append(std::move(blob), backend_.get() != nullptr ? CachedFile::ReadBack::soon
+                                                               : CachedFile::ReadBack::perhaps);
         used_ += bytes;
         changed(now, id);
     } else if (error == DiskError::no_space && conditions_.short_writes &&
@@ -558,7 +561,10 @@ void Disk::settle_due(Instant now)
                 dirty_.pop();
                 continue;
             }
-            files_.change(id).age(dirty_.front().changes);
+            CachedFile& old = files_.change(id);
+            old.age(dirty_.front().changes);
+            if (backend_.get() == nullptr && old.written_back() == dirty_.front().after.changes)
+                old.skip_durable_to(dirty_.front().after);
             dirty_.pop();
         }
         CachedFile& file = files_.change(id);

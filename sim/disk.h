@@ -298,6 +298,7 @@ private:
         Instant written;
         FileId file;
         std::uint32_t changes;
+        CachedFile::Mark after{};
     };
     // Of the journal.
     struct Commit {

@@ -9,63 +9,55 @@
 #include "sim/cached_file.h"
 #include "sim/chunks.h"
 #include "sim/id.h"
+#include "sim/numbered.h"
 #include "sim/rare.h"
 
 namespace odradek::sim {
 
 class FileTable {
 public:
-    std::size_t size() const { return entries_.size(); }
+    std::size_t size() const { return files_.size(); }
     // An empty file; it has the next number.
-    void add(std::string path) { entries_.emplace_back(std::move(path)); }
+    void add(std::string path)
+    {
+        files_.add();
+        first_paths_.emplace_back(std::move(path));
+    }
 
     // In the page cache.
     std::string const& path(FileId id) const
     {
-        Entry const& entry = entries_[id.value];
-        return entry.file ? entry.file->path() : entry.first_path;
+        return is_untouched(id) ? first_paths_[id.value] : files_[id.value]->path();
     }
     std::string const& durable_path(FileId id) const
     {
-        Entry const& entry = entries_[id.value];
-        return entry.file ? entry.file->durable_path() : entry.first_path;
+        return is_untouched(id) ? first_paths_[id.value] : files_[id.value]->durable_path();
     }
 
     // It is as it was made: there, empty, and durably so.
-    bool is_untouched(FileId id) const { return !entries_[id.value].file; }
+    bool is_untouched(FileId id) const { return !files_[id.value]; }
     CachedFile const& operator[](FileId id) const
     {
-        Entry const& entry = entries_[id.value];
-        return entry.file ? *entry.file : untouched();
+        return is_untouched(id) ? untouched() : *files_[id.value];
     }
     // What was told of it before, by reference, does not hold afterwards.
-    CachedFile& change(FileId id)
-    {
-        Entry& entry = entries_[id.value];
-        return entry.file ? *entry.file : touch(entry);
-    }
+    CachedFile& change(FileId id) { return is_untouched(id) ? touch(id) : *files_[id.value]; }
 
 private:
-    struct Entry {
-        explicit Entry(std::string path) : first_path(std::move(path)) {}
-
-        Rare<CachedFile> file;
-        std::string first_path;  // Until there is a `file`, which takes it.
-    };
-
     [[gnu::noinline]] static CachedFile const& untouched()
     {
         static CachedFile const file;
         return file;
     }
-    [[gnu::noinline]] static CachedFile& touch(Entry& entry)
+    [[gnu::noinline]] CachedFile& touch(FileId id)
     {
-        CachedFile& file = entry.file.get();
-        file.path_ = std::move(entry.first_path);
+        CachedFile& file = files_[id.value].get();
+        file.path_ = std::move(first_paths_[id.value]);
         return file;
     }
 
-    Chunks<Entry> entries_;
+    Numbered<Rare<CachedFile>> files_;
+    Chunks<std::string> first_paths_;  // Until there is a file, which takes it.
 };
 
 }  // namespace odradek::sim

@@ -99,6 +99,30 @@ TEST_CASE("a disk over no backend does and keeps what one over a backend does")
     }
 }
 
+TEST_CASE("what a cut has taken away does not count as durable when its time to be written comes")
+{
+    auto const durable_sizes = [](Disk disk) {
+        Chance chance(1);
+        FileId const file = disk.open("log");
+        Instant now;
+        for (char const* const content : {"a", "bb", "cccc", "dddddddd"}) {
+            disk.append(now, chance, file, text(content));
+            now = now + 1_ms;
+        }
+        disk.truncate(now, chance, file, 3);
+        disk.flush(now, chance, disk.open("other"));  // The journal has the cut before the appends.
+        std::vector<std::uint64_t> sizes;
+        for (; now < Instant{} + 100_ms; now = now + 1_ms) {
+            disk.settle(now);
+            sizes.push_back(disk.durable_size(now, file));
+        }
+        return sizes;
+    };
+    std::vector<std::uint64_t> const sizes = durable_sizes(Disk(HostId{0}, quality(), nullptr));
+    CHECK(sizes == durable_sizes(Disk(HostId{0}, quality())));
+    CHECK(sizes.back() == 7);
+}
+
 TEST_CASE("a copy of a disk over no backend goes its own way")
 {
     Chance chance(1);
