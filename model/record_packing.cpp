@@ -130,12 +130,11 @@ void become_sequel(RecordBatch& batch, std::size_t times, sim::Unpacker& unpacke
         return;
     }
     std::vector<TimeRun>& runs = own_times(batch);
-    runs.clear();
-    runs.reserve(times);
+    runs.resize(times);
     std::int64_t const base_ms = batch.base_timestamp.ms();
-    while (runs.size() != times) {
+    for (TimeRun& run : runs) {
         auto const time = unpacker.plain<SequelTime>();
-        runs.push_back({time.offset_delta, base_ms + time.later_ms});
+        run = {time.offset_delta, base_ms + time.later_ms};
     }
 }
 

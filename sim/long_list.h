@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/emplace.h"
 #include "sim/ensure.h"
 #include "sim/numbered.h"
 #include "sim/older_items.h"
@@ -96,12 +97,13 @@ public:
     void push_back(T item, std::size_t needed = 0)
     {
         make_room(needed);
-        recent_.push_back(std::move(item));
-        ++recent_count_;
+        append(std::move(item));
     }
     T& insert(std::size_t index, T item)
     {
         make_room(0);
+        if (index == size())
+            return append(std::move(item));
         T& inserted = *recent_.insert(reopen(index), std::move(item));
         ++recent_count_;
         return inserted;
@@ -161,12 +163,22 @@ private:
     {
         return older_->at(index, changes);
     }
+    [[gnu::always_inline]] T& append(T&& item)
+    {
+        T& appended = emplace(recent_, std::move(item));
+        ++recent_count_;
+        // Hundreds of lists grow in turn: more than a processor follows by itself.
+        std::size_t const ahead = recent_count_ + 64 / sizeof(T);
+        __builtin_prefetch(recent_.data() + std::min(ahead, recent_.capacity()), 1);
+        return appended;
+    }
     void make_room(std::size_t needed)
     {
-        if (recent_count_ < (older_ ? 2 * older_->pack_size() : shelving.long_list))
+        if (recent_count_ < (older_ ? older_->pack_size() : shelving.long_list))
             return;
         std::size_t const pack = older_.get().pack_size();
-        std::size_t const left = std::clamp(needed, pack, 16 * pack);
+        // Few stay: the younger the others are, the more of them is still in a cache.
+        std::size_t const left = std::clamp(needed, pack / 8 + 1, 16 * pack);
         if (recent_.size() >= left + pack)
             put_older_away(left);
     }
@@ -174,7 +186,7 @@ private:
     {
         older_->take_from(recent_, left);
         count();
-        if (recent_.capacity() >= 4 * recent_.size())
+        if (recent_.capacity() >= 3 * (left + older_->pack_size()))
             recent_.shrink_to_fit();
     }
     // That item and all behind it are at hand.

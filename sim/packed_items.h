@@ -8,6 +8,7 @@
 #include <optional>
 #include <span>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 #include "sim/describe.h"
@@ -38,39 +39,51 @@ public:
     static PackedItems pack(std::span<T const> items, PackedItems const& like = {})
     {
         ItemPacker packer;
-        for (T const& item : items) {
-            packer.column_ = 0;
-            packer.field(item);
-        }
+        packer.add(items);
         return {packer.numbers_.finish(), PackedBlobs::of(packer.blobs_, like.blobs.get())};
     }
 
 private:
+    // Within an item. Not members, which every byte that is written might change.
+    struct Place {
+        char* byte;
+        std::size_t column;
+    };
+
     template <class T>
-    void field(T const& value)
+    [[gnu::flatten]] void add(std::span<T const> items)
+    {
+        for (T const& item : items) {
+            Place at{numbers_.room_for(columns_.size()), 0};
+            field(item, at);
+            numbers_.written_to(at.byte);
+        }
+    }
+    template <class T>
+    void field(T const& value, Place& at)
     {
         if constexpr (std::is_same_v<T, Extent>) {
             blobs_.push_back(value.blob.get());
-            numbers_.number(static_cast<std::int64_t>(value.blob->size() - value.valid));
+            field(value.blob->size() - value.valid, at);
         } else if constexpr (detail::is_ref<T>) {
             blobs_.push_back(value.get());
         } else if constexpr (Described<T>) {
-            describe_fields(value, [this](char const*, auto const& one) { field(one); });
+            describe_fields(value, [&](char const*, auto const& one) { field(one, at); });
         } else if constexpr (detail::is_id<T>) {
-            field(value.value);
+            field(value.value, at);
         } else if constexpr (std::is_same_v<T, Instant>) {
-            field(value.ns);
+            field(value.ns, at);
         } else {
-            std::int64_t& last = columns_[column_++];
-            numbers_.difference(static_cast<std::int64_t>(value), last);
-            last = static_cast<std::int64_t>(value);
+            auto const now = static_cast<std::int64_t>(value);
+            auto const last = static_cast<std::uint64_t>(std::exchange(columns_[at.column++], now));
+            at.byte = Packer::write(
+                at.byte, static_cast<std::int64_t>(static_cast<std::uint64_t>(now) - last));
         }
     }
 
     Packer numbers_;
     std::vector<Blob const*> blobs_;
     PackedColumns columns_{};
-    std::size_t column_{0};
 };
 
 class ItemUnpacker {
@@ -92,8 +105,8 @@ public:
     template <class T>
     void item(T& value)
     {
-        column_ = 0;
-        field(value);
+        std::size_t column = 0;
+        field(value, column);
     }
 
 private:
@@ -103,26 +116,28 @@ private:
         return blobs_->next();
     }
     template <class T>
-    void field(T& value)
+    void field(T& value, std::size_t& column)
     {
         if constexpr (std::is_same_v<T, Extent>) {
             value.blob = {};
             value.blob = Ref<Blob>(blob());
-            value.valid = value.blob->size() - static_cast<std::uint64_t>(numbers_.number());
+            std::uint64_t missing = 0;
+            field(missing, column);
+            value.valid = value.blob->size() - missing;
         } else if constexpr (detail::is_ref<T>) {
             value = {};
             value = T(static_cast<decltype(value.get())>(blob()));
         } else if constexpr (Described<T>) {
             // DESCRIBE shows fields as constant; these are not.
-            describe_fields(value, [this]<class Field>(char const*, Field const& one) {
-                field(const_cast<Field&>(one));
+            describe_fields(value, [&]<class Field>(char const*, Field const& one) {
+                field(const_cast<Field&>(one), column);
             });
         } else if constexpr (detail::is_id<T>) {
-            field(value.value);
+            field(value.value, column);
         } else if constexpr (std::is_same_v<T, Instant>) {
-            field(value.ns);
+            field(value.ns, column);
         } else {
-            std::int64_t& last = columns_[column_++];
+            std::int64_t& last = columns_[column++];
             last = numbers_.sum(last);
             value = static_cast<T>(last);
         }
@@ -131,7 +146,6 @@ private:
     Unpacker numbers_;
     std::optional<PackedBlobs::Reader> blobs_;
     PackedColumns columns_{};
-    std::size_t column_{0};
 };
 
 }  // namespace odradek::sim

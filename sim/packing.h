@@ -36,15 +36,22 @@ class Packer {
 public:
     [[gnu::always_inline]] void number(std::int64_t value)
     {
-        if (used_ + packed_number::room > bytes_.size())
+        written_to(write(room_for(1), value));
+    }
+    // The same in three steps, for several: where so many are written, each behind the one before.
+    [[gnu::always_inline]] char* room_for(std::size_t numbers)
+    {
+        while (used_ + numbers * packed_number::room > bytes_.size())
             grow();
+        return bytes_.data() + used_;
+    }
+    [[gnu::always_inline]] static char* write(char* at, std::int64_t value)
+    {
         auto word =
             static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63);
-        std::size_t at = used_;
         if (word >> (8 - packed_number::count_bits) == 0) {  // As most fields are, item after item.
-            used_ = at + 1;
-            *(bytes_.data() + at) = static_cast<char>(word << packed_number::count_bits);
-            return;
+            *at = static_cast<char>(word << packed_number::count_bits);
+            return at + 1;
         }
         std::size_t further = packed_number::whole_word;
         if (word >> (8 * packed_number::whole_word - packed_number::count_bits) == 0) {
@@ -52,12 +59,13 @@ public:
             further = static_cast<std::size_t>(std::bit_width(word | 1) - 1) / 8;
             word |= further;
         } else {
-            bytes_[at++] = packed_number::whole_word;
+            *at++ = packed_number::whole_word;
         }
         word = packed_number::lowest_first(word);
-        std::memcpy(bytes_.data() + at, &word, sizeof word);
-        used_ = at + further + 1;
+        std::memcpy(at, &word, sizeof word);
+        return at + further + 1;
     }
+    void written_to(char const* end) { used_ = static_cast<std::size_t>(end - bytes_.data()); }
     [[gnu::always_inline]] void difference(std::int64_t value, std::int64_t before)
     {
         number(static_cast<std::int64_t>(static_cast<std::uint64_t>(value) -

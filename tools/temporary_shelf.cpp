@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <system_error>
 #include <utility>
 
@@ -25,6 +26,7 @@ constexpr std::size_t shelf_memory = std::size_t{4} << 20;
 // Nothing in a file is written twice; it is closed when no run needs any of it.
 constexpr std::uint64_t shelf_file_bytes = std::uint64_t{256} << 20;
 constexpr std::size_t not_worth_a_read = 256;
+constexpr std::size_t written_at_once = std::size_t{64} << 10;
 
 std::atomic<std::size_t> on_shelf_in_memory{0};
 
@@ -69,18 +71,27 @@ public:
             ::close(descriptor_);
     }
 
-    std::uint64_t size() const { return size_; }
-    bool append(std::string const& bytes)
+    // Where they begin. They are written together with those that follow; what cannot be written
+    // stays in memory, and no more is taken until it can.
+    std::optional<std::uint64_t> append(std::string const& bytes)
     {
-        if (descriptor_ < 0 || size_ + bytes.size() > room_ ||
-            ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(size_)) !=
-                static_cast<ssize_t>(bytes.size()))
-            return false;
-        size_ += bytes.size();
-        return true;
+        std::scoped_lock const lock(turn_);
+        std::uint64_t const from = written_ + unwritten_.size();
+        if (descriptor_ < 0 || from + bytes.size() > room_ ||
+            (unwritten_.size() >= written_at_once && !write()))
+            return std::nullopt;
+        unwritten_ += bytes;
+        return from;
+    }
+    bool is_full() const
+    {
+        std::scoped_lock const lock(turn_);
+        return written_ >= shelf_file_bytes;
     }
     std::string read(std::uint32_t from, std::uint32_t count) const
     {
+        if (std::scoped_lock const lock(turn_); from >= written_)
+            return unwritten_.substr(from - written_, count);
         std::string bytes(count, '\0');
         ssize_t got = 0;
         do
@@ -92,9 +103,21 @@ public:
     }
 
 private:
+    bool write()
+    {
+        if (::pwrite(descriptor_, unwritten_.data(), unwritten_.size(),
+                     static_cast<off_t>(written_)) != static_cast<ssize_t>(unwritten_.size()))
+            return false;
+        written_ += unwritten_.size();
+        unwritten_.clear();
+        return true;
+    }
+
+    mutable std::mutex turn_;  // Of the runs that share it.
     std::string path_;  // That it had.
     int descriptor_{-1};
-    std::uint64_t size_{0};
+    std::uint64_t written_{0};
+    std::string unwritten_;
     std::uint64_t room_{UINT32_MAX};
 };
 
@@ -126,14 +149,14 @@ sim::Ref<sim::ShelvedBytes> put_on_temporary_shelf(std::string const& bytes)
     static std::weak_ptr<ShelfFile> newest;
     std::scoped_lock const lock(turn);
     std::shared_ptr<ShelfFile> file = newest.lock();
-    if (!file || file->size() >= shelf_file_bytes) {
+    if (!file || file->is_full()) {
         file = std::make_shared<ShelfFile>();
         newest = file;
     }
-    std::uint64_t const from = file->size();
-    if (!file->append(bytes))
+    std::optional<std::uint64_t> const from = file->append(bytes);
+    if (!from)
         return {};
-    return sim::share<BytesInFile>(std::move(file), from, bytes.size());
+    return sim::share<BytesInFile>(std::move(file), *from, bytes.size());
 }
 
 }  // namespace odradek::cli
