@@ -198,6 +198,7 @@ check_tests = files(
   'model/check/laws_test.cpp',
   'model/check/ledger_test.cpp',
   'model/check/metadata_test.cpp',
+  'model/check/offset_ranges_test.cpp',
   'model/check/polls_test.cpp',
   'model/check/quorum_test.cpp',
   'model/check/quota_laws_test.cpp',

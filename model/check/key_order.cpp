@@ -8,9 +8,22 @@
 #include "model/check/fates.h"
 #include "model/observations/controller.h"
 #include "model/observations/groups.h"
-#include "sim/partition_point.h"
 
 namespace odradek::kafka::check {
+
+bool KeyOrderLaws::FirstKeys::stays(std::uint32_t client, std::uint64_t key, std::int32_t partition)
+{
+    constexpr std::size_t watched = 1024;
+    std::uint16_t& last = last_[(key + std::uint64_t{101} * client) % last_.size()];
+    for (std::size_t at = last; at != 0; at = sent_[at - 1].before)
+        if (SentTo const& known = sent_[at - 1]; known.key == key && known.client == client)
+            return known.partition == partition;
+    if (sent_.size() < watched) {
+        sent_.push_back({key, client, partition, last});
+        last = static_cast<std::uint16_t>(sent_.size());
+    }
+    return true;
+}
 
 void KeyOrderLaws::see(Fact const& fact)
 {
@@ -28,21 +41,10 @@ void KeyOrderLaws::see(Fact const& fact)
         add(given->to.value);
         known.all.add(given->from.value, given->to.value);
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
-        constexpr std::size_t watched = 1024;
         std::optional<std::uint64_t> const key = sent->batch->key(0);
-        if (!key)
-            return;
-        auto& keys = sent_to_[sent->partition.topic];
-        std::pair const who{sent->client, *key};
-        auto const known = keys.begin() + static_cast<std::ptrdiff_t>(sim::partition_point(
-                                              keys.data(), keys.size(),
-                                              [&](SentTo const& one) { return one.who < who; }));
-        if (known == keys.end() || known->who != who) {
-            if (keys.size() < watched)
-                keys.insert(known, {who, sent->partition.partition});
-        } else if (known->partition != sent->partition.partition) {
+        if (key &&
+            !sent_to_[sent->partition.topic].stays(sent->client, *key, sent->partition.partition))
             spread_.insert(sent->partition.topic);
-        }
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         polls_.join(assigned->client, assigned->group);
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {

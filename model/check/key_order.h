@@ -4,6 +4,7 @@
 // Judged when a scenario asks for it; else it is only told.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -49,14 +50,25 @@ private:
     void judge(ReaderName const& reader, Polls const& polls, ByKey const& keys, Names const& names,
                Verdicts& verdicts) const;
 
-    struct SentTo {
-        std::pair<std::uint32_t, std::uint64_t> who;  // Producer and key.
-        std::int32_t partition{0};
+    // Where the first keys went that were sent to a topic.
+    class FirstKeys {
+    public:
+        // False: that producer has sent it to another partition before.
+        bool stays(std::uint32_t client, std::uint64_t key, std::int32_t partition);
+
+    private:
+        struct SentTo {
+            std::uint64_t key{0};
+            std::uint32_t client{0};
+            std::int32_t partition{0};
+            std::uint16_t before{0};  // The one before it with the same hash, counted from 1.
+        };
+        std::vector<SentTo> sent_;
+        std::array<std::uint16_t, 512> last_{};  // By hash, counted from 1.
     };
 
     Readers<Polls> polls_;
-    // Of topics: where the first keys that were sent there went; by who.
-    std::map<TopicId, std::vector<SentTo>> sent_to_;
+    std::map<TopicId, FirstKeys> sent_to_;
     std::set<TopicId> spread_;  // A key went to several partitions there, or will.
     std::map<TopicId, std::int32_t> partitions_;
 };

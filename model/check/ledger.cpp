@@ -50,18 +50,15 @@ bool same_batch(RecordBatch const& a, RecordBatch const& b)
 
 Mirror& PartitionLedger::mirror(BrokerId broker)
 {
-    // Ids mostly follow each other.
-    auto const place = static_cast<std::size_t>(
-        mirrors.empty() ? 0 : std::max(broker.value - mirrors.front().broker.value, 0));
+    // They are few, and counted without a guess.
+    std::size_t place = 0;
+    for (Mirror const& known : mirrors)
+        place += known.broker < broker ? 1U : 0U;
     if (place < mirrors.size() && mirrors[place].broker == broker)
         return mirrors[place];
-    auto const at = std::lower_bound(mirrors.begin(), mirrors.end(), broker,
-                                     [](Mirror const& m, BrokerId b) { return m.broker < b; });
-    if (at != mirrors.end() && at->broker == broker)
-        return *at;
     Mirror made;
     made.broker = broker;
-    return *mirrors.insert(at, std::move(made));
+    return *mirrors.insert(mirrors.begin() + static_cast<std::ptrdiff_t>(place), std::move(made));
 }
 
 bool PartitionLedger::led_later(Epoch epoch) const

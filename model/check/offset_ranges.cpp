@@ -9,6 +9,30 @@ std::int64_t OffsetRanges::add(std::int64_t from, std::int64_t to)
 {
     if (from >= to)
         return 0;
+    if (to < last_begin_)
+        return merge(from, to);
+    if (from >= last_begin_ && from <= last_end_) {
+        std::int64_t const met = std::min(last_end_, to) - from;
+        last_end_ = std::max(last_end_, to);
+        return met;
+    }
+    if (last_begin_ != last_end_)
+        ranges_.emplace_hint(ranges_.end(), last_begin_, last_end_);
+    if (from > last_end_) {
+        last_begin_ = from;
+        last_end_ = to;
+        return 0;
+    }
+    std::int64_t const met = merge(from, to);
+    auto const last = ranges_.extract(std::prev(ranges_.end()));
+    last_begin_ = last.key();
+    last_end_ = last.mapped();
+    return met;
+}
+
+// The same, of `ranges_` alone.
+std::int64_t OffsetRanges::merge(std::int64_t from, std::int64_t to)
+{
     std::int64_t met = 0;
     std::int64_t const begin = from;
     std::int64_t const end = to;
@@ -41,6 +65,8 @@ std::int64_t OffsetRanges::count(std::int64_t from, std::int64_t to) const
 
 std::int64_t OffsetRanges::end_from(std::int64_t from) const
 {
+    if (from >= last_begin_)
+        return std::max(from, last_end_);
     auto const at = ranges_.upper_bound(from);
     return at != ranges_.begin() ? std::max(from, std::prev(at)->second) : from;
 }

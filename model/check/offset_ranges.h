@@ -20,20 +20,29 @@ public:
     template <class Visit>
     void for_each(std::int64_t from, std::int64_t to, Visit&& visit) const
     {
-        auto at = ranges_.upper_bound(from);
-        if (at != ranges_.begin())
-            --at;
-        for (; at != ranges_.end() && at->first < to; ++at)
-            if (std::int64_t const begin = std::max(at->first, from),
-                end = std::min(at->second, to);
-                begin < end)
-                visit(begin, end);
+        auto const cut = [&](std::int64_t begin, std::int64_t end) {
+            if (std::max(begin, from) < std::min(end, to))
+                visit(std::max(begin, from), std::min(end, to));
+        };
+        if (from < last_begin_) {
+            auto at = ranges_.upper_bound(from);
+            if (at != ranges_.begin())
+                --at;
+            for (; at != ranges_.end() && at->first < to; ++at)
+                cut(at->first, at->second);
+        }
+        cut(last_begin_, last_end_);
     }
     // The first offset from there on that is not in it.
     std::int64_t end_from(std::int64_t from) const;
 
 private:
-    std::map<std::int64_t, std::int64_t> ranges_;
+    std::int64_t merge(std::int64_t from, std::int64_t to);
+
+    // Who reads on only makes the last one longer.
+    std::int64_t last_begin_{INT64_MIN};
+    std::int64_t last_end_{INT64_MIN};
+    std::map<std::int64_t, std::int64_t> ranges_;  // Before it.
 };
 
 // Adds the offsets of its records, of those from `from` on and before `to`: a marker has none, and

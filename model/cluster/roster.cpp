@@ -22,6 +22,9 @@ void Roster::add_server(NodeId node, std::initializer_list<Role> roles)
     servers_.push_back(node);
     for (Role const role : roles)
         by_role_[static_cast<std::size_t>(role)].push_back(node);
+    in_quorum_.assign(quorum().empty() ? 0 : quorum().back().value + std::size_t{1}, 0);
+    for (NodeId const member : quorum())
+        in_quorum_[member.value] = 1;
 }
 
 void Roster::add_client(Client const& client)
@@ -31,8 +34,6 @@ void Roster::add_client(Client const& client)
 }
 
 bool Roster::is_server(NodeId node) const { return index_among(node, servers_).has_value(); }
-
-bool Roster::is_in_quorum(NodeId node) const { return index_among(node, quorum()).has_value(); }
 
 std::optional<std::int32_t> Roster::number_of(Role role, NodeId node) const
 {

@@ -54,7 +54,10 @@ public:
 
     bool is_server(NodeId node) const;
     bool is_broker(NodeId node) const { return broker_id(node) != no_broker; }
-    bool is_in_quorum(NodeId node) const;
+    bool is_in_quorum(NodeId node) const
+    {
+        return node.value < in_quorum_.size() && in_quorum_[node.value] != 0;
+    }
     // Its place among those of that role; nothing for others.
     std::optional<std::int32_t> number_of(Role role, NodeId node) const;
     // By Kafka's id; nothing when there is no such broker.
@@ -76,6 +79,7 @@ private:
     BrokerId first_broker_;
     std::vector<NodeId> servers_;
     std::array<std::vector<NodeId>, 3> by_role_;
+    std::vector<std::uint8_t> in_quorum_;  // By node: it is asked after every event.
     std::vector<NodeId> clients_;
     std::vector<Client> plans_;
     NodeId admin_;
