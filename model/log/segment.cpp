@@ -359,7 +359,7 @@ BatchRef LogSegment::as_read(sim::Disk const& disk, std::size_t index, BatchRef 
 
 std::size_t LogSegment::index_of(Offset offset) const
 {
-    if (offset >= end())
+    if ((empty() || offset > batches_.back().base) && offset >= end())
         return batches_.size();
     auto const& entries = offsets_.entries();
     std::int64_t const relative = offset.value - base_.value;

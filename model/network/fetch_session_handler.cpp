@@ -8,6 +8,11 @@ namespace odradek::kafka {
 
 std::vector<FetchPartition>::iterator FetchSessionHandler::place_of(TopicPartition partition)
 {
+    std::uint8_t& hint =
+        found_at_[(static_cast<std::uint32_t>(partition.partition) + 37U * partition.topic.value) %
+                  found_at_.size()];
+    if (hint < asked_.size() && asked_[hint].partition == partition)
+        return asked_.begin() + hint;
     // Asked in ascending order, as whole sessions mostly are, the place is the next.
     if (next_ < asked_.size() && asked_[next_].partition == partition)
         return asked_.begin() + static_cast<std::ptrdiff_t>(next_);
@@ -15,6 +20,7 @@ std::vector<FetchPartition>::iterator FetchSessionHandler::place_of(TopicPartiti
         sim::partition_point(asked_.data(), asked_.size(), [&](FetchPartition const& known) {
             return in_one_word(known.partition) < in_one_word(partition);
         });
+    hint = static_cast<std::uint8_t>(place);
     return asked_.begin() + static_cast<std::ptrdiff_t>(place);
 }
 
@@ -50,6 +56,8 @@ void FetchSessionHandler::ask(FetchRequest& request, FetchPartition const& wante
     }
     content_ += session_fingerprint(wanted);
     request.session_content.sum = content_;
+    if (request.partitions.empty())
+        request.partitions.reserve(1);  // Without the general way to grow.
     request.partitions.push_back(wanted);
 }
 

@@ -4,6 +4,7 @@
 // Source: org.apache.kafka.clients.FetchSessionHandler, FetchMetadata.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -49,6 +50,8 @@ private:
     std::int32_t session_{no_fetch_session};
     std::int32_t epoch_{initial_session_epoch};  // Of the next request.
     std::vector<FetchPartition> asked_;          // By partition.
+    // By a hash of the partition: where in it that was found last. Only a hint.
+    mutable std::array<std::uint8_t, 64> found_at_{};
     std::size_t next_{0};                        // In it: behind what was asked for last.
     std::uint64_t content_{0};                   // Sum of their fingerprints.
 };

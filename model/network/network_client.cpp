@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/words/connection.h"
+#include "sim/emplace.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -113,7 +114,7 @@ void NetworkClient::await(Env const& env, Request const& request, Out& out)
     ENSURE(connection != nullptr && connection->state == State::open,
            "a request is sent over an open connection");
     own_timeouts_ = own_timeouts_ || request.timeout != Duration{};
-    connection->requests.push_back(request);
+    sim::emplace(connection->requests, request);
     connection->last_used = env.now;
     ++in_flight_;
     arm(env, deadline_of(env, *connection), out);

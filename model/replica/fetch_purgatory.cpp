@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/emplace.h"
+
 namespace odradek::kafka {
 
 void FetchPurgatory::add(Env const& env, RequestId request, FetchRequest const& fetch,
@@ -71,8 +73,8 @@ bool FetchPurgatory::enough(Waiting const& delayed, std::uint32_t changed,
 void FetchPurgatory::take(WaitId id, std::vector<Ready>& ready)
 {
     Waiting& delayed = waiting_[id];
-    ready.push_back(
-        {delayed.request, std::move(delayed.fetch), delayed.in.session, delayed.in.full, false});
+    sim::emplace(ready, Ready{delayed.request, std::move(delayed.fetch), delayed.in.session,
+                              delayed.in.full, false});
     waiting_.remove(id);
     deadlines_.drop_gone(waiting_);
 }

@@ -79,7 +79,8 @@ Error FetchSessions::resume(Env const& env, FetchRequest const& request, Partiti
         }
         SessionPartition& part = session.parts[watch->part];
         settle(env, index, part, partitions);
-        session.content += session_fingerprint(cached) - session_fingerprint(part.asked);
+        std::uint64_t const fingerprint = session_fingerprint(cached);
+        session.content += fingerprint - std::exchange(part.fingerprint, fingerprint);
         part.asked = cached;
         keep(index, watch->part);
     }
@@ -199,7 +200,8 @@ void FetchSessions::put(Index index, FetchPartition const& asked, PartitionTable
     made.slot = partitions.slot_of(asked.partition);
     made.turn = ++session.turns;
     made.in_use = true;
-    session.content += session_fingerprint(asked);
+    made.fingerprint = session_fingerprint(asked);
+    session.content += made.fingerprint;
     ++session.size;
     watches_of(made.slot).push_back({index, part});
     keep(index, part);
@@ -213,7 +215,7 @@ void FetchSessions::drop(Env const& env, Index index, std::uint32_t part,
     settle(env, index, gone, partitions);
     std::erase_if(watches_of(gone.slot),
                   [&](Watch const& watch) { return watch.session == index && watch.part == part; });
-    session.content -= session_fingerprint(gone.asked);
+    session.content -= gone.fingerprint;
     --session.size;
     gone.in_use = false;
     session.free.push_back(part);
@@ -239,10 +241,13 @@ void FetchSessions::take_attention(Index index, std::vector<std::uint32_t>& take
             taken.push_back(number);
     }
     session.attention.clear();
-    if (taken.size() > 1)
-        std::sort(taken.begin(), taken.end(), [&](std::uint32_t a, std::uint32_t b) {
-            return session.parts[a].turn < session.parts[b].turn;
-        });
+    auto const earlier = [&](std::uint32_t a, std::uint32_t b) {
+        return session.parts[a].turn < session.parts[b].turn;
+    };
+    if (taken.size() > 2)
+        std::sort(taken.begin(), taken.end(), earlier);
+    else if (taken.size() == 2 && earlier(taken[1], taken[0]))
+        std::swap(taken[0], taken[1]);
 }
 
 void FetchSessions::rest(Index index, std::uint32_t part, PartitionTable& partitions)
@@ -255,11 +260,14 @@ void FetchSessions::rest(Index index, std::uint32_t part, PartitionTable& partit
     RemoteReplica* const remote = role->find(session.replica);
     ENSURE(remote != nullptr, "a follower that rests is a replica");
     remote->credited_by = index;
+    sessions_[index].parts[part].credits = true;
 }
 
-void FetchSessions::settle(Env const& env, Index index, SessionPartition const& part,
+void FetchSessions::settle(Env const& env, Index index, SessionPartition& part,
                            PartitionTable& partitions)
 {
+    if (!std::exchange(part.credits, false))
+        return;
     FetchSession const& session = sessions_[index];
     Partition* const partition =
         part.slot != PartitionTable::none ? partitions.at(part.slot) : nullptr;

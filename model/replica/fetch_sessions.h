@@ -27,12 +27,14 @@ namespace odradek::kafka {
 
 struct SessionPartition {
     FetchPartition asked;
+    std::uint64_t fingerprint{0};  // Of that.
     std::uint32_t slot{PartitionTable::none};
     Offset told_high_watermark{no_offset};
     Offset told_log_start{no_offset};
     std::uint64_t turn{0};  // Who got records goes to the end of the queue.
     bool in_use{false};
     bool attended{false};  // In the session's attention; else quiet.
+    bool credits{false};   // It has rested since it was last settled.
 };
 
 struct FetchSession {
@@ -143,8 +145,7 @@ private:
     std::vector<Watch>& watches_of(std::uint32_t slot);
     Watch const* find(Index index, TopicPartition partition,
                       PartitionTable const& partitions) const;
-    void settle(Env const& env, Index index, SessionPartition const& part,
-                PartitionTable& partitions);
+    void settle(Env const& env, Index index, SessionPartition& part, PartitionTable& partitions);
 
     std::size_t slots_;   // max.incremental.fetch.session.cache.slots
     bool caches_epochs_;  // KAFKA-9338

@@ -25,6 +25,8 @@ void LogCheckpoints::write(Written& before, LogDirs const& dirs, PartitionTable 
         Log const* log;
     };
     std::vector<std::vector<Line>> of_directory(dirs.all().size());
+    for (std::vector<Line>& lines : of_directory)
+        lines.reserve(partitions.size() / of_directory.size());
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
         if (Partition const* const partition = partitions.at(slot))
             if (std::optional<Offset> const offset = offset_of(*partition))

@@ -6,6 +6,7 @@ namespace odradek::kafka {
 
 void SlotIndex::set(TopicPartition partition, std::uint32_t slot)
 {
+    last_ = {};
     std::uint64_t const key = in_one_word(partition);
     if (entries_[place_of(key)].key == unused && ++used_ * 2 > entries_.size())
         for (Entry const& entry : std::exchange(entries_, std::vector<Entry>(entries_.size() * 2)))

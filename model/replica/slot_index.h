@@ -16,7 +16,10 @@ public:
 
     std::uint32_t find(TopicPartition partition) const
     {
-        return entries_[place_of(in_one_word(partition))].slot;
+        // An event asks for the same one several times.
+        if (std::uint64_t const key = in_one_word(partition); key != last_.key)
+            last_ = {key, entries_[place_of(key)].slot};
+        return last_.slot;
     }
     // `none`: it is in no slot any more.
     void set(TopicPartition partition, std::uint32_t slot);
@@ -40,6 +43,7 @@ private:
 
     // Open addressing, a power of two, at most half full; looked up in, never walked in order.
     std::vector<Entry> entries_ = std::vector<Entry>(16);
+    mutable Entry last_;
     std::size_t used_{0};
 };
 

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "model/out.h"
+#include "sim/emplace.h"
+#include "sim/numbered.h"
 
 namespace odradek::kafka {
 
@@ -28,8 +30,8 @@ public:
     {
         ++size_;
         if (free_.empty()) {
-            entries_.emplace_back();
-            return {static_cast<std::uint32_t>(entries_.size() - 1), entries_.back().generation};
+            entries_.add();
+            return {static_cast<std::uint32_t>(entries_.size() - 1), 0};
         }
         std::uint32_t const index = free_.back();
         free_.pop_back();
@@ -52,10 +54,10 @@ public:
 
 private:
     struct Entry {
-        T value{};
         std::uint32_t generation{0};
+        T value{};
     };
-    std::vector<Entry> entries_;
+    sim::Numbered<Entry> entries_;
     std::vector<std::uint32_t> free_;
     std::size_t size_{0};
 };
@@ -64,15 +66,14 @@ private:
 template <class T, auto Key>
 class SortedFifo {
 public:
-    bool empty() const { return first_ == items_.size(); }
+    bool empty() const { return items_.empty(); }  // The last one out clears them.
     T const& front() const { return items_[first_]; }
     void add(T item)
     {
-        auto const begin = items_.begin() + static_cast<std::ptrdiff_t>(first_);
-        auto place = items_.end();
-        while (place != begin && item.*Key < (*std::prev(place)).*Key)
-            --place;
-        items_.insert(place, std::move(item));
+        if (empty() || !(item.*Key < items_.back().*Key))
+            sim::emplace(items_, std::move(item));
+        else
+            insert(std::move(item));
     }
     void pop()
     {
@@ -86,6 +87,15 @@ public:
     }
 
 private:
+    void insert(T item)
+    {
+        auto const begin = items_.begin() + static_cast<std::ptrdiff_t>(first_);
+        auto place = items_.end();
+        while (place != begin && item.*Key < (*std::prev(place)).*Key)
+            --place;
+        items_.insert(place, std::move(item));
+    }
+
     std::vector<T> items_;
     std::size_t first_{0};  // Those before it have been taken out.
 };

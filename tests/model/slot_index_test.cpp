@@ -32,4 +32,15 @@ TEST_CASE("a partition is found in the slot that it was put into last, however m
         REQUIRE(index.find(partition) == slot);
 }
 
+TEST_CASE("a partition that was just looked for is found where it has gone since")
+{
+    SlotIndex index;
+    TopicPartition const orders{TopicId{1}, 0};
+    CHECK(index.find(orders) == SlotIndex::none);
+    index.set(orders, 4);
+    CHECK(index.find(orders) == 4);
+    index.set(orders, SlotIndex::none);
+    CHECK(index.find(orders) == SlotIndex::none);
+}
+
 }  // namespace odradek::tests::slot_index_test
