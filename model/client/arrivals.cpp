@@ -178,7 +178,10 @@ Duration Arrivals::scaled_gap(std::uint64_t gap) const
     if (!rate_)
         return {};
     Wide const product = static_cast<Wide>(gap) * rate_->per.ns;
-    return {static_cast<std::int64_t>(product / unit_mean / rate_->events)};
+    Wide const of_all = product / unit_mean;
+    // A wide division is a call.
+    return {of_all <= INT64_MAX ? static_cast<std::int64_t>(of_all) / rate_->events
+                                : static_cast<std::int64_t>(of_all / rate_->events)};
 }
 
 std::uint64_t Arrivals::draw_gap(Env const& env)
@@ -250,6 +253,12 @@ bool Arrivals::peek(Env const& env, std::size_t ahead, Record& record)
     record.topic = topics_ == 1 ? 0 : static_cast<std::uint32_t>(number % topics_);
     record.key_hash = draws_ ? drawn_[ahead].key_hash : -1;
     record.key = draws_ ? drawn_[ahead].key : 0;
+    if (alike_ && measured_.own_bytes != 0) {
+        record.value_bytes = measured_.value_bytes;
+        record.own_bytes = measured_.own_bytes;
+        record.batch_bound = measured_.batch_bound;
+        return true;
+    }
     record.value_bytes = shape_->value_bytes(number);
     measure(record);
     return true;

@@ -137,6 +137,11 @@ public:
     {
         return shape_ && (!drawn_.empty() || (!draws_ && !draws_gaps())) && due(0) > time;
     }
+    // The record at that place has no draws yet, or is not due before then.
+    bool is_out_of_sight(std::size_t ahead, Instant horizon) const
+    {
+        return draws_ && (ahead >= drawn_.size() || due(ahead) >= horizon);
+    }
     // So many from the next one on have their draws.
     std::size_t drawn() const { return drawn_.size(); }
     // All records are of one topic and one size; known once a record was looked at.

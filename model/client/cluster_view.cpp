@@ -177,11 +177,10 @@ ClusterView::Topic const* ClusterView::successor(TopicId id) const
 
 ClusterView::Partition const& ClusterView::partition(TopicPartition partition) const
 {
-    static Partition const unknown;
     Topic const* known = topic(partition.topic);
     auto const index = static_cast<std::size_t>(partition.partition);
     return known != nullptr && index < known->partitions.size() ? known->partitions[index]
-                                                                : unknown;
+                                                                : unknown_;
 }
 
 NodeId const* ClusterView::leader_node(TopicPartition which) const

@@ -98,6 +98,7 @@ private:
     std::vector<MetadataBroker> brokers_;  // By broker id, ascending.
     std::vector<NodeId> nodes_;
     std::vector<Topic> topics_;  // In the order first heard of.
+    Partition unknown_;
     bool keeps_replicas_{false};
     std::uint32_t changes_{0};
 };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/partition_point.h"
+
 namespace odradek::kafka {
 
 static FetchRequest request_of(ConsumerConfig const& config)
@@ -19,9 +21,11 @@ static FetchRequest request_of(ConsumerConfig const& config)
 template <class Visit>
 static void go_around(ReadReplicas::Places places, Positions::Place first, Visit visit)
 {
-    auto const middle = std::lower_bound(places.begin(), places.end(), first);
-    if (std::find_if_not(middle, places.end(), visit) == places.end())
-        static_cast<void>(std::find_if_not(places.begin(), middle, visit));
+    std::size_t at = sim::partition_point(places.data(), places.size(),
+                                          [first](Positions::Place one) { return one < first; });
+    for (std::size_t left = places.size(); left != 0; --left, ++at)
+        if (!visit(places[at < places.size() ? at : at - places.size()]))
+            return;
 }
 
 void FetchRequestManager::forget()
@@ -44,10 +48,13 @@ FetchSessionHandler& FetchRequestManager::session_of(NodeId node)
 // gave was not taken yet.
 void FetchRequestManager::find_buffered(ReaderTurn const& at)
 {
-    std::vector<NodeId>& busy = round_.busy;
-    busy.clear();
-    at.requests.for_each<asked::Fetch>(
-        [&](asked::Fetch const& fetch) { busy.push_back(fetch.node); });
+    ++round_.number;
+    auto const set_busy = [&](NodeId node) {
+        if (round_.busy_in.size() <= node.value)
+            round_.busy_in.resize(node.value + std::size_t{1});
+        round_.busy_in[node.value] = round_.number;
+    };
+    at.requests.for_each<asked::Fetch>([&](asked::Fetch const& fetch) { set_busy(fetch.node); });
     round_.buffered.clear();
     for (Fetched const& fetched : buffer_) {
         AssignedPartition const* const mine = at.positions.find(fetched.partition);
@@ -56,10 +63,9 @@ void FetchRequestManager::find_buffered(ReaderTurn const& at)
         round_.buffered.push_back(at.positions.place_of(*mine));
         if (awaits_buffered_ && mine->fetchable())
             if (NodeId const* const node = ReadReplicas::select(at, *mine))
-                busy.push_back(*node);
+                set_busy(*node);
     }
     std::sort(round_.buffered.begin(), round_.buffered.end());
-    std::sort(busy.begin(), busy.end());
 }
 
 bool FetchRequestManager::is_buffered(Positions::Place place) const
@@ -91,7 +97,8 @@ void FetchRequestManager::find_targets(ReaderTurn const& at, Positions::Place fi
     round_.targets.clear();
     for (std::size_t target = 0; target < replicas_.all().size(); ++target) {
         ReadReplicas::Replica const& replica = replicas_.all()[target];
-        if (std::binary_search(round_.busy.begin(), round_.busy.end(), replica.node))
+        if (replica.node.value < round_.busy_in.size() &&
+            round_.busy_in[replica.node.value] == round_.number)
             continue;
         go_around(replica.places, first, [&](Positions::Place const place) {
             if (is_buffered(place))
@@ -101,7 +108,8 @@ void FetchRequestManager::find_targets(ReaderTurn const& at, Positions::Place fi
             return false;
         });
     }
-    std::sort(round_.targets.begin(), round_.targets.end());
+    if (round_.targets.size() > 1)
+        std::sort(round_.targets.begin(), round_.targets.end());
 }
 
 void FetchRequestManager::send_fetch(ReaderTurn const& at, ReadReplicas::Replica& replica,

@@ -70,7 +70,9 @@ private:
     };
     // What send_fetches() writes on; kept, so that a round allocates nothing.
     struct Round {
-        std::vector<NodeId> busy;                // Not to be asked now; ascending.
+        std::uint64_t number{0};
+        std::vector<std::uint64_t>
+            busy_in;  // By node: the last round in which it was not to be asked.
         std::vector<Positions::Place> buffered;  // Something of them waits for a poll; ascending.
         // Behind how many partitions the first one of a replica comes, and which replica.
         std::vector<std::pair<std::size_t, std::size_t>> targets;

@@ -351,7 +351,8 @@ Instant LookAhead::next_change(Now const& now, Instant horizon)
                 return waits();
         }
         ++to_;
-        pass_joining(now, horizon, record, queue_of_alike);
+        if (!now.arrivals.is_out_of_sight(to_ - next, horizon))
+            pass_joining(now, horizon, record, queue_of_alike);
     }
     return uneventful(due_);
 }

@@ -60,11 +60,27 @@ Sender::Sender(std::uint32_t client, ProducerConfig const& config,
     sequences_.set_transactional(true);
 }
 
+Sender::Leader const& Sender::leader_of(Accumulator::Queue const& queue) const
+{
+    auto const number = static_cast<std::size_t>(&queue - accumulator_.queues().data());
+    while (leaders_.size() <= number)
+        leaders_.add();
+    Leader& leader = leaders_[number];
+    ClusterView const& view = metadata_.view();
+    if (std::uint32_t const changes = view.changes() + accumulator_.learnt();
+        leader.known != changes) {
+        NodeId const* const node = view.leader_node(queue.partition);
+        leader = {view.partition(queue.partition).leader_epoch,
+                  node != nullptr ? std::optional(*node) : std::nullopt, changes};
+    }
+    return leader;
+}
+
 bool Sender::reachable(Env const& env, Accumulator::Queue const& queue) const
 {
     if (queue.muted)
         return false;
-    NodeId const* const leader = metadata_.view().leader_node(queue.partition);
+    std::optional<NodeId> const leader = leader_of(queue).node;
     return leader &&
            (notes_waiting_ || network_.ready(*leader) || network_.can_connect(env, *leader));
 }
@@ -111,21 +127,23 @@ void Sender::find_ready(Turn const& at)
 {
     std::vector<NodeId>& nodes = round_.nodes;
     nodes.clear();
-    ClusterView const& view = metadata_.view();
     bool const hurry = hurries(at.hurries);
     accumulator_.for_each_waiting([&](Accumulator::Queue const& queue) {
         ProducerBatch& first = accumulator_.pool()[queue.batches.front()];
-        first.learn_leader_epoch(view.partition(queue.partition).leader_epoch);
-        NodeId const* const leader = view.leader_node(queue.partition);
-        if (!leader) {
+        Leader const& leader = leader_of(queue);
+        first.learn_leader_epoch(leader.epoch);
+        if (!leader.node) {
             if (!metadata_.update_wanted())
                 at.out.note(words::LeaderNotKnown{named(at, queue)});
             metadata_.request_update();
             return;
         }
-        if (!queue.muted && accumulator_.ready_at(queue, hurry) <= at.env.now)
-            nodes.push_back(*leader);
+        bool const is_named = !nodes.empty() && nodes.back() == *leader.node;
+        if (!is_named && !queue.muted && accumulator_.ready_at(queue, hurry) <= at.env.now)
+            nodes.push_back(*leader.node);
     });
+    if (nodes.size() < 2)
+        return;
     std::sort(nodes.begin(), nodes.end());
     nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
 }
@@ -155,7 +173,6 @@ std::vector<std::uint32_t> const& Sender::led_by(NodeId node)
 void Sender::drain(Turn const& at, NodeId node, std::vector<std::uint32_t> const& led,
                    std::vector<BatchId>& drained)
 {
-    ClusterView const& view = metadata_.view();
     BatchPool& pool = accumulator_.pool();
     if (led.empty())
         return;
@@ -172,24 +189,22 @@ void Sender::drain(Turn const& at, NodeId node, std::vector<std::uint32_t> const
     for (std::size_t seen = 0; seen < listed.size(); ++seen, ++next) {
         if (next == listed.end())
             next = listed.begin();
-        auto const place = std::lower_bound(led.begin(), led.end(), *next);
-        if (place == led.end() || *place != *next)
-            continue;
-        from->second = static_cast<std::size_t>(place - led.begin());
         Accumulator::Queue& queue = accumulator_.queues()[*next];
-        if (queue.muted || queue.batches.empty())
+        if (queue.muted || queue.batches.empty() || leader_of(queue).node != node)
             continue;
         BatchId const id = queue.batches.front();
         ProducerBatch& first = pool[id];
-        first.learn_leader_epoch(view.partition(queue.partition).leader_epoch);
+        first.learn_leader_epoch(leader_of(queue).epoch);
         bool const backing_off = first.attempts > 0 && !first.leader_changed() &&
                                  at.env.now < first.last_attempt + first.backoff;
         if (backing_off)
             continue;
-        if (!drained.empty() && size + first.size_bytes > at.config.max_request_size)
+        if ((!drained.empty() && size + first.size_bytes > at.config.max_request_size) ||
+            (idempotent_ && !may_drain(*next, first))) {
+            from->second = static_cast<std::size_t>(
+                std::lower_bound(led.begin(), led.end(), *next) - led.begin());
             return;
-        if (idempotent_ && !may_drain(*next, first))
-            return;
+        }
         queue.batches.pop_front();
         accumulator_.close(first);
         if (idempotent_)

@@ -130,7 +130,15 @@ private:
     };
     struct Answers;
 
+    // Of a queue's partition, as the metadata has it.
+    struct Leader {
+        Epoch epoch;
+        std::optional<NodeId> node;
+        std::uint32_t known{0};  // So much had changed when it was looked up.
+    };
+
     // -- sender.cpp
+    Leader const& leader_of(Accumulator::Queue const& queue) const;
     void find_ready(Turn const& at);
     std::vector<std::uint32_t> const& led_by(NodeId node);
     // `led`: the queues of the partitions that the node leads.
@@ -176,6 +184,7 @@ private:
     bool producer_id_asked_{false};
     Instant producer_id_retry_at_;
     Round round_;
+    mutable sim::Numbered<Leader> leaders_;  // By queue.
 };
 
 }  // namespace odradek::kafka
