@@ -26,9 +26,9 @@ std::size_t partition_point(T const* items, std::size_t count, IsBefore is_befor
 template <class T, class IsBefore>
 std::size_t partition_point_near_end(T const* items, std::size_t count, IsBefore is_before)
 {
-    constexpr std::size_t few = 4;
-    if (count > few && is_before(items[count - few - 1]))
-        return count - few + partition_point(items + count - few, few, is_before);
+    for (int few = 4; few != 0; --few, --count)
+        if (count == 0 || is_before(items[count - 1]))
+            return count;
     return partition_point(items, count, is_before);
 }
 

@@ -186,6 +186,8 @@ struct Observe {
 std::vector<Observation> observations_of(std::vector<MetadataRecord> const& records,
                                          MetadataImage const& before, std::int32_t min_isr)
 {
+    if (records.size() == 1 && std::holds_alternative<NoOpRecord>(records.front()))
+        return {};  // Most of the log.
     Observe observe{before, min_isr, before.feature(elr_feature) > 0, {}, {}, {}, {}, {}};
     auto const is_registration = [](MetadataRecord const& record) {
         return std::holds_alternative<RegisterBrokerRecord>(record) ||

@@ -47,6 +47,9 @@ std::vector<ReplicaProgress> const& LeaderState::observers(Instant now)
 bool LeaderState::update_local(Offset end, VoterSet const& voters)
 {
     get(config_.self).end = end;
+    if (std::equal(voters_.begin(), voters_.end(), voters.list().begin(), voters.list().end(),
+                   [](ReplicaProgress const& was, Voter const& is) { return was.key == is.key; }))
+        return update_high_watermark();
     std::vector<ReplicaProgress> next;
     std::vector<ReplicaProgress> left = std::move(voters_);
     for (Voter const& voter : voters.list()) {

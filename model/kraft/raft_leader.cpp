@@ -101,6 +101,7 @@ FetchPartitionResponse RaftClient::empty_fetch(Error error) const
 void RaftClient::reply_fetch(RequestId request, FetchPartitionResponse partition, Out& out)
 {
     FetchResponse response;
+    response.partitions.reserve(1);
     response.partitions.push_back(std::move(partition));
     out.reply(request, std::move(response));
 }

@@ -201,11 +201,11 @@ bool ReplicatedLog::owns(sim::FileId file) const
 
 EpochAndOffset ReplicatedLog::end_of(Epoch epoch) const
 {
+    if (batches_.empty() || batches_.back()->leader_epoch <= epoch)
+        return end();
     auto const at =
         std::upper_bound(batches_.begin(), batches_.end(), epoch,
                          [](Epoch e, BatchRef const& batch) { return e < batch->leader_epoch; });
-    if (at == batches_.end())
-        return end();
     Offset const begins = (*at)->base_offset;
     if (at != batches_.begin())
         return {(*(at - 1))->leader_epoch, begins};

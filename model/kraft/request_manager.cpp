@@ -110,7 +110,7 @@ void RequestManager::send(Env const& env, NodeId node, Message message, Out& out
     if (known == nullptr) {
         auto const at = std::find_if(nodes_.begin(), nodes_.end(),
                                      [&](Node const& other) { return node < other.node; });
-        known = &*nodes_.insert(at, Node{});
+        known = &*nodes_.emplace(at);
         known->node = node;
     }
     known->state = State::awaiting;
