@@ -70,9 +70,17 @@ elif profile == 'use'
     '-Wl,-mllvm,-hot-callsite-threshold=1000', '-Wl,-mllvm,-enable-ext-tsp-block-placement',
     language: 'cpp')
   if host_machine.cpu_family() == 'x86_64'
+    # Searches that are written so that nothing is guessed stay so.
+    add_project_link_arguments('-Wl,-mllvm,-x86-cmov-converter=false', language: 'cpp')
     add_project_link_arguments('-Wl,-mllvm,-enable-split-machine-functions',
       '-Wl,-z,keep-text-section-prefix', language: 'cpp')
   endif
+endif
+if profile != 'none' and cxx.get_id() == 'clang'
+  # Zeros are cheaper than the pattern, and as alike in every run.
+  profile_args += cxx.get_supported_arguments('-ftrivial-auto-var-init=zero')
+  # Most loops of an event go round once or twice: made for many rounds they only take room.
+  profile_args += ['-fno-unroll-loops', '-fno-vectorize']
 endif
 add_project_link_arguments(profile_args, language: 'cpp')
 
