@@ -7,6 +7,7 @@
 
 #include "model/observations/controller.h"
 #include "model/search_near.h"
+#include "sim/partition_point.h"
 
 namespace odradek::kafka::check {
 
@@ -50,10 +51,8 @@ bool same_batch(RecordBatch const& a, RecordBatch const& b)
 
 Mirror& PartitionLedger::mirror(BrokerId broker)
 {
-    // They are few, and counted without a guess.
-    std::size_t place = 0;
-    for (Mirror const& known : mirrors)
-        place += known.broker < broker ? 1U : 0U;
+    std::size_t const place = sim::partition_point(
+        mirrors.data(), mirrors.size(), [&](Mirror const& known) { return known.broker < broker; });
     if (place < mirrors.size() && mirrors[place].broker == broker)
         return mirrors[place];
     Mirror made;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <new>
 
 #include "model/record_bytes/compression_model.h"
 
@@ -133,19 +132,16 @@ void BatchPool::release(BatchId id)
 {
     // Keeps the capacity of its vectors for the next batch.
     ProducerBatch& old = batches_[id];
-    auto const emptied = [](auto& items) {
-        items.clear();
-        return std::move(items);
-    };
-    auto deltas = emptied(old.deltas);
-    auto keys = emptied(old.keys);
-    auto times = emptied(old.times);
-    auto arrivals = emptied(old.arrivals);
-    old.~ProducerBatch();
-    ::new (&old) ProducerBatch{.deltas = std::move(deltas),
-                               .keys = std::move(keys),
-                               .times = std::move(times),
-                               .arrivals = std::move(arrivals)};
+    ProducerBatch fresh;
+    fresh.deltas = std::move(old.deltas);
+    fresh.deltas.clear();
+    fresh.keys = std::move(old.keys);
+    fresh.keys.clear();
+    fresh.times = std::move(old.times);
+    fresh.times.clear();
+    fresh.arrivals = std::move(old.arrivals);
+    fresh.arrivals.clear();
+    old = std::move(fresh);
     ++generations_[id];
     free_.push_back(id);
 }

@@ -7,10 +7,6 @@ namespace odradek::kafka {
 
 void Docket::add(NodeId process, Observation const& fact, Engine const& engine, Names const& names)
 {
-    // Nearly every fetch states one. They are only counted, so their order does not matter.
-    if (auto const* const used = get_if<FetchSessionUsed>(&fact); used != nullptr && used->agrees)
-        return judges_.see(
-            {engine.now(), engine.last().event.seq, &engine.name_of_node(process), fact}, names);
     sim::emplace(waiting_, engine.now(), engine.last().event.seq, process, fact);
     if (waiting_.size() >= at_once)
         judges(engine, names);

@@ -9,6 +9,7 @@
 #include "model/messages/produce.h"
 #include "model/observations/quorum.h"
 #include "model/words/quorum.h"
+#include "sim/emplace.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -101,8 +102,7 @@ FetchPartitionResponse RaftClient::empty_fetch(Error error) const
 void RaftClient::reply_fetch(RequestId request, FetchPartitionResponse partition, Out& out)
 {
     FetchResponse response;
-    response.partitions.reserve(1);
-    response.partitions.push_back(std::move(partition));
+    sim::emplace(response.partitions, std::move(partition));
     out.reply(request, std::move(response));
 }
 

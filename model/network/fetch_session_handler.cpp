@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/emplace.h"
 #include "sim/partition_point.h"
 
 namespace odradek::kafka {
@@ -56,9 +57,7 @@ void FetchSessionHandler::ask(FetchRequest& request, FetchPartition const& wante
     }
     content_ += session_fingerprint(wanted);
     request.session_content.sum = content_;
-    if (request.partitions.empty())
-        request.partitions.reserve(1);  // Without the general way to grow.
-    request.partitions.push_back(wanted);
+    sim::emplace(request.partitions, wanted);
 }
 
 void FetchSessionHandler::forget(FetchRequest& request, TopicPartition partition)

@@ -143,7 +143,7 @@ void FetchManager::answer_session(ReplicaContext const& at, PartitionTable& part
     conclude(partitions, ready.session, ready.full, true);
     count_throttled(at, ready.fetch);
     session.answered_empty = ready.in_vain && !ready.full && response_.partitions.empty();
-    at.out.reply(ready.request, std::move(response_));
+    at.out.reply(ready.request, std::exchange(response_, {}));
 }
 
 // Something has happened in that slot: it is looked at in the next fetch of each session that has
