@@ -32,7 +32,7 @@ std::uint64_t Chance::word(std::uint64_t seed, Site site, Actor actor, std::uint
 
 [[gnu::noinline]] Chance::Asker& Chance::add_asker(Site site, Actor actor)
 {
-    if ((askers_count_ + 1) * 2 > askers_.size())
+    if ((askers_count_ + 1) * 4 > askers_.size())
         grow();
     ++askers_count_;
     std::uint64_t const key = key_of(site, actor);

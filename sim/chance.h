@@ -88,6 +88,7 @@ public:
         ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
         if (n == 1)
             return 0;
+        last_site_ = site.key;
         // What is rare has a function of its own, so that this one has no registers to save.
         Asker& self = *(askers_.data() + place_of(key_of(site, actor)));
         if (self.key == nobody || taped_)
@@ -173,6 +174,14 @@ public:
     // Who sits there asks soon: its place in memory is asked for.
     void prefetch(Seat seat) const { seated_.prefetch(seat.value); }
 
+    // The same for an actor without a seat; the site is given by its key.
+    void prefetch(std::uint64_t site, Actor actor) const
+    {
+        __builtin_prefetch(askers_.data() + (key_of(site, actor) >> shift_));
+    }
+    // The key of the site that below() was asked last: a hint at what is asked next.
+    std::uint64_t last_site() const { return last_site_; }
+
     // How often this actor has asked this site: the ordinal of its next decision.
     std::uint64_t asked(Site site, Actor actor) const;
 
@@ -211,7 +220,11 @@ private:
 
     static constexpr std::uint64_t key_of(Site const& site, Actor actor)
     {
-        return (site.key + actor * 0x9e3779b97f4a7c15) | 1;
+        return key_of(site.key, actor);
+    }
+    static constexpr std::uint64_t key_of(std::uint64_t site, Actor actor)
+    {
+        return (site + actor * 0x9e3779b97f4a7c15) | 1;
     }
     // The start of the words of which word number `ordinal` starts a decision.
     std::uint64_t start_of(Site const& site, Actor actor) const
@@ -257,6 +270,7 @@ private:
         askers_;      // Open addressing, a power of two; looked up in, never walked in order.
     unsigned shift_;  // Leaves of a key as many bits as a place has.
     std::size_t askers_count_{0};
+    std::uint64_t last_site_{0};
     Numbered<Seated> seated_;
     bool taped_{false};  // Recording, or overrides exist: the slow path.
     bool recording_{false};

@@ -14,6 +14,7 @@
 //     static SizeAndFingerprint measure(Message)
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -316,7 +317,7 @@ private:
         // It is handed an input the moment that comes.
         bool is_ready() const
         {
-            return state == ProcessState::running && work == no_work && backlog.empty();
+            return state == ProcessState::running && work == no_work && !backlog_is_due;
         }
 
         NodeId id;
@@ -328,8 +329,8 @@ private:
         std::uint32_t incarnation{0};
         std::uint32_t work{no_work};  // Into works_, if it has a machine.
         Timers timers;
-        Fifo<Input> backlog;
         Process process;
+        Fifo<Input> backlog;  // While the process runs it is empty, or due.
         Process blueprint;
         std::string name;
     };
@@ -397,6 +398,8 @@ private:
         agenda_.schedule(now(), EventKind::process, static_cast<std::uint8_t>(event), node,
                          nodes_[node.value].incarnation);
     }
+    [[gnu::always_inline]] inline void keep_ahead();
+    [[gnu::always_inline]] inline void prefetch_for_wishes(NodeId node);
     [[gnu::noinline, gnu::flatten]] void look_ahead();
     [[gnu::always_inline]] inline void on_network(Event const& event);
     void on_unusual_network(Event const& event);
@@ -516,9 +519,9 @@ private:
     std::uint64_t events_handled_{0};
     std::uint64_t calls_{0};  // Of handlers.
     std::uint64_t disturbances_{0};
-    // For so many of the next events look_ahead() has done its first step, and its second.
-    std::size_t seen_far_{0};
-    std::size_t seen_near_{0};
+    std::uint32_t unseen_{0};  // So many events were taken since look_ahead().
+    // What a handler asked of chance last: for a timer [1], for anything else [0]. Only hints.
+    std::array<std::uint64_t, 2> sites_{};
     bool reckons_{true};
 };
 

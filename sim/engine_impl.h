@@ -12,6 +12,7 @@
 #include "sim/engine_disk.h"
 #include "sim/engine_life.h"
 #include "sim/engine_machine.h"
+#include "sim/engine_prefetch.h"
 #include "sim/engine_stalls.h"
 #include "sim/engine_wishes.h"
 #include "sim/written_before_read.h"
@@ -23,7 +24,7 @@ void Engine<Model>::step()
 {
     begin_output();
     if (network_.is_large())
-        look_ahead();
+        keep_ahead();
     Event const& next = agenda_.next();
     last_.event = next;
     recent_.add(next);
@@ -54,29 +55,6 @@ void Engine<Model>::step()
         }
     } catch (BrokenLaw const& law) {
         fail(law);
-    }
-}
-
-// Asks for the memory that the next events need, in two steps, as one part leads to the other: with
-// hundreds of processes each event looks at others, and would wait for little else.
-template <class Model>
-void Engine<Model>::look_ahead()
-{
-    constexpr std::size_t far = 8;
-    constexpr std::size_t near = 4;
-    agenda_.next();  // Then some are known.
-    std::span<Event const> const known = agenda_.upcoming();
-    std::size_t const far_end = std::min(far, known.size());
-    std::size_t const near_end = std::min(near, known.size());
-    for (std::size_t at = std::exchange(seen_far_, far_end - 1); at < far_end; ++at) {
-        nodes_.prefetch(known[at].node);
-        network_.prefetch_first(known[at]);
-    }
-    for (std::size_t at = std::exchange(seen_near_, near_end - 1); at < near_end; ++at) {
-        Event const& event = known[at];
-        Node const& node = nodes_[event.node];
-        node.timers.prefetch(static_cast<std::uint32_t>(event.payload >> 32));
-        network_.prefetch_second(event, chance_);
     }
 }
 

@@ -185,6 +185,8 @@ public:
     // steps, as one part leads to the other. No branch asks for its kind, which cannot be guessed.
     inline void prefetch_first(Event const&) const;
     inline void prefetch_second(Event const&, Chance const&) const;
+    // The same for a request that is about to be sent.
+    [[gnu::always_inline]] inline void prefetch_for_send(NodeId client, Peer server, Chance const&);
     // Handles an event of kind `network`; at most one input for a process comes out of each.
     NetworkInput on_event(Agenda&, Chance&, Event const&);
     // Would that do nothing but hand over a message? Then read_at_once() does the same.
@@ -339,12 +341,15 @@ private:
         std::uint32_t generation;
     };
     struct alignas(64) Node {
-        bool is_running{false};
-        bool is_paused{false};
-        bool computes{false};
         std::vector<Dialed> dialed;  // Sorted by peer.
         // By a hash of the peer: where in there it was found last. Only a hint.
         mutable std::array<std::uint8_t, 32> found_at{};
+        // What it sent over last, in a large network. Hints, too.
+        std::uint32_t last_connection{0};
+        LinkId last_link;
+        bool is_running{false};
+        bool is_paused{false};
+        bool computes{false};
         std::vector<BufferRule> buffers;
         AcceptRules accepts;
         std::vector<Waiting> waiting;  // Whom nobody has accepted yet, in order.

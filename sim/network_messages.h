@@ -46,8 +46,6 @@ inline bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer se
     Dialed const* const dialed = dialed_to(client, server);
     if (dialed == nullptr)
         return false;
-    if (is_large_)
-        topology_.prefetch(dialed->link, chance);
     std::uint32_t const index = dialed->connection;
     Connection const& connection = connections_[index];
     if (connection.ends[at(End::client)] != EndState::open)
@@ -122,8 +120,24 @@ inline void Network::prefetch_second(Event const& event, Chance const& chance) c
         connections_[only_if(is_ours, static_cast<std::uint32_t>(event.payload))];
     segments_.prefetch(connection.lanes[event.aux % 2].under_way.first);
     LinkId const back = connection.lanes[at(End::server)].link;
-    topology_.prefetch(LinkId{only_if(event.aux == 0, back.value)}, chance);
-    prefetch_front(nodes_[only_if(!is_ours, event.node)].dialed);
+    Node const& node = nodes_[only_if(!is_ours, event.node)];
+    // A request is answered. A timer may send what it sent last, or what lies near that.
+    topology_.prefetch(LinkId{only_if(is_ours, only_if(event.aux == 0, back.value)) |
+                              only_if(!is_ours, node.last_link.value)},
+                       chance);
+    __builtin_prefetch(connections_.data() + node.last_connection);
+    prefetch_front(node.dialed);
+}
+
+inline void Network::prefetch_for_send(NodeId client, Peer server, Chance const& chance)
+{
+    Dialed const* const dialed = dialed_to(client, server);
+    if (dialed == nullptr)
+        return;
+    connections_.prefetch(dialed->connection);
+    topology_.prefetch(dialed->link, chance);
+    nodes_[client.value].last_connection = dialed->connection;
+    nodes_[client.value].last_link = dialed->link;
 }
 
 // -- Arriving --

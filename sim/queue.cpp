@@ -253,6 +253,17 @@ void Queue::take(Place place, std::uint32_t count, Batch& batch)
     free_ = batch.first_block;
 }
 
+// A batch more behind a short front.
+[[gnu::noinline]] void Queue::extend()
+{
+    std::uint32_t const count = front_end_ - front_begin_;
+    std::memmove(front_.data() + front_margin - count, front_.data() + front_begin_,
+                 count * sizeof(Event));
+    front_begin_ = front_end_;  // So refill() leaves them alone.
+    refill();
+    front_begin_ -= count;
+}
+
 // Every event goes straight to its rank: for a few dozen events, counting those before it is faster
 // than moving them about, because nothing is guessed.
 void Queue::sort_into_front(Batch const& batch)

@@ -70,9 +70,12 @@ public:
         return front_[front_begin_];
     }
 
-    // The next events, as far as they are known already; after peek() one at least.
-    std::span<Event const> upcoming() const
+    // The next events, as far as they are sorted already; if those are fewer than wanted, some
+    // more. Valid until the next push, pop or call of this, and so is what peek() gave.
+    std::span<Event const> upcoming(std::uint32_t wanted)
     {
+        if (front_end_ - front_begin_ < std::min(wanted, front_margin) && levels_in_use_ != 0)
+            extend();
         return {front_.data() + front_begin_, front_.data() + front_end_};
     }
 
@@ -97,7 +100,7 @@ private:
     static constexpr unsigned digits = 1u << digit_bits;
     static constexpr unsigned levels = 2 + (62 - 1) / digit_bits;
     static constexpr unsigned words = digits / 64;
-    static constexpr std::uint32_t block_events = 16;
+    static constexpr std::uint32_t block_events = 32;
     static constexpr std::uint32_t batch_max = 64;  // Events sorted into the front at once.
     static constexpr std::uint32_t batch_min = 8;   // Fewer are filled up from following slots.
     static constexpr std::uint32_t front_margin = 32;
@@ -161,6 +164,7 @@ private:
     void take(Place place, std::uint32_t count, Batch& batch);
     void sort_into_front(Batch const& batch);
     void refill();
+    void extend();
     void settle(std::uint64_t base, unsigned unit);
     void set_unit(unsigned unit);
     void follow_density();

@@ -3,6 +3,7 @@
 // away again and again costs nothing.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -15,7 +16,7 @@ namespace odradek::sim {
 
 class Timers {
 public:
-    struct Slot {
+    struct alignas(32) Slot {
         Timer timer;
         bool armed{false};
         bool pending{false};  // An event with this generation is in the agenda ...
@@ -28,19 +29,18 @@ public:
     std::uint32_t slot_of(Timer timer)
     {
         std::uint32_t const slot = find(timer);
-        return slot != none ? slot : add(timer);
+        return last_ = slot != none ? slot : add(timer);
     }
     void cancel(Timer timer)
     {
         if (std::uint32_t const slot = find(timer); slot != none)
             slots_[slot].armed = false;
     }
-    // That one is looked at soon, and others may be armed.
-    void prefetch(std::uint32_t slot) const
-    {
-        slots_.prefetch(slot);
-        prefetch_front(index_);
-    }
+    // That one is looked at soon.
+    void prefetch(std::uint32_t slot) const { slots_.prefetch(slot); }
+    // Which one may be armed next: slots are numbered as they were first armed, and a process
+    // tends to repeat itself.
+    std::uint32_t likely_next() const { return last_ + 1 < size() ? last_ + 1 : 0; }
     Slot& operator[](std::uint32_t slot) { return slots_[slot]; }
     Slot const& operator[](std::uint32_t slot) const { return slots_[slot]; }
     std::size_t size() const { return slots_.size(); }
@@ -56,6 +56,9 @@ public:
 
 private:
     static constexpr std::uint32_t none = UINT32_MAX;
+    static constexpr std::size_t hints = 32;
+
+    static std::size_t hint_of(Timer timer) { return (timer.kind + 11 * timer.index) % hints; }
 
     // Where its slot is named, or the empty place where it would be.
     [[gnu::always_inline]] std::size_t place_of(Timer timer) const
@@ -67,9 +70,14 @@ private:
             at = (at + 1) & (index_.size() - 1);
         return at;
     }
-    [[gnu::always_inline]] std::uint32_t find(Timer timer) const
+    [[gnu::always_inline]] std::uint32_t find(Timer timer)
     {
-        return *(index_.data() + place_of(timer));
+        std::uint8_t& hint = found_at_[hint_of(timer)];
+        if (hint < slots_.size() && slots_[hint].timer == timer)
+            return hint;
+        std::uint32_t const slot = *(index_.data() + place_of(timer));
+        hint = static_cast<std::uint8_t>(slot);
+        return slot;
     }
     [[gnu::noinline]] std::uint32_t add(Timer timer)
     {
@@ -86,9 +94,11 @@ private:
     }
 
     Numbered<Slot> slots_;
+    std::array<std::uint8_t, hints> found_at_{};  // Last time. It saves a look at other memory.
     // Open addressing, a power of two, at most half full; looked up in, never walked in order.
     std::vector<std::uint32_t> index_ = std::vector<std::uint32_t>(16, none);
     unsigned shift_{64 - 4};  // Leaves of a hash as many bits as a place has.
+    std::uint32_t last_{0};   // Of slot_of().
 };
 
 }  // namespace odradek::sim

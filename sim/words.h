@@ -28,8 +28,7 @@ public:
         return mix64(state_);
     }
 
-    // What next() would give; skip() goes on as it does.
-    constexpr std::uint64_t peek() const { return mix64(state_ + step); }
+    // Goes on as next() does.
     constexpr void skip() { state_ += step; }
 
     // How many words it has given, if it began there.

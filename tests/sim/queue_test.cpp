@@ -196,6 +196,9 @@ TEST_CASE("any mixture of pushes, looks and pops leaves in the order of a binary
                     }
                 } else if (choice == 6) {
                     REQUIRE(queue.next_time() == plain.peek().time);
+                } else if (seed % 2 == 0) {
+                    auto const wanted = static_cast<std::uint32_t>(1 + words.next() % 40);
+                    REQUIRE(queue.upcoming(wanted).front() == plain.peek());
                 } else {
                     REQUIRE(queue.peek() == plain.peek());
                 }
