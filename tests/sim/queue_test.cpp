@@ -196,11 +196,14 @@ TEST_CASE("any mixture of pushes, looks and pops leaves in the order of a binary
                     }
                 } else if (choice == 6) {
                     REQUIRE(queue.next_time() == plain.peek().time);
-                } else if (seed % 2 == 0) {
-                    auto const wanted = static_cast<std::uint32_t>(1 + words.next() % 40);
-                    REQUIRE(queue.upcoming(wanted).front() == plain.peek());
                 } else {
                     REQUIRE(queue.peek() == plain.peek());
+                }
+                if (seed % 2 == 0 && step % 7 == 0 && !queue.empty()) {
+                    std::size_t const sorted = queue.upcoming(0).size();
+                    auto const known = queue.upcoming(18);
+                    REQUIRE((known.size() > sorted) == (sorted < 18 && sorted < queue.size()));
+                    REQUIRE(known.front() == plain.peek());
                 }
                 REQUIRE(queue.size() == plain.size());
             }
