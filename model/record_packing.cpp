@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/record.h"
+#include "sim/numbered.h"
 #include "sim/packing.h"
 
 namespace odradek::kafka {
@@ -161,6 +162,17 @@ void unpack_times(std::int64_t base_ms, sim::Unpacker& unpacker, std::vector<Tim
 }
 
 }  // namespace
+
+void RecordBatch::prefetch_parts() const
+{
+    sim::prefetch_whole(this);
+    if (times)
+        sim::prefetch_front(times->runs);
+    if (keys)
+        sim::prefetch_front(keys->keys);
+    if (numbers)
+        sim::prefetch_front(numbers->deltas);
+}
 
 void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
 {

@@ -171,7 +171,7 @@ std::uint64_t Disk::durable_size(Instant now, FileId id) const
 {
     CachedFile const& asked = file(id);
     if ((flushes_.empty() || flushes_.front().at > now) &&
-        (dirty_.empty() || due(dirty_.front()) > now))
+        (dirty_->empty() || due(dirty_->front()) > now))
         return asked.durable_valid();
     // As settle_due() will do it, in the order in which it becomes due.
     CachedFile then = asked;
@@ -180,7 +180,7 @@ std::uint64_t Disk::durable_size(Instant now, FileId id) const
     std::uint64_t journal = journal_begin_;
     for (;;) {
         Instant const flushed = flush < flushes_.size() ? flushes_[flush].at : Instant::never();
-        Instant const aged = dirty < dirty_.size() ? due(dirty_[dirty]) : Instant::never();
+        Instant const aged = dirty < dirty_->size() ? due((*dirty_)[dirty]) : Instant::never();
         if (std::min(flushed, aged) > now || std::min(flushed, aged) == Instant::never())
             return then.durable_valid();
         if (flushed <= aged) {
@@ -193,7 +193,7 @@ std::uint64_t Disk::durable_size(Instant now, FileId id) const
                     then.commit(entry.change, nullptr, name_of(id));
             }
         } else {
-            Dirty const& old = dirty_[dirty++];
+            Dirty const& old = (*dirty_)[dirty++];
             if (old.file == id && !is_gone(id))
                 then.age(old.changes);
         }
@@ -226,11 +226,11 @@ Actor Disk::actor(FileId id) const { return Actor{host_.value} << 32 | id.value;
 // After a change of the file: it ages from now on.
 void Disk::changed(Instant now, FileId id)
 {
-    if (!dirty_.empty() && dirty_.back().file == id && dirty_.back().written == now) {
-        ++dirty_.back().changes;
-        dirty_.back().after = files_[id].mark();
+    if (!dirty_->empty() && dirty_->back().file == id && dirty_->back().written == now) {
+        ++dirty_->back().changes;
+        dirty_->back().after = files_[id].mark();
     } else {
-        dirty_.push({now, id, 1, files_[id].mark()});
+        dirty_->push_back({now, id, 1, files_[id].mark()});
     }
 }
 
@@ -532,7 +532,7 @@ void Disk::settle(Instant now)
     if (cache_)
         cache_->write_back(now, frozen_ ? Instant::never() : moved_, conditions_.bandwidth);
     if ((!flushes_.empty() && flushes_.front().at <= now) ||
-        (!dirty_.empty() && due(dirty_.front()) <= now))
+        (!dirty_->empty() && due(dirty_->front()) <= now))
         settle_due(now);
 }
 
@@ -541,7 +541,7 @@ void Disk::settle_due(Instant now)
     Backend::Why why = Backend::Why::written_back;
     for (;;) {
         Instant const flushed = flushes_.empty() ? Instant::never() : flushes_.front().at;
-        Instant const aged = dirty_.empty() ? Instant::never() : due(dirty_.front());
+        Instant const aged = dirty_->empty() ? Instant::never() : due(dirty_->front());
         if (std::min(flushed, aged) > now || std::min(flushed, aged) == Instant::never()) {
             tell_settled(now, why);
             return;
@@ -555,17 +555,17 @@ void Disk::settle_due(Instant now)
             files_.change(id).make_durable(flushes_.front().changes, backend_.get(), name_of(id));
             flushes_.pop();
         } else {
-            id = dirty_.front().file;
+            id = dirty_->front().file;
             if (is_gone(id)) {
-                parked_.push_back(dirty_.front());
-                dirty_.pop();
+                parked_.push_back(dirty_->front());
+                dirty_->pop_front();
                 continue;
             }
             CachedFile& old = files_.change(id);
-            old.age(dirty_.front().changes);
-            if (backend_.get() == nullptr && old.written_back() == dirty_.front().after.changes)
-                old.skip_durable_to(dirty_.front().after);
-            dirty_.pop();
+            old.age(dirty_->front().changes);
+            if (backend_.get() == nullptr && old.written_back() == dirty_->front().after.changes)
+                old.skip_durable_to(dirty_->front().after);
+            dirty_->pop_front();
         }
         CachedFile& file = files_.change(id);
         file.make_durable(file.written_back(), backend_.get(), name_of(id));
@@ -590,7 +590,7 @@ void Disk::unmount(Instant now)
     for (std::uint32_t i = 0; i < files_.size(); ++i)
         write(FileId{i}, files_[FileId{i}].changes());
     flushes_.clear();
-    dirty_.clear();
+    dirty_->clear();
     new_names_.clear();
     tell_settled(now, Backend::Why::flushed);
 }

@@ -22,6 +22,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,6 +30,7 @@
 #include <vector>
 
 #include "sim/backend.h"
+#include "sim/boxed.h"
 #include "sim/cached_file.h"
 #include "sim/chance.h"
 #include "sim/distribution.h"
@@ -381,7 +383,8 @@ private:
     bool renamed_{false};             // Some file was, since the last power loss.
     std::uint64_t used_{0};           // Bytes of all files in the page cache.
     Fifo<Flush> flushes_;             // Ascending in time: one after the other.
-    Fifo<Dirty> dirty_;               // Ascending in time.
+    // Ascending in time. Half a minute of writes: the room of the oldest serves for the newest.
+    Boxed<std::deque<Dirty>> dirty_{std::in_place};
     Fifo<JournalEntry> journal_;      // What no flush has forced yet,
     std::uint64_t journal_begin_{0};  // and how many entries were before.
     Instant moved_;                   // When the device has moved all bytes asked for so far.

@@ -107,7 +107,7 @@ std::vector<Resumed> Disk::remove_fault(Instant now, std::uint32_t fault)
         if (is_gone(dirty.file))
             parked_.push_back(dirty);
         else
-            dirty_.push({now, dirty.file, dirty.changes});
+            dirty_->push_back({now, dirty.file, dirty.changes});
     }
     std::vector<Resumed> resumed;
     if (conditions_.stalled)

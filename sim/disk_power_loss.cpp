@@ -112,7 +112,7 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
 {
     settle(now);
     flushes_.clear();
-    dirty_.clear();
+    dirty_->clear();
     parked_.clear();
     held_.clear();
     moved_ = now;
@@ -172,7 +172,7 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
 
 void Disk::wipe()
 {
-    ENSURE(flushes_.empty() && dirty_.empty() && held_.empty() && journal_.empty(),
+    ENSURE(flushes_.empty() && dirty_->empty() && held_.empty() && journal_.empty(),
            "a disk is exchanged while its host has no power");
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         CachedFile& file = files_.change(FileId{i});

@@ -24,6 +24,16 @@ namespace odradek::sim {
     return number;
 }
 
+// It is looked at soon: all of its memory is asked for.
+template <class T>
+[[gnu::always_inline]] inline void prefetch_whole(T const* thing)
+{
+    auto const* const bytes = reinterpret_cast<char const*>(thing);
+    for (std::size_t at = 0; at < sizeof(T); at += 64)
+        __builtin_prefetch(bytes + at);
+    __builtin_prefetch(bytes + sizeof(T) - 1);
+}
+
 // It is searched soon: the memory of its first two cache lines is asked for.
 template <class T>
 [[gnu::always_inline]] inline void prefetch_front(std::vector<T> const& items)

@@ -20,6 +20,8 @@ struct Shelving {
     unsigned pack_bits{9};        // 512 items are packed together.
     // May be called by several runs at once. Null, or an empty answer: they stay in memory.
     Ref<ShelvedBytes> (*put)(std::string const& bytes){nullptr};
+
+    std::size_t pack_size() const { return std::size_t{1} << pack_bits; }
 };
 inline Shelving shelving;
 

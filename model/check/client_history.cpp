@@ -12,6 +12,7 @@
 #include "model/observations/replicas.h"
 #include "model/observations/transactions.h"
 #include "model/search_near.h"
+#include "sim/shelf.h"
 
 namespace odradek::kafka::check {
 
@@ -468,6 +469,8 @@ void ClientHistory::Hearing::read_all(ReplicaEnd const& leader, Moment now, Send
     bool is_stuck = false;  // No consumer gets past a damaged batch.
     for (std::size_t place = 0; place < batches.size(); ++place) {
         BatchRef const& batch = batches[place];
+        if ((place + 1) % sim::shelving.pack_size() == 0)
+            let_go(partition, 1);  // What is unpacked next takes memory that is still at hand.
         is_stuck = is_stuck || (batch->damaged && !batch->control);
         if (!is_stuck && fates[place] == Fate::committed)
             poll(partition, id, batch, std::max(batch->base_offset, leader.log_start),

@@ -2,6 +2,7 @@
 
 #include "model/cluster/process.h"
 #include "sim/emplace.h"
+#include "sim/numbered.h"
 
 namespace odradek::kafka {
 
@@ -10,6 +11,8 @@ void Docket::add(NodeId process, Observation const& fact, Engine const& engine, 
     sim::emplace(waiting_, engine.now(), engine.last().event.seq, process, fact);
     if (waiting_.size() >= at_once)
         judges(engine, names);
+    else if (waiting_.size() + 1 < waiting_.capacity())
+        sim::prefetch_whole(waiting_.data() + waiting_.size() + 1);
 }
 
 check::Judges& Docket::judges(Engine const& engine, Names const& names)

@@ -106,7 +106,7 @@ public:
     template <class PathOf>
     void push(Env const& env, PathOf const& path_of, Entry entry, Out& out)
     {
-        entries_.push_back(entry);
+        entries_.push_back(entry, entries_.size() - written_);
         if (entries_.size() - written_ >= page_entries)
             write(env, path_of(), out);
     }
