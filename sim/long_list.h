@@ -86,6 +86,12 @@ public:
     {
         return older_ && other.older_ ? older_->packed_alike(*other.older_) : 0;
     }
+    // Both are seen to be equal with nothing unpacked; others may be equal, too.
+    bool is_copy_of(LongList const& other) const
+    {
+        return older_count_ == other.older_count_ && recent_ == other.recent_ &&
+               (older_count_ == 0 || older_->is_copy_of(*other.older_));
+    }
 
     // -- Changing
     T& change(std::size_t index)
@@ -174,7 +180,7 @@ private:
     }
     void make_room(std::size_t needed)
     {
-        if (recent_count_ < (older_ ? older_->pack_size() : shelving.long_list))
+        if (recent_count_ < (older_ ? shelving.pack_size() : shelving.long_list))
             return;
         std::size_t const pack = older_.get().pack_size();
         // Few stay: the younger the others are, the more of them is still in a cache.

@@ -58,6 +58,14 @@ public:
                                            other.packs_.end(), alike);
         return static_cast<std::size_t>(parting.first - packs_.begin()) << bits_;
     }
+    // False may also be said of equal ones.
+    bool is_copy_of(OlderItems const& other) const
+    {
+        auto const alike = [](Pack const& a, Pack const& b) {
+            return !a.is_changed() && !b.is_changed() && a.packed.is_copy_of(b.packed);
+        };
+        return bits_ == other.bits_ && std::ranges::equal(packs_, other.packs_, alike);
+    }
 
     // An empty list of blobs begins with the packs of one that has a blob in each item, up to the
     // first that was changed.
@@ -66,7 +74,7 @@ public:
     {
         bits_ = other.bits_;
         for (auto const& pack : other.packs_) {
-            if (pack.open && pack.open->changed)
+            if (pack.is_changed())
                 break;
             ENSURE(pack.packed.blobs && pack.packed.blobs->size() == pack_size(),
                    "blobs are shared with a list that has one in each item");
@@ -125,6 +133,8 @@ private:
     struct Pack {
         PackedItems packed;
         Rare<Open> open;
+
+        bool is_changed() const { return open && open->changed; }
     };
 
     PackedItems packed(std::span<T const> items) const

@@ -27,6 +27,13 @@ struct PackedItems {
     Ref<PackedBlobs> blobs;
 
     bool operator==(PackedItems const&) const = default;
+    // The same holds of these, whose numbers were packed twice.
+    bool is_copy_of(PackedItems const& other) const
+    {
+        return blobs == other.blobs &&
+               (numbers == other.numbers ||
+                (numbers && other.numbers && numbers->bytes() == other.numbers->bytes()));
+    }
 };
 
 // The numbers of the item before, field by field.

@@ -230,7 +230,8 @@ public:
 
     // For judges: what in its indexes does not agree with its batches, in words; empty: nothing.
     // Counts the entries that were compared.
-    std::string disagreement(std::uint64_t& compared) const;
+    // `sound`: a log that has none. What this one has just as that one is not gone through again.
+    std::string disagreement(std::uint64_t& compared, Log const* sound = nullptr) const;
 
     std::size_t batch_count() const;
     BatchRef const& batch(std::size_t index) const;

@@ -93,6 +93,15 @@ std::string indexes_disagree(LogSegment const& segment, std::uint64_t& compared)
     return times.found;
 }
 
+// In all that indexes_disagree() looks at.
+bool is_indexed_alike(LogSegment const& a, LogSegment const& b)
+{
+    return a.base() == b.base() &&
+           a.offset_index().entries().is_copy_of(b.offset_index().entries()) &&
+           a.time_index().entries().is_copy_of(b.time_index().entries()) &&
+           a.batches().is_copy_of(b.batches());
+}
+
 // What is aborted and still there is in the index of the segment that has its marker, and what is
 // in it has its marker there.
 std::string aborted_disagree(std::vector<LogSegment> const& segments, std::uint64_t& compared)
@@ -133,14 +142,18 @@ std::string aborted_disagree(std::vector<LogSegment> const& segments, std::uint6
 
 }  // namespace
 
-std::string Log::disagreement(std::uint64_t& compared) const
+std::string Log::disagreement(std::uint64_t& compared, Log const* sound) const
 {
     for (std::size_t i = 0; i < segments_.size(); ++i) {
         if (i != 0 && segments_[i].base() < segments_[i - 1].end())
             return fmt::format("segment {} begins before segment {} ends, at {}",
                                segments_[i].base().value, segments_[i - 1].base().value,
                                segments_[i - 1].end().value);
-        if (std::string found = indexes_disagree(segments_[i], compared); !found.empty())
+        if (sound != nullptr && i < sound->segments_.size() &&
+            is_indexed_alike(segments_[i], sound->segments_[i]))
+            compared += segments_[i].offset_index().entries().size() +
+                        segments_[i].time_index().entries().size();
+        else if (std::string found = indexes_disagree(segments_[i], compared); !found.empty())
             return found;
     }
     auto const& known = producers_.producers();

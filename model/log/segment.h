@@ -45,6 +45,8 @@ struct StoredBatch {
     Offset base;  // Beside the reference, so that a search stays in one array.
     std::uint32_t position{0};
     BatchRef batch;
+
+    bool operator==(StoredBatch const&) const = default;
 };
 DESCRIBE(StoredBatch, base, position, batch)
 

@@ -368,6 +368,47 @@ TEST_CASE("an index that does not agree with the log is found, entry by entry")
           "the latest there is 6 ms");
 }
 
+TEST_CASE("beside a sound replica a log is audited as it is alone")
+{
+    Shelf shelf;
+    TopicConfig topic = small_segments(1500);
+    topic.index_interval_bytes = 250;
+    for (int i = 0; i < 30; ++i)
+        shelf.append({.time = Instant{} + Duration{(i + 1) * 1'000'000LL}}, 0, topic);
+    shelf.close();
+    Log const sound = shelf.log;
+    auto const replace_last = [&](char const* name, sim::Ref<sim::Blob> blob) {
+        auto const file = *shelf.disk.find(std::string("orders-0/00000000000000000000") + name);
+        shelf.disk.truncate(shelf.env.now, shelf.chance, file, shelf.disk.extents(file).size() - 1);
+        shelf.disk.append(shelf.env.now, shelf.chance, file, std::move(blob));
+    };
+    bool agrees = false;
+    SUBCASE("with the same files") { agrees = true; }
+    SUBCASE("with another offset index")
+    {
+        replace_last(".index", sim::share<IndexPage<OffsetIndexEntry>>(
+                                   std::vector<OffsetIndexEntry>{{3, 350}}));
+    }
+    SUBCASE("with another time index")
+    {
+        replace_last(".timeindex",
+                     sim::share<IndexPage<TimeIndexEntry>>(std::vector<TimeIndexEntry>{{3, 5}}));
+    }
+    SUBCASE("with another batch")
+    {
+        BatchRef later = sound.segments().front().batches().back().batch;
+        sim::own(later).max_timestamp = Instant{} + 1_s;
+        replace_last(".log", later);
+    }
+    shelf.reopen(LastShutdown::clean, Log::Checkpoints{}, topic);
+    std::uint64_t alone = 0;
+    std::uint64_t beside = 0;
+    std::string const found = shelf.log.disagreement(alone);
+    CHECK(found.empty() == agrees);
+    CHECK(shelf.log.disagreement(beside, &sound) == found);
+    CHECK(beside == alone);
+}
+
 TEST_CASE("producers are remembered from the newest snapshot that is whole, and what follows it")
 {
     Shelf shelf;

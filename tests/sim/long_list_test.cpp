@@ -248,6 +248,37 @@ TEST_CASE("an old item that was changed is not taken for what it was")
     CHECK(first.packed_alike(second) == 40);
 }
 
+TEST_CASE("a list is a copy of one with the same items, and of none that differs in any")
+{
+    ShortPacks const short_packs;
+    auto const pushed = [](std::vector<Item> const& items) {
+        LongList<Item> list;
+        for (Item const& item : items)
+            list.push_back(item);
+        return list;
+    };
+    std::vector<Item> items;
+    for (Ref<Numbered> const& blob : even_blobs(30))
+        items.push_back({blob->number, 0, blob});
+    LongList<Item> const first = pushed(items);
+    REQUIRE(first.put_away() > 20);
+    CHECK(pushed(items).is_copy_of(first));
+    for (std::size_t at = 0; at < items.size(); ++at) {
+        CAPTURE(at);
+        std::vector<Item> others = items;
+        others[at].narrow = 1;
+        CHECK_FALSE(pushed(others).is_copy_of(first));
+        others[at] = {items[at].wide, 0, sim::share<Numbered>(1000)};
+        CHECK_FALSE(pushed(others).is_copy_of(first));
+        others.resize(at);
+        CHECK_FALSE(pushed(others).is_copy_of(first));
+        LongList<Item> changed = first;
+        changed.change(at).narrow = 1;
+        CHECK_FALSE(changed.is_copy_of(first));
+        CHECK_FALSE(first.is_copy_of(changed));
+    }
+}
+
 TEST_CASE("the blobs of a long list become another one without being packed again")
 {
     ShortPacks const short_packs;

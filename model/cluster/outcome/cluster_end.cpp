@@ -1,6 +1,7 @@
 #include "model/cluster/outcome/cluster_end.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -85,6 +86,21 @@ sim::LongList<BatchRef> batches_read(Log const& log, sim::Disk const& disk)
     return batches;
 }
 
+// Of a partition a replica whose indexes agree with its records: most others are just like it.
+using SoundLogs = std::map<TopicPartition, Log const*>;
+
+std::string audit(Log const& log, check::ReplicaEnd& replica, SoundLogs& sound)
+{
+    constexpr std::size_t worth_a_search = 64;
+    if (replica.batches.size() < worth_a_search)
+        return log.disagreement(replica.index_entries);
+    Log const*& known = sound[replica.partition];
+    std::string found = log.disagreement(replica.index_entries, known);
+    if (found.empty())
+        known = &log;
+    return found;
+}
+
 // Of every broker, running or not, what it has of partitions that are still there.
 void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
 {
@@ -94,6 +110,7 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
     for (NodeId const node : cluster.roster.brokers())
         hosted += engine.process(node).as<Broker>()->replicas().partitions().size();
     end.replicas.reserve(hosted);
+    SoundLogs sound;
     for (NodeId const node : cluster.roster.brokers()) {
         Broker const& broker = *engine.process(node).as<Broker>();
         PartitionTable const& table = broker.replicas().partitions();
@@ -115,7 +132,7 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
             replica.high_watermark = partition->log().high_watermark();
             replica.last_stable_offset = partition->log().last_stable_offset();
             replica.batches = batches_read(partition->log(), engine.disk(engine.host_of(node)));
-            replica.disagreement = partition->log().disagreement(replica.index_entries);
+            replica.disagreement = audit(partition->log(), replica, sound);
             end.replicas.push_back(std::move(replica));
         }
     }
