@@ -76,11 +76,7 @@ void TransactionMarkers::enqueue(CoordinatorContext const& at, Queued queued)
 
 void TransactionMarkers::retry_unknown(CoordinatorContext const& at)
 {
-    std::vector<Queued> waiting = std::exchange(unknown_, {});
-    for (Queued& queued : waiting)
-        if (find(queued) != nullptr)
-            enqueue(at, std::move(queued));
-    send(at);
+    again(at, std::exchange(unknown_, {}));
 }
 
 void TransactionMarkers::send(CoordinatorContext const& at)
