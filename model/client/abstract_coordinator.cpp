@@ -189,7 +189,9 @@ void AbstractCoordinator::reset_generation(GroupTurn const& at, Why why, bool ke
 // AbstractCoordinator.maybeLeaveGroup: static members do not leave.
 void AbstractCoordinator::leave_group(GroupTurn const& at, Why why)
 {
-    if (at.config.group_instance_id.empty() && !identity_.member.empty() &&
+    bool const enabled =
+        why == Why::closed ? at.config.leave_group_on_close : at.config.leave_group_on_poll_timeout;
+    if (enabled && at.config.group_instance_id.empty() && !identity_.member.empty() &&
         at.coordinator.ready(at)) {
         say(at, MembershipStep::Kind::leaves, why);
         leave_under_way_ = true;
@@ -206,7 +208,7 @@ void AbstractCoordinator::leave(GroupTurn const& at)
     if (!assigned_.empty())
         give_up(at, assigned_, member && !is_joining() && !rejoin_needed_);
     set_assigned(at, {});
-    if (member && at.config.leave_group_on_close)
+    if (member)
         leave_group(at, Why::closed);
     rejoin_needed_ = false;
 }

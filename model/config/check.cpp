@@ -168,6 +168,12 @@ ConfigProblem unknown_key(std::vector<Scope> const& scopes, std::string_view nam
         .severity = Severity::error, .key = std::string{name}, .message = {}, .suggestion = {}};
     std::string const asked{to_string(scopes.front())};
     std::vector<ConfigKey const*> const elsewhere = find_key(name);
+    if (name == "internal.segment.bytes" || name.starts_with("internal.metadata.")) {
+        problem.message = fmt::format("{} is not simulated", name);
+        problem.suggestion =
+            "remove it: Kafka reserves internal server and topic keys for its own tests";
+        return problem;
+    }
     if (elsewhere.empty()) {
         problem.message = fmt::format("Kafka has no {} key {}", asked, name);
         // A topic's key with the prefix that many of the broker's have: log.segment.ms.

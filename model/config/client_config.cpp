@@ -86,6 +86,11 @@ ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& ov
     config.assignors = client_assignors(v);
     config.consumer_protocol = v.text("group.protocol") == "consumer";
     config.remote_assignor = v.text("group.remote.assignor").value_or("");
+    if (version < KafkaVersion{4, 2})
+        config.leave_group_on_close = v.truth("internal.leave.group.on.close");
+    // 4.1 checks the key in AbstractCoordinator.maybeLeaveGroup, so it suppresses every LeaveGroup.
+    if (version == KafkaVersion{4, 1})
+        config.leave_group_on_poll_timeout = config.leave_group_on_close;
     config.broker_matches_topics = version >= KafkaVersion{4, 0};
     config.poll_waits_for_positions = version < KafkaVersion{4, 2} || !config.consumer_protocol;
     config.patience = client_patience(v, version);

@@ -122,6 +122,7 @@ struct ConsumerConfig : ClientKeys, ConsumerKeys {
     std::string remote_assignor;               // Of the broker; empty: which one does not matter.
     bool broker_matches_topics{true};  // What a subscription's expression stands for; since 4.0.
     bool leave_group_on_close{true};
+    bool leave_group_on_poll_timeout{true};
     // poll() gives nothing out before it is known where to read each partition; under KIP-848 until
     // poll() does nothing itself any more (AsyncPollEvent, since 4.2).
     bool poll_waits_for_positions{true};

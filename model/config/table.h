@@ -25,7 +25,7 @@
 //
 // The table has every key that a server, topic, group, producer or consumer reads. It leaves out
 // those of admin clients and of client metrics, which nobody can set here, and what Kafka keeps for
-// its own tests: names that begin with "internal.".
+// its own tests: server and topic keys that begin with "internal.".
 #pragma once
 
 #include <string_view>

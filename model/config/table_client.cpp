@@ -165,6 +165,10 @@ enable.auto.commit R bool true sim
     @ the workload's "commit" says it; without a group nothing is committed
 auto.commit.interval.ms R int 5000 >=0 sim
     How often they are.
+internal.leave.group.on.close R bool true sim x4.2 internal
+    Whether a classic group member sends LeaveGroup when it closes. Kafka Streams turns it off.
+internal.throw.on.fetch.stable.offset.unsupported R bool false none internal
+    Whether fetching stable offsets fails on brokers older than 2.5.
 exclude.internal.topics R bool true sim only{true}
     Whether a pattern leaves out internal topics.
 allow.auto.create.topics R bool true sim

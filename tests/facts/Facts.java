@@ -116,7 +116,8 @@ public class Facts {
                 continue;
             for (Object key : keysOf(all).values()) {
                 var name = (String) field(key, "name");
-                if (name.startsWith("internal."))  // Kept for Kafka's own tests.
+                // Applications set a client's internal keys; the others are for Kafka's tests.
+                if (name.startsWith("internal.") && !"PR".contains(definition[0]))
                     continue;
                 String type = field(key, "type").toString().toLowerCase(Locale.ROOT);
                 String row = String.join("\t", name, type, text(field(key, "defaultValue")),
