@@ -53,8 +53,9 @@ void AutoTopics::set_controller(Env const& env, std::optional<NodeId> controller
 
 void AutoTopics::create(Env const& env, std::string_view name, BrokerConfig const& config, Out& out)
 {
-    for (CreateTopicsRequest const& known : wanted_)
-        if (known.name == name)
+    drop_expired(env, out);
+    for (Queued const& known : wanted_)
+        if (known.request.name == name)
             return;  // Under way.
     CreateTopicsRequest request = creatable(name, config);
     out.note(words::TopicMissing{request.name, request.partitions});
@@ -62,15 +63,28 @@ void AutoTopics::create(Env const& env, std::string_view name, BrokerConfig cons
         handed_.push_back(std::move(request));
         return;
     }
-    wanted_.push_back(std::move(request));
+    wanted_.push_back({std::move(request), env.now});
     send(env, out);
+}
+
+void AutoTopics::drop_expired(Env const& env, Out& out)
+{
+    // A constant of the forwarding channel (BrokerServer.startup).
+    constexpr Duration forwarding_timeout{60'000'000'000};
+    while (!wanted_.empty() && !channel_.in_flight() &&
+           env.now - wanted_.front().since >= forwarding_timeout) {
+        out.note(words::TopicNotCreated{wanted_.front().request.name, Error::request_timed_out});
+        wanted_.pop_front();
+        channel_.rest();
+    }
 }
 
 void AutoTopics::send(Env const& env, Out& out)
 {
+    drop_expired(env, out);
     if (wanted_.empty() || channel_.in_flight() || !channel_.make_ready(env, out))
         return;
-    channel_.send(env, wanted_.front(), out);
+    channel_.send(env, wanted_.front().request, out);
 }
 
 void AutoTopics::on_channel(Env const& env, ChannelEvent const& event, Out& out)
@@ -78,7 +92,7 @@ void AutoTopics::on_channel(Env const& env, ChannelEvent const& event, Out& out)
     if (channel_.on_event(env, event, out) == ControllerChannel::Answer::final) {
         Error const error = get<CreateTopicsResponse>(*event.message).error;
         if (error != Error::none)
-            out.note(words::TopicNotCreated{wanted_.front().name, error});
+            out.note(words::TopicNotCreated{wanted_.front().request.name, error});
         wanted_.pop_front();
     }
     send(env, out);

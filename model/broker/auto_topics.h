@@ -31,12 +31,18 @@ public:
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
 
 private:
+    struct Queued {
+        CreateTopicsRequest request;
+        Instant since;
+    };
+    void drop_expired(Env const& env, Out& out);
+
     bool hands_over_{false};
     std::vector<CreateTopicsRequest> handed_;
     void send(Env const& env, Out& out);
 
     ControllerChannel channel_;
-    std::deque<CreateTopicsRequest> wanted_;  // The first is under way, or about to be.
+    std::deque<Queued> wanted_;  // The first is under way, or about to be.
 };
 
 }  // namespace odradek::kafka

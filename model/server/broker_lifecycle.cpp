@@ -15,6 +15,10 @@ constexpr sim::Site heartbeat_backoff_site("broker.heartbeat-backoff");
 
 constexpr Timer registration_timeout = timer(TimerKind::broker_registration, 0);
 constexpr Timer give_up = timer(TimerKind::broker_registration, 1);
+// Index 2 belongs to ZkRegistration.
+constexpr Timer approval_timer = timer(TimerKind::broker_registration, 3);
+// A constant in KafkaBroker.shutdown and KafkaServer.controlledShutdown.
+constexpr Duration approval_timeout = 5_min;
 
 // One request is tried for half a session, so that there is time for another one (KAFKA-14392).
 Duration retry_timeout(BrokerLifecycle::Config const& config) { return config.session_timeout / 2; }
@@ -79,7 +83,8 @@ void BrokerLifecycle::on_log_dir_failed(DirectoryId directory, std::uint32_t pla
                                  [&](FailedDir const& one) { return directory < one.id; });
     failed_dirs_.insert(at, {directory, place, false, false});
     std::erase(log_dirs_, directory);
-    out.arm(timer(TimerKind::log_dir_failure, place), config_.log_dir_failure_timeout);
+    if (!config_.migrating_zk_broker)  // KafkaServer passes no shutdown hook.
+        out.arm(timer(TimerKind::log_dir_failure, place), config_.log_dir_failure_timeout);
     if (!registered_)
         return;
     if (asking_)
@@ -111,6 +116,7 @@ BrokerLifecycle::Progress BrokerLifecycle::begin_controlled_shutdown(Env const&,
     if (state_ == State::running) {
         out.note(words::BrokerStep::asks_to_stop);
         state_ = State::pending_controlled_shutdown;
+        out.arm(approval_timer, approval_timeout);
         schedule({0}, out);
     } else if (state_ != State::pending_controlled_shutdown) {
         out.note(words::BrokerStep::stops_unasked);
@@ -211,6 +217,10 @@ BrokerLifecycle::Progress BrokerLifecycle::on_timer(Env const& env, Timer which,
         out.note(words::NotRegistered{config_.initial_registration_timeout});
         state_ = State::shutting_down;
         out.exit();
+    } else if (which == approval_timer && state_ == State::pending_controlled_shutdown) {
+        out.note(words::BrokerStep::shutdown_timed_out);
+        state_ = State::shutting_down;
+        return {.shutdown_granted = true};
     }
     return {};
 }

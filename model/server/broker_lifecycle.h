@@ -43,8 +43,9 @@ public:
         bool registered{false};
         bool caught_up{false};  // STARTING is over: recover the logs, then set_ready_to_unfence.
         bool unfenced{false};   // The first time.
-        bool shutdown_granted{false};  // Stop now; the controller has moved everything it could.
-        bool must_stop{false};  // A failed directory could not be told to the controller (KIP-858).
+        bool shutdown_granted{false};  // Stop now: the controller agrees, or the wait timed out.
+        // Start a normal shutdown: the controller was not notified of a failed directory (KIP-858).
+        bool must_stop{false};
     };
 
     explicit BrokerLifecycle(Config config);

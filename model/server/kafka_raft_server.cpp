@@ -179,7 +179,18 @@ void KafkaRaftServer::proceed(Env const& env, BrokerLifecycle::Progress const& p
     if (progress.caught_up)
         broker_->recover(env, out);
     look_at_broker(env, out);
-    if (progress.shutdown_granted || progress.must_stop)
+    if (progress.shutdown_granted)
+        broker_->stop(env, out);
+    else if (progress.must_stop)
+        shut_down_broker(env, out);
+}
+
+// BrokerServer.shutdown
+void KafkaRaftServer::shut_down_broker(Env const& env, Out& out)
+{
+    if (broker_->begin_controlled_shutdown())
+        proceed(env, lifecycle_->begin_controlled_shutdown(env, out), out);
+    else
         broker_->stop(env, out);
 }
 
@@ -340,10 +351,8 @@ void KafkaRaftServer::on_shutdown(Env const& env, Out& out)
 {
     if (!broker_ && !stopping_)
         return stop_raft(env, out);
-    if (broker_ && broker_->begin_controlled_shutdown())
-        proceed(env, lifecycle_->begin_controlled_shutdown(env, out), out);
-    else if (broker_)
-        broker_->stop(env, out);
+    if (broker_)
+        shut_down_broker(env, out);
     settle(env, out);
 }
 

@@ -68,6 +68,7 @@ private:
     // What it has applied of the metadata log.
     Offset applied() const { return broker_->image().end_offset() - 1; }
     void proceed(Env const& env, BrokerLifecycle::Progress const& progress, Out& out);
+    void shut_down_broker(Env const& env, Out& out);
     // Tells the controller what has become of the broker.
     void look_at_broker(Env const& env, Out& out);
 

@@ -45,10 +45,7 @@ public:
 
 private:
     void settle(Env const& env, Out& out);
-    void take(BrokerLifecycle::Progress const& progress)
-    {
-        may_stop_ |= progress.shutdown_granted || progress.must_stop;
-    }
+    void take(BrokerLifecycle::Progress const& progress) { may_stop_ |= progress.shutdown_granted; }
 
     RaftClient raft_;
     BrokerLifecycle lifecycle_;

@@ -51,6 +51,9 @@ sim::Note words_of(BrokerStep is, sim::Who const& /*who*/)
     case BrokerStep::stops_unasked:
         return said("not RUNNING: stop without a controlled shutdown",
                     "stops at once: it has not taken part in the cluster yet");
+    case BrokerStep::shutdown_timed_out:
+        return said("timed out waiting for the controller to approve the controlled shutdown: stop",
+                    "stops: no controller approved its shutdown within 5 minutes");
     case BrokerStep::registers_again:
         return said("somebody else has registered as this broker: register again, as a new life",
                     "registers again: somebody else has registered under its id");
@@ -139,12 +142,14 @@ sim::Note words_of(DiskFailed const& is, sim::Who const& /*who*/)
 sim::Note words_of(DirectoryFailureUntold const& is, sim::Who const& /*who*/)
 {
     std::string const within = brief(is.within);
-    return said(fmt::format("the controller could not be told of the failed log directory within "
-                            "{}: stop",
-                            within),
-                fmt::format("stops: for {} it could not tell the controller that a log directory "
-                            "has failed",
-                            within));
+    return said(
+        fmt::format("the controller could not be told of the failed log directory within "
+                    "{}: shut down",
+                    within),
+        fmt::format(
+            "starts to shut down: for {} it could not tell the controller that a log directory "
+            "has failed",
+            within));
 }
 
 sim::Note words_of(DirectoriesTold const& is, sim::Who const& /*who*/)

@@ -24,6 +24,7 @@ enum class BrokerStep : std::uint8_t {
     asks_to_stop,
     may_stop,
     stops_unasked,
+    shutdown_timed_out,
     registers_again,
     logs_closed,
     metadata_directory_unreadable,
