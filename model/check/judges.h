@@ -24,6 +24,7 @@ public:
         // If not all: names of laws and anomalies. Else of those that are judged on request.
         std::vector<std::string> only;
         std::vector<std::string> skip;
+        bool reassignment_needs_all_targets{false};  // See RegistrationLaws.
     };
 
     Judges();  // Every law.

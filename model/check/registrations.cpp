@@ -35,29 +35,37 @@ void RegistrationLaws::see(Fact const& fact, Ledger& ledger, ReplicationLaws& re
     } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
         minimum_set_now_ = minimum_set_now_ || config->key == "min.insync.replicas";
     } else if (auto const* done = get_if<ReassignmentCompleted>(&fact.is)) {
-        // Another order of the same replicas drops nobody.
-        std::vector<BrokerId> before = partitions_[done->partition].replicas_before;
-        std::vector<BrokerId> after = done->replicas;
-        std::sort(before.begin(), before.end());
-        std::sort(after.begin(), after.end());
-        if (done->cancelled || before == after)
-            return;
-        verdicts.exercised(law("reassignment-keeps-copies"));
-        for (BrokerId const replica : done->replicas)
-            if (!contains(done->isr, replica))
-                verdicts.violated(
-                    law("reassignment-keeps-copies"),
-                    violation_at(fact, done->partition,
-                                 fmt::format("{}: the reassignment to {} was completed at {} while "
-                                             "broker-{} was not in the ISR {}",
-                                             names.partition(done->partition),
-                                             sim::print(done->replicas), to_string(fact.time),
-                                             replica.value, sim::print(done->isr))));
+        check_reassignment(fact, *done, names, verdicts);
     } else if (auto const* deleted = get_if<TopicDeleted>(&fact.is)) {
         for (auto& [broker, partitions] : eligible_)
             partitions.erase(partitions.lower_bound({deleted->topic, 0}),
                              partitions.lower_bound({deleted->topic.next(), 0}));
     }
+}
+
+void RegistrationLaws::check_reassignment(Fact const& fact, ReassignmentCompleted const& done,
+                                          Names const& names, Verdicts& verdicts)
+{
+    Known const& known = partitions_[done.partition];
+    bool const only_reordered =
+        known.adding_before.empty() &&
+        std::is_permutation(done.replicas.begin(), done.replicas.end(),
+                            known.replicas_before.begin(), known.replicas_before.end());
+    if (done.cancelled || only_reordered)
+        return;
+    verdicts.exercised(law("reassignment-keeps-copies"));
+    std::vector<BrokerId> const original = without(known.replicas_before, known.adding_before);
+    bool const needs_all = all_targets_required_ || done.replicas.size() < original.size();
+    for (BrokerId const replica : without(done.replicas, done.isr))
+        if (needs_all || !contains(original, replica))
+            verdicts.violated(
+                law("reassignment-keeps-copies"),
+                violation_at(fact, done.partition,
+                             fmt::format("{}: the reassignment to {} was completed at {} while "
+                                         "broker-{} was not in the ISR {}",
+                                         names.partition(done.partition), sim::print(done.replicas),
+                                         to_string(fact.time), replica.value,
+                                         sim::print(done.isr))));
 }
 
 void RegistrationLaws::on_registered(Fact const& fact, BrokerRegistered const& broker,
@@ -100,6 +108,7 @@ void RegistrationLaws::on_change(Fact const& fact, PartitionChanged const& chang
     known.seen = true;
     known.partition_epoch = change.partition_epoch;
     known.replicas_before = std::exchange(known.replicas, change.replicas);
+    known.adding_before = std::exchange(known.adding, change.adding);
     known.isr = change.isr;
     known.elr = change.elr;
     known.min_isr = change.min_isr;

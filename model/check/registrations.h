@@ -20,6 +20,10 @@ namespace odradek::kafka::check {
 
 class RegistrationLaws {
 public:
+    // A completed reassignment has its added replicas in sync, and all target replicas if it lowers
+    // the replication factor. Before 4.3 (KAFKA-19975) Kafka always requires all of them.
+    void require_all_targets(bool required) { all_targets_required_ = required; }
+
     // The ledger and the laws of replication have seen the fact already.
     void see(Fact const& fact, Ledger& ledger, ReplicationLaws& replication, Names const& names,
              Verdicts& verdicts);
@@ -31,6 +35,8 @@ private:
         PartitionEpoch partition_epoch{-1};
         std::vector<BrokerId> replicas;
         std::vector<BrokerId> replicas_before;  // The change that made them so.
+        std::vector<BrokerId> adding;
+        std::vector<BrokerId> adding_before;
         std::vector<BrokerId> isr;
         std::vector<BrokerId> elr;
         std::int32_t min_isr{1};
@@ -44,6 +50,8 @@ private:
                      Names const& names, Verdicts& verdicts);
     void check_holds(Fact const& fact, TopicPartition partition, BrokerId broker, Ledger& ledger,
                      ReplicationLaws& replication, Names const& names, Verdicts& verdicts);
+    void check_reassignment(Fact const& fact, ReassignmentCompleted const& done, Names const& names,
+                            Verdicts& verdicts);
     void on_registered(Fact const& fact, BrokerRegistered const& broker, Verdicts& verdicts);
 
     ByPartition<Known> partitions_;
@@ -54,6 +62,7 @@ private:
     std::set<BrokerId> registered_now_;
     bool minimum_set_now_{false};
     std::uint64_t event_{0};
+    bool all_targets_required_{false};
 };
 
 }  // namespace odradek::kafka::check

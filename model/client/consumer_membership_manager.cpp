@@ -174,6 +174,9 @@ void ConsumerMembershipManager::begin_reconciliation(GroupTurn const& at, bool i
     if (at.config.enable_auto_commit && !in_poll && at.plan.switches.committed_before_fetched)
         return;
     std::vector<TopicPartition> const revoked = without(assigned_, to);
+    if (!in_poll && !revoked.empty() && !at.config.enable_auto_commit &&
+        at.plan.switches.revocation_starts_in_poll)
+        return;
     reconciliation_ = {ReconciliationStep::committing, std::move(to), false};
     at.consumer.stop_fetching(revoked);
     go_on_with_reconciliation(at);

@@ -18,10 +18,26 @@
 
 namespace odradek::kafka {
 
-// Laws on request are judged where the scenario names them, in whatever way.
-static check::Judges::Options judged_in(Expect const& expect)
+// Whether a controller of this run can follow KAFKA-19975, from the start or after an upgrade.
+static bool relaxes_reassignments(Scenario const& scenario)
 {
+    auto const upgrades = [](auto const& step) {
+        auto const* const restart = std::get_if<CleanRestartDetails>(&step.action.with);
+        return restart != nullptr && restart->kafka &&
+               default_switches(*restart->kafka).reassignment_waits_for_added_only;
+    };
+    return scenario.protocol.reassignment_waits_for_added_only ||
+           std::any_of(scenario.timeline.begin(), scenario.timeline.end(), upgrades) ||
+           (scenario.chaos &&
+            std::any_of(scenario.chaos->faults.begin(), scenario.chaos->faults.end(), upgrades));
+}
+
+// Laws on request are judged where the scenario names them, in whatever way.
+static check::Judges::Options judged_in(Scenario const& scenario)
+{
+    Expect const& expect = scenario.expect;
     check::Judges::Options options{expect.all_invariants, expect.invariants, expect.skip};
+    options.reassignment_needs_all_targets = !relaxes_reassignments(scenario);
     if (expect.all_invariants) {
         for (Require const& require : expect.require)
             options.only.push_back(require.violation);
@@ -53,7 +69,7 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
       engine_(std::in_place, seed, run_begins),
       roster_(populate(*engine_, names_, *scenario_, seed, storage)),
       parts_(std::in_place, scenario_, engine_->node_count()),
-      docket_(judged_in(scenario_->expect)),
+      docket_(judged_in(*scenario_)),
       settle_begin_(sim::Instant{} + scenario_->run.duration),
       end_(settle_begin_ + scenario_->run.settle)
 {

@@ -34,8 +34,12 @@ struct Targets {
             return;
         Brokers const next_isr = without(isr, removing);
         Brokers const next_replicas = without(replicas, removing);
+        bool const needs_added = !rules.complete_with_all_targets || rules.added_replicas_suffice;
+        bool const needs_all = rules.complete_with_all_targets &&
+                               (!rules.added_replicas_suffice || adding.size() < removing.size());
         if (next_isr.empty() || next_replicas.empty() ||
-            !contains_all(next_isr, rules.complete_with_all_targets ? next_replicas : adding))
+            (needs_added && !contains_all(next_isr, adding)) ||
+            (needs_all && !contains_all(next_isr, next_replicas)))
             return;
         isr = next_isr;
         replicas = next_replicas;
@@ -160,6 +164,7 @@ ChangeRules rules_of(ControllerView const& cluster, TopicView const& topic)
                                  (cluster.image.zk_migration() == ZkMigrationState::migration &&
                                   cluster.switches.shrink_raises_epoch_in_migration);
     rules.complete_with_all_targets = cluster.switches.reassignment_complete_all_targets;
+    rules.added_replicas_suffice = cluster.switches.reassignment_waits_for_added_only;
     rules.last_known_leader_must_be_acceptable =
         cluster.switches.last_known_leader_must_be_acceptable;
     rules.only_replicas_eligible = cluster.switches.removed_replica_not_eligible;

@@ -38,6 +38,8 @@ struct ChangeRules {
     // KAFKA-15665: a reassignment is complete when every target replica is in sync, not only the
     // new ones.
     bool complete_with_all_targets{true};
+    // KAFKA-19975: the added replicas suffice unless the replication factor decreases.
+    bool added_replicas_suffice{false};
     bool last_known_leader_must_be_acceptable{true};  // KAFKA-19522
     bool only_replicas_eligible{false};               // Not so in Kafka.
     // Where a replica goes of which nothing was said; empty: migrating.

@@ -65,6 +65,9 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
         response.error = error;
         at_.out.reply(request, std::move(response));
     };
+    if (at_.switches.classic_join_needs_migration && !at_.config.group_consumer_upgrade &&
+        !at_.config.group_consumer_downgrade)
+        return refuse(Error::inconsistent_group_protocol);
     bool const unknown = message.member_id.empty();
     std::string const id = unknown ? make_member_id(at_.env, message) : message.member_id;
     response.member_id = id;
@@ -98,8 +101,10 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     // KAFKA-19546: with the last member of KIP-848 it goes away that somebody assigns anything. Who
     // takes its place and wants something else must make the others come together.
     bool const last = !change.replaced.empty() && downgrades(group, {change.replaced}, 1);
-    bool const rebalances =
-        last && change.subscription_changed && at_.switches.downgrade_heeds_subscription;
+    // Since KIP-1263 a pending assignment also forces the rebalance.
+    bool const pending = at_.switches.assignments_wait && group.assignment_epoch() < group.epoch();
+    bool const rebalances = last && (change.subscription_changed || pending) &&
+                            at_.switches.downgrade_heeds_subscription;
     if (!rebalances) {
         change.assign();
         change.reconcile(says.owned);

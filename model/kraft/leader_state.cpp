@@ -103,6 +103,13 @@ bool LeaderState::update_replica(ReplicaKey key, Offset fetch_offset, Instant no
     return moved && find_voter(key) != nullptr && update_high_watermark();
 }
 
+bool LeaderState::fetched_within(ReplicaKey key, Duration period, Instant now) const
+{
+    ReplicaProgress const* const replica = find(key);
+    return replica != nullptr && replica->last_fetch != Instant::never() &&
+           now - replica->last_fetch < period;
+}
+
 bool LeaderState::had_more(ReplicaKey key, Offset fetch_offset) const
 {
     ReplicaProgress const* const replica = find(key);

@@ -75,6 +75,7 @@ public:
     // Has a majority been heard from since then?
     bool heard_majority_since(Instant since) const;
 
+    bool fetched_within(ReplicaKey key, Duration period, Instant now) const;
     bool is_caught_up(ReplicaKey key, Instant now) const;
     // All voters but itself, the one with the longest log first.
     std::vector<ReplicaKey> successors() const;

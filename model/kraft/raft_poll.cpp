@@ -187,11 +187,10 @@ void RaftClient::poll_follower(Env const& env, Out& out)
         fetch_from_best(env, follower, out);
         return;
     }
-    if (env.now >= follower.fetch_deadline) {
-        fetch_from_anyone(env, out);
-        return;
-    }
-    due(follower.fetch_deadline);
+    if (env.now < follower.fetch_deadline)
+        due(follower.fetch_deadline);
+    else if (!config_.switches.observer_retries_leader)
+        return fetch_from_anyone(env, out);
     fetch_from_best(env, follower, out);
 }
 
@@ -295,6 +294,9 @@ void RaftClient::send_begin_quorum(Env const& env, LeaderState& leader, Out& out
 {
     for (Voter const& voter : voters().list()) {
         if (voter.key.id == quorum_.self().id || !requests_.ready(env, voter.node))
+            continue;
+        if (config_.switches.begin_epoch_skips_active_voters &&
+            leader.fetched_within(voter.key, config_.fetch_timeout / 2, env.now))
             continue;
         BeginQuorumEpochRequest request;
         request.cluster = config_.cluster;

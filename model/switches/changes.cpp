@@ -73,12 +73,78 @@ void add_producer_changes(std::vector<Switch>& switches)
          .judge = "nobody: it asks for metadata in either case"}));
 }
 
+void add_server_changes(std::vector<Switch>& switches)
+{
+    switches.push_back(row<&ProtocolSwitches::reassignment_waits_for_added_only>(
+        {.name = "reassignment-waits-for-added-only",
+         .doc = "The replicas that must be in sync before a reassignment completes.",
+         .source = "KAFKA-19975",
+         .read_in = "PartitionReassignmentReplicas.maybeCompleteReassignment",
+         .since = {4, 3},
+         .off = "all target replicas",
+         .on = "the added replicas; all target replicas only if the replication factor decreases",
+         .judge = "nobody: it is no flaw"}));
+    switches.push_back(row<&ProtocolSwitches::quota_removal_stops_metering>(
+        {.name = "quota-removal-stops-metering",
+         .doc =
+             "Whether a broker still measures clients after the last quota of a type is deleted.",
+         .source = "Kafka 4.2",
+         .read_in = "ClientQuotaManager.updateQuotaTypes",
+         .since = {4, 2},
+         .off = "it does until it restarts, so a new quota counts earlier traffic",
+         .on = "it does not",
+         .judge = "nobody: it is no flaw"}));
+    switches.push_back(row<&ProtocolSwitches::begin_epoch_skips_active_voters>(
+        {.name = "begin-epoch-skips-active-voters",
+         .doc = "The voters to which the quorum leader repeats BeginQuorumEpoch.",
+         .source = "Kafka 4.2",
+         .read_in = "LeaderState.needToSendBeginQuorumRequests",
+         .since = {4, 2},
+         .off = "all voters",
+         .on = "voters that have not fetched for half of controller.quorum.fetch.timeout.ms",
+         .judge = "nobody: it is no flaw"}));
+    switches.push_back(row<&ProtocolSwitches::observer_retries_leader>(
+        {.name = "observer-retries-leader",
+         .doc = "Where an observer fetches metadata after its fetch timeout has expired.",
+         .source = "Kafka 4.2",
+         .read_in = "KafkaRaftClient.pollFollowerAsObserver",
+         .since = {4, 2},
+         .off = "from any bootstrap server",
+         .on = "from the last known leader, and from a bootstrap server after each failed request",
+         .judge = "nobody: it is no flaw"}));
+}
+
+void add_group_changes(std::vector<Switch>& switches)
+{
+    switches.push_back(row<&ProtocolSwitches::classic_join_needs_migration>(
+        {.name = "classic-join-needs-migration",
+         .doc = "Whether a classic member can join a non-empty KIP-848 group with "
+                "group.consumer.migration.policy=disabled.",
+         .source = "Kafka 4.3",
+         .read_in = "GroupMetadataManager.throwIfClassicMemberCannotJoinConsumerGroup",
+         .since = {4, 3},
+         .off = "it can",
+         .on = "the join fails with INCONSISTENT_GROUP_PROTOCOL",
+         .judge = "nobody: it is no flaw"}));
+    switches.push_back(row<&ProtocolSwitches::revocation_starts_in_poll>(
+        {.name = "revocation-starts-in-poll",
+         .doc = "When a KIP-848 member without auto-commit starts to revoke partitions.",
+         .source = "Kafka 4.3",
+         .read_in = "AbstractMembershipManager.maybeReconcile",
+         .since = {4, 3},
+         .off = "when the new assignment arrives",
+         .on = "in the next poll()",
+         .judge = "nobody: it is no flaw"}));
+}
+
 }  // namespace
 
 void add_changes(std::vector<Switch>& switches)
 {
     add_controller_changes(switches);
     add_producer_changes(switches);
+    add_server_changes(switches);
+    add_group_changes(switches);
 }
 
 }  // namespace odradek::kafka

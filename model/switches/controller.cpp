@@ -101,7 +101,8 @@ void add_election_switches(std::vector<Switch>& switches)
         .read_in = "PartitionReassignmentReplicas.maybeCompleteReassignment",
         .since = {3, 8},
         .off = "when all adding replicas are in sync",
-        .on = "when every target replica is in sync",
+        .on =
+            "when every target replica is in sync; reassignment-waits-for-added-only relaxes this",
         .judge = "replicas are dropped while others lag behind: reassignment-keeps-copies speaks",
     }));
 }

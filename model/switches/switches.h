@@ -243,6 +243,12 @@ struct ProtocolSwitches {
     bool producer_ids_in_log{true};
     bool concurrent_transactions_told{true};
     bool produce_by_topic_id{true};
+    bool reassignment_waits_for_added_only{false};  // KAFKA-19975
+    bool quota_removal_stops_metering{false};
+    bool begin_epoch_skips_active_voters{false};
+    bool observer_retries_leader{false};
+    bool classic_join_needs_migration{false};
+    bool revocation_starts_in_poll{false};
 
     // -- Mends that no release of Kafka has (model/switches/open.cpp)
     bool proposal_outlives_equal_epoch{false};

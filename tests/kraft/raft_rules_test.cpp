@@ -276,6 +276,33 @@ TEST_CASE("a following voter whose leader hangs up asks another one")
     }
 }
 
+TEST_CASE("since 4.2 an observer keeps trying its last leader after the fetch timeout")
+{
+    auto const fetches_from_leader = [](KafkaVersion version) {
+        Replica replica(5, 0, version);
+        RaftConfig config = Replica::config(5, 0, version);
+        config.voters.erase(config.voters.begin());
+        replica.raft = RaftClient(config);
+        replica.bench.connects.clear();
+        replica.raft.start(replica.bench.env(), replica.bench.out);
+        replica.settle();
+        replica.begin(1, 5);
+        int count = 0;
+        for (int fetch = 0; fetch < 40; ++fetch) {
+            replica.connect_all();
+            REQUIRE_FALSE(replica.bench.sent.empty());
+            Peer const peer = std::exchange(replica.bench.sent, {}).back().peer;
+            count += peer.node == NodeId{1} ? 1 : 0;
+            replica.bench.now = replica.bench.now + 1_s;
+            replica.raft.on_disconnected(replica.bench.env(), peer, replica.bench.out);
+            replica.settle();
+        }
+        return count;
+    };
+    CHECK(fetches_from_leader({4, 1}) < 20);
+    CHECK(fetches_from_leader({4, 2}) == 20);
+}
+
 TEST_CASE("the only voter elects itself, and after a restart in a later epoch")
 {
     Replica replica(1);

@@ -109,6 +109,23 @@ TEST_CASE("with the last member of KIP-848 a group goes back to the classic prot
     }
 }
 
+TEST_CASE("since 4.3 a classic member cannot join a KIP-848 group if migration is disabled")
+{
+    auto const join = [](KafkaVersion version, bool upgrade) {
+        Members members;
+        members.switches = default_switches(version);
+        members.config.group_consumer_upgrade = upgrade;
+        members.config.group_consumer_downgrade = false;
+        members.join("a");
+        std::int32_t const asked = members.ask(members.join_of("b", "b"));
+        members.replicate();
+        return members.reply<JoinGroupResponse>(asked).error;
+    };
+    CHECK(join({4, 2}, false) == Error::none);
+    CHECK(join({4, 3}, true) == Error::none);
+    CHECK(join({4, 3}, false) == Error::inconsistent_group_protocol);
+}
+
 TEST_CASE("an empty group speaks the protocol of whoever comes first")
 {
     Members members;

@@ -277,4 +277,37 @@ TEST_CASE("with a pattern a member looks at all topics anew before it joins")
           std::vector<std::string>{"orders", "ordinary"});
 }
 
+TEST_CASE("since 4.3 a partition that is taken and returned between two polls is not revoked")
+{
+    auto const revocations = [](KafkaVersion version) {
+        Member member;
+        member.switches = default_switches(version);
+        member.config = {{"auto.offset.reset", "earliest"}, {"group.protocol", "consumer"}};
+        member.group.commit = GroupSpec::Commit::synchronous;
+        member.load.processing = DurationSpec::constant(10_s);
+        std::vector<TopicPartition> target{orders_0, orders_1};
+        member.coordinator->trouble = [&](Message const& message) -> std::optional<Message> {
+            auto const* const heartbeat = get_if<ConsumerGroupHeartbeatRequest>(&message);
+            if (heartbeat == nullptr)
+                return std::nullopt;
+            ConsumerGroupHeartbeatResponse response;
+            response.member_id = heartbeat->member_id;
+            response.member_epoch = 1;
+            response.heartbeat_interval = 1_s;
+            response.assignment = target;
+            return Message(response);
+        };
+        World w = member.world();
+        w.start();
+        w.run_until(Instant{} + 3_s);
+        target = {orders_0};
+        w.run_until(Instant{} + 6_s);
+        target = {orders_0, orders_1};
+        w.run_until(Instant{} + 15_s);
+        return w.all<PartitionsRevoked>().size();
+    };
+    CHECK(revocations({4, 2}) == 1);
+    CHECK(revocations({4, 3}) == 0);
+}
+
 }  // namespace odradek::tests::group_member_test

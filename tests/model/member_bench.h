@@ -163,6 +163,7 @@ struct Member {
                      {"enable.auto.commit", "true"},
                      {"partition.assignment.strategy", "cooperative-sticky"}};
     ReaderWorkload load{.topics = {"orders"}};
+    ProtocolSwitches switches{};
 
     MemberWorld world()
     {
@@ -174,7 +175,7 @@ struct Member {
         auto broker = coordinator;
         return MemberWorld(
             Reader(5, "billing[0]", resolve_consumer_config({4, 0}, config), load, {},
-                   {600'000'000'000}, nodes(1)),
+                   {600'000'000'000}, nodes(1), switches),
             1, [broker](NodeId node, Message const& message) { return (*broker)(node, message); });
     }
 };

@@ -127,6 +127,25 @@ TEST_CASE("a reassignment that ends before all its replicas are in sync, and one
     CHECK(other_order.said().empty());
 }
 
+TEST_CASE("a retained replica may lag after a reassignment unless the replication factor drops")
+{
+    auto const is_violation = [](std::vector<int> const& target, std::vector<int> const& isr) {
+        Registry court;
+        PartitionChanged moving = court.change({1, 2}, {});
+        moving.replicas = brokers({1, 2, 3, 4});
+        moving.adding = brokers({4});
+        court.see(moving);
+        PartitionChanged moved = court.change(isr, {});
+        moved.replicas = brokers(target);
+        court.see(moved);
+        court.see(ReassignmentCompleted{orders, moved.replicas, moved.isr, false});
+        return court.said() == "reassignment-keeps-copies 1";
+    };
+    CHECK_FALSE(is_violation({2, 3, 4}, {2, 4}));
+    CHECK(is_violation({2, 3, 4}, {2, 3}));
+    CHECK(is_violation({3, 4}, {4}));
+}
+
 TEST_CASE("one life of a broker has one epoch")
 {
     Registry court;
