@@ -52,6 +52,8 @@ void Broker::recover(Env const& env, Out& out)
     if (life_ != Life::starting)
         return;
     life_ = Life::recovering;
+    if (config_.zookeeper)  // With KRaft, logs are recovered under the static configuration.
+        apply_broker_config(env, out);
     replicas_.begin_load(env, out);
     maybe_publish_first(env, out);
 }

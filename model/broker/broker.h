@@ -146,6 +146,8 @@ private:
     void open_logs(Env const& env, Out& out);
     void change_coordinators(Env const& env, std::vector<PartitionState> const& states, Out& out);
 
+    void apply_broker_config(Env const& env, Out& out);
+    void apply_startup_throttles(Env const& env, Out& out);
     void maybe_publish_first(Env const& env, Out& out);
     void exit_when_closed(Env const& env, Out& out);
     // Without a directory, or without the one of the metadata log, the process halts.
@@ -206,6 +208,8 @@ private:
     BrokerEpoch kraft_epoch_{no_broker_epoch};
     bool has_kraft_controller_{false};
     ConfigMap server_;  // config_.server with the dynamic configuration over it.
+    // Topics configured in ZooKeeper at startup, until the controller sends their ids.
+    std::vector<std::string> startup_topics_;
     // In this order.
     enum class Life : std::uint8_t {
         starting,

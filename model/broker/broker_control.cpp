@@ -10,6 +10,7 @@
 
 #include "model/broker/broker.h"
 #include "model/broker/coordinator_room.h"
+#include "model/client_quota_entity.h"
 #include "model/list_of_brokers.h"
 #include "model/words/kafka_server.h"
 
@@ -130,9 +131,6 @@ void Broker::set_kraft_epoch(BrokerEpoch epoch)
 // It hosts nothing until it is told to, but its logs are open. Strays are nobody's business.
 void Broker::open_logs(Env const& env, Out& out)
 {
-    MetadataDelta own;
-    own.configs = {"broker ", "broker " + std::to_string(config_.id.value)};
-    on_metadata(env, MetadataImage(image_), own, out);
     ConfigsByLog const configs(config_.version, image_, *config_.broker);
     replicas_.load(env, configs, out);
     // Until somebody says who leads them, which may take a session, they are retained and cleaned.
@@ -147,6 +145,11 @@ void Broker::open_logs(Env const& env, Out& out)
 
 void Broker::configure(Env const& env, std::string const& resource, ConfigMap configs, Out& out)
 {
+    constexpr std::string_view topic_resource = "topic ";
+    if (is_quota_resource(resource))
+        quotas_.meter_all_types(resource);
+    else if (life_ == Life::starting && resource.starts_with(topic_resource))
+        startup_topics_.push_back(resource.substr(topic_resource.size()));
     MetadataImage image = image_;
     image.set_configs(resource, std::move(configs));
     MetadataDelta delta;
@@ -345,6 +348,7 @@ UpdateMetadataResponse Broker::update_metadata(Env const& env, UpdateMetadataReq
             deleted.push_back(topic->name());
             image_.set_configs("topic " + topic->name(), {});
         }
+    apply_startup_throttles(env, out);
     std::vector<BrokerEntry> changed;
     std::vector<BrokerId> gone;
     for (BrokerId const id : delta.brokers)

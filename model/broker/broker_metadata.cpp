@@ -206,6 +206,7 @@ private:
         }
     }
 
+public:
     void reconfigure()
     {
         KafkaVersion const version = broker.config_.version;
@@ -261,6 +262,22 @@ private:
                                list("follower.replication.throttled.replicas"));
     }
 };
+
+void Broker::apply_broker_config(Env const& env, Out& out)
+{
+    MetadataPublisher{*this, env, out}.reconfigure();
+}
+
+// ZkConfigManager.startup
+void Broker::apply_startup_throttles(Env const& env, Out& out)
+{
+    std::erase_if(startup_topics_, [&](std::string const& name) {
+        auto const topic = image_.topic(name);
+        if (topic)
+            MetadataPublisher{*this, env, out}.throttle(*topic);
+        return topic.has_value();
+    });
+}
 
 // Once its metadata is as new as the cluster's and its logs are read.
 void Broker::maybe_publish_first(Env const& env, Out& out)

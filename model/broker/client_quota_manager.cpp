@@ -25,6 +25,18 @@ constexpr std::array<std::string_view, 3> quota_keys{"producer_byte_rate", "cons
                                                      "request_percentage"};
 constexpr std::size_t not_found = std::numeric_limits<std::size_t>::max();
 
+constexpr unsigned client_id_level = 1;
+constexpr unsigned user_level = 2;
+constexpr unsigned user_and_client_id_level = 4;
+
+unsigned quota_level(std::string_view resource)
+{
+    ClientQuotaEntity const entity = quota_entity_of(resource);
+    return entity.user.empty()        ? client_id_level
+           : entity.client_id.empty() ? user_level
+                                      : user_and_client_id_level;
+}
+
 // In the order in which the first that has a quota counts (DefaultQuotaCallback.quotaMetricTags).
 std::array<ClientQuotaEntity, 8> entities_of(std::string const& user, std::string const& client_id)
 {
@@ -56,6 +68,7 @@ void take_records_out(FetchResponse& response)
 {
     for (FetchPartitionResponse& one : response.partitions) {
         one.batches.clear();
+        one.partial_batch = {};
         one.aborted_transactions.value.clear();
     }
 }
@@ -69,8 +82,15 @@ ClientQuotaManager::ClientQuotaManager(BrokerId broker, BrokerConfig const& conf
       samples_(config.quota_window_num),
       sample_(config.quota_window_size),
       clients_(std::move(clients)),
-      is_owed_(switches.shared_quota_is_owed)
+      is_owed_(switches.shared_quota_is_owed),
+      removal_stops_metering_(switches.quota_removal_stops_metering)
 {
+}
+
+void ClientQuotaManager::meter_all_types(std::string_view entity)
+{
+    for (unsigned& levels : levels_)
+        levels |= quota_level(entity);
 }
 
 void ClientQuotaManager::configure(MetadataImage const& image)
@@ -84,7 +104,11 @@ void ClientQuotaManager::configure(MetadataImage const& image)
             if (auto const at = config.find(quota_keys[type]); at != config.end())
                 limits_[type].emplace(entity, per_second_of(at->first, at->second));
         }
-        enabled_ = enabled_ || !limits_[type].empty();
+        if (removal_stops_metering_)
+            levels_[type] = 0;
+        for (auto const& [entity, limit] : limits_[type])
+            levels_[type] |= quota_level(entity);
+        enabled_ = enabled_ || levels_[type] != 0;
     }
     found_.assign(clients_->clients.size() * types, not_found);
 }
@@ -100,7 +124,12 @@ ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(NodeId client, Type ty
         return sensors_[found];
     ClientDirectory::Client const& who = *clients_->find(client);
     std::string const& client_id = type == Type::produce ? who.producer : who.consumer;
+    // A client without a quota is metered at the only level in use, or else by client id.
     ClientQuotaEntity counts{{}, client_id};
+    if (levels_[number] == user_level)
+        counts = {who.user, {}};
+    else if (levels_[number] == user_and_client_id_level)
+        counts = {who.user, client_id};
     std::int64_t limit = unlimited;
     for (ClientQuotaEntity const& entity : entities_of(who.user, client_id))
         if (auto const at = limits_[number].find(resource_of(entity));
@@ -123,8 +152,10 @@ ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(NodeId client, Type ty
 
 // -- How much it was ------------------------------------------------------------------------------
 
-Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t used)
+Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t used) const
 {
+    if (levels_[static_cast<std::size_t>(sensor.type)] == 0)
+        return {};
     sensor.used.record(env.wall, used);
     return sensor.per_second == unlimited ? Duration{}
                                           : sensor.used.time_over(env.wall, sensor.per_second);
@@ -222,7 +253,7 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
         wait(*of_bytes, owe(env, *of_bytes, bytes));
     auto* const fetched = answer != nullptr ? get_if<FetchResponse>(answer) : nullptr;
     if (beyond != nullptr && fetched != nullptr) {
-        of_bytes->used.record(env.wall, -bytes);
+        record(env, *of_bytes, -bytes);
         take_records_out(*fetched);
         bytes = 0;
     }

@@ -13,6 +13,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/broker/client_directory.h"
@@ -32,7 +33,10 @@ public:
 
     // These are the quotas from here on.
     void configure(MetadataImage const& image);
-    // From the first quota on, until the broker is started anew, everything is counted.
+    // With ZooKeeper any change of an entity starts the metering of all quota types
+    // (QuotaConfigHandler.updateQuotaConfig). Call configure() next.
+    void meter_all_types(std::string_view entity);
+    // True once any quota type has been metered in this process.
     bool enabled() const { return enabled_; }
 
     void on_request(Env const& env, RequestId request, Message const& message);
@@ -64,7 +68,7 @@ private:
 
     Sensor& sensor_of(NodeId client, Type type);
     // How long the client has to wait now that it has used so much more.
-    static Duration record(Env const& env, Sensor& sensor, std::int64_t used);
+    Duration record(Env const& env, Sensor& sensor, std::int64_t used) const;
     Duration owe(Env const& env, Sensor& sensor, std::int64_t bytes) const;
     Duration window() const;
     void answer(Env const& env, Asked const& asked, Message* answer, Out& out);
@@ -77,7 +81,10 @@ private:
     Duration sample_;
     sim::Ref<ClientDirectory> clients_;
     bool is_owed_;  // shared-quota-is-owed
+    bool removal_stops_metering_;
     bool enabled_{false};
+    // By type, a bit for each entity level with a quota; 0: not metered (quotaTypesEnabled).
+    std::array<unsigned, types> levels_{};
     // By type, then by entity.
     std::array<std::map<std::string, std::int64_t, std::less<>>, types> limits_;
     std::vector<Sensor> sensors_;

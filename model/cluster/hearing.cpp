@@ -94,7 +94,8 @@ void Cluster::tell_unheard()
 // It may have been told something else; then this is the last that comes of the event.
 void Cluster::keep_machine(NodeId node)
 {
-    std::vector<sim::RequestId> const closed = parts_->machinery.look(*engine_, node, *scenario_);
+    std::vector<sim::RequestId> const closed =
+        parts_->machinery.look(*engine_, node, *scenario_, roster_);
     if (!closed.empty())
         engine_->call(node, "closes connections", [&](Process&, Env const&, Out& out) {
             for (sim::RequestId const& one : closed)

@@ -9,6 +9,7 @@
 #include "model/cluster/making/machines.h"
 #include "model/cluster/process.h"
 #include "model/config/machine_config.h"
+#include "model/config/reconfiguration.h"
 
 namespace odradek::kafka {
 
@@ -54,15 +55,28 @@ sim::AcceptRules accept_rules(ConnectionConfig const& keys, std::int64_t files)
                            : static_cast<std::uint32_t>(keys.max_connections_per_ip)};
 }
 
+// Returns the connections to close.
+std::vector<sim::RequestId> resize_pools(Engine& engine, NodeId node, ThreadConfig const& threads)
+{
+    std::vector<sim::RequestId> closed = engine.machine(node)->set_threads(engine.now(), threads);
+    std::vector<sim::RequestId> const excess = engine.network().excess(node);
+    closed.insert(closed.end(), excess.begin(), excess.end());
+    return closed;
+}
+
 }  // namespace
 
-std::vector<sim::RequestId> Machinery::look(Engine& engine, NodeId node, Scenario const& scenario)
+std::vector<sim::RequestId> Machinery::look(Engine& engine, NodeId node, Scenario const& scenario,
+                                            Roster const& roster)
 {
     Broker const* const broker = engine.process(node).as<Broker>();
-    if (broker == nullptr || engine.machine(node) == nullptr)
+    if (engine.machine(node) == nullptr)
         return {};
     if (node.value >= servers_.size())
         servers_.resize(node.value + std::size_t{1});
+    if (broker == nullptr)
+        return reconfigure_controller(engine, node, scenario, roster);
+    engine.machine(node)->set_topic_codecs(broker->replicas().topic_codecs());
     Server& server = servers_[node.value];
     bool const is_told = server.told != broker->config().broker;
     if (!is_told && engine.now() - server.weighed < between)
@@ -79,11 +93,35 @@ std::vector<sim::RequestId> Machinery::look(Engine& engine, NodeId node, Scenari
                            spec.open_files - idle_files - holds.segments));
     if (!is_told)
         return {};
-    std::vector<sim::RequestId> closed = engine.machine(node)->set_threads(
-        engine.now(), resolve_thread_config(version, broker->told()));
-    std::vector<sim::RequestId> const excess = engine.network().excess(node);
-    closed.insert(closed.end(), excess.begin(), excess.end());
-    return closed;
+    return resize_pools(engine, node, resolve_thread_config(version, broker->told()));
+}
+
+// The defaults of all brokers also apply to controllers (DynamicBrokerConfig.addReconfigurables).
+std::vector<sim::RequestId> Machinery::reconfigure_controller(Engine& engine, NodeId node,
+                                                              Scenario const& scenario,
+                                                              Roster const& roster)
+{
+    Controller const* const controller = engine.process(node).as<Controller>();
+    if (controller == nullptr)
+        return {};
+    Server& server = servers_[node.value];
+    ConfigMap const& defaults = controller->image().configs("broker ");
+    if (server.defaults == defaults)
+        return {};
+    server.defaults = defaults;
+    auto const& nodes = roster.controllers();
+    auto const index =
+        static_cast<std::int32_t>(std::find(nodes.begin(), nodes.end(), node) - nodes.begin());
+    KafkaVersion const version = controller->version();
+    ConfigMap next =
+        with_dynamic(version, scenario.cluster.config_of_controller(index), defaults, {});
+    if (!defaults.empty() && !objection_to_change(version, server.effective, next).empty())
+        return {};
+    server.effective = std::move(next);
+    engine.network().set_accept_rules(
+        node, accept_rules(resolve_connection_config(version, server.effective),
+                           scenario.cluster.machine_of_controller(index)->open_files - idle_files));
+    return resize_pools(engine, node, resolve_thread_config(version, server.effective));
 }
 
 bool Machinery::ran_out_of_memory(Engine const& engine, NodeId node)

@@ -99,7 +99,8 @@ private:
     // -- controller.cpp: leadership, what is decided and what is committed ---------------------
     ControllerView view() const
     {
-        return {image_, config_, version_, switches_, committed_.end_offset(), options_.cluster_id};
+        return {image_, config_, version_, switches_, committed_.end_offset(), options_.cluster_id,
+                id_};
     }
     // Decides: from here on everything builds on these records. Returns the end of the log with
     // them.

@@ -19,7 +19,7 @@ bool ControllerView::elr_enabled() const
 }
 
 std::string topic_value(MetadataImage const& image, std::string_view topic, std::string_view key,
-                        std::string otherwise)
+                        std::string otherwise, BrokerId node)
 {
     ConfigMap const& own = image.topic_configs(topic);
     if (auto const at = own.find(key); at != own.end())
@@ -27,6 +27,11 @@ std::string topic_value(MetadataImage const& image, std::string_view topic, std:
     ConfigKey const* const row = find_key(key, Scope::topic);
     std::string_view const synonym =
         row != nullptr && !row->broker_synonym.empty() ? row->broker_synonym : key;
+    if (node != no_broker) {
+        ConfigMap const& of_node = image.configs("broker " + std::to_string(node.value));
+        if (auto const at = of_node.find(synonym); at != of_node.end())
+            return at->second;
+    }
     ConfigMap const& defaults = image.configs("broker ");
     auto const at = defaults.find(synonym);
     return at != defaults.end() ? at->second : std::move(otherwise);
@@ -46,7 +51,7 @@ bool unclean_election_enabled(ControllerView const& cluster, std::string_view to
 {
     std::string const text =
         topic_value(cluster.image, topic, "unclean.leader.election.enable",
-                    cluster.config.unclean_leader_election_enable ? "true" : "false");
+                    cluster.config.unclean_leader_election_enable ? "true" : "false", cluster.self);
     // As Boolean.parseBoolean reads it.
     return text.size() == 4 && std::equal(text.begin(), text.end(), "true", [](char a, char b) {
                return a == b || a == b - ('a' - 'A');

@@ -30,16 +30,17 @@ struct ControllerView {
     ProtocolSwitches const& switches;
     Offset committed_end{0};        // Of the metadata log.
     std::string_view cluster_id{};  // Empty: not asked for.
+    BrokerId self{no_broker};
 
     // What the log has finalized; before it says anything, what a new cluster would get.
     MetadataVersion metadata_version() const;
     bool elr_enabled() const;  // KIP-966
 };
 
-// The value a topic's key has by its own configuration, the cluster's default, or
-// `otherwise` (what the node's server.properties say), in that order.
+// The value a topic's key has by its own configuration, the dynamic configuration of `node`, the
+// cluster's default, or `otherwise` (the node's server.properties), in that order.
 std::string topic_value(MetadataImage const& image, std::string_view topic, std::string_view key,
-                        std::string otherwise);
+                        std::string otherwise, BrokerId node = no_broker);
 
 // min.insync.replicas of a topic, at most the number of its replicas. Source:
 // ReplicationControlManager.getTopicEffectiveMinIsr.

@@ -81,6 +81,7 @@ public:
         Duration pause{};
     };
     Step go_on(Env const& env, BrokerId self, Log& log, TopicConfig const& topic, Out& out);
+    bool swapping() const { return phase_ == Phase::swap; }
     // It is left as it is; what it has written so far goes.
     void abandon(Out& out);
 

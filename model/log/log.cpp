@@ -376,7 +376,7 @@ std::size_t Log::segment_of(Offset offset) const
 }
 
 std::uint64_t Log::read(Env const& env, Offset from, Offset bound, std::uint64_t max_bytes,
-                        bool at_least_one, std::vector<BatchRef>& batches) const
+                        bool at_least_one, std::vector<BatchRef>& batches, bool* cut_off) const
 {
     std::uint64_t bytes = 0;
     // KAFKA-9196: what is asked for lies in a later segment than where the bound seems to be, so
@@ -395,8 +395,11 @@ std::uint64_t Log::read(Env const& env, Offset from, Offset bound, std::uint64_t
             BatchRef const& batch = stored[i].batch;
             if (batch->end_offset() > bound)
                 break;
-            if (bytes + batch->size_bytes > max_bytes && !(at_least_one && bytes == 0))
+            if (bytes + batch->size_bytes > max_bytes && !(at_least_one && bytes == 0)) {
+                if (cut_off != nullptr)
+                    *cut_off = true;
                 break;
+            }
             bytes += batch->size_bytes;
             batches.push_back(segments_[s].as_read(*env.disk, i, batch));
         }

@@ -204,10 +204,11 @@ public:
     // -- Read ---------------------------------------------------------------------------------
     // Whole batches of one segment from the one that holds `from` on, below `bound`, within
     // `max_bytes`; one more than fits if it is the first and `at_least_one`. Appends to `batches`,
-    // returns their bytes.
+    // returns their bytes. `cut_off` is set if `max_bytes` ended the read.
     // A batch with rotten bits is given as damaged().
     std::uint64_t read(Env const& env, Offset from, Offset bound, std::uint64_t max_bytes,
-                       bool at_least_one, std::vector<BatchRef>& batches) const;
+                       bool at_least_one, std::vector<BatchRef>& batches,
+                       bool* cut_off = nullptr) const;
     // What was read so is sent next: not before it is in the page cache.
     void load(Offset from, std::uint64_t bytes, Out& out) const;
     // Where the batch that holds that offset ends; the offset itself when there is none.

@@ -40,6 +40,21 @@ Duration time_for_partitions(Message const& message)
     return all;
 }
 
+// Validation and append. A batch in another codec than the log's is rebuilt under the log's lock
+// (LogValidator.buildRecordsAndAssignOffsets), at the cost that a producer has for that codec.
+Duration time_to_append(RecordBatch const& batch, Codec stored)
+{
+    std::int64_t const raw = raw_bytes(batch);
+    Duration time{raw * costs::cost_of(batch.codec).validate / 1'000};
+    Load load = load_of(batch);
+    if (stored != batch.codec) {
+        costs::CodecCost const cost = costs::cost_of(stored);
+        time += Duration{raw * cost.compress / 1'000 + batch.record_count * cost.compress_record};
+        load.bytes = raw;
+    }
+    return time + costs::append.of(load);
+}
+
 bool has_records(FetchResponse const& response)
 {
     return std::any_of(response.partitions.begin(), response.partitions.end(),
@@ -168,12 +183,12 @@ Instant BrokerMachine::append(Instant then, ProduceRequest const& request)
     for (ProducePartition const& one : request.partitions) {
         if (!one.batch)
             continue;
-        Duration const validates{raw_bytes(*one.batch) * costs::cost_of(one.batch->codec).validate /
-                                 1'000};
-        done = processor_.go_on(wait_for_lock(done, one.partition),
-                                costs::append.of(load_of(*one.batch)) + validates +
-                                    std::exchange(first, Duration{}),
-                                others);
+        auto const configured = topic_codecs_.find(one.partition.topic);
+        Codec const stored =
+            configured != topic_codecs_.end() ? configured->second : one.batch->codec;
+        done = processor_.go_on(
+            wait_for_lock(done, one.partition),
+            time_to_append(*one.batch, stored) + std::exchange(first, Duration{}), others);
         locks_.free_at(one.partition) = done;
     }
     return done;

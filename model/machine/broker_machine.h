@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -51,6 +52,13 @@ public:
     // It is told to have other threads while it runs. Answers with the connections of network
     // threads that are no more: Kafka closes them.
     std::vector<RequestId> set_threads(Instant now, ThreadConfig const& threads);
+
+    // Handlers recompress batches that arrive for these topics in another codec.
+    void set_topic_codecs(std::map<TopicId, Codec> const& codecs)
+    {
+        if (codecs != topic_codecs_)
+            topic_codecs_ = codecs;
+    }
 
     // What it knows takes so much of its heap: partitions, producers, buffers.
     void keep(std::int64_t heap_bytes) { heap_.keep(heap_bytes); }
@@ -118,6 +126,7 @@ private:
     std::uint64_t no_room_for_{0};  // The last one that found none.
     RequestQueue queue_;
     LogLocks locks_;
+    std::map<TopicId, Codec> topic_codecs_;
     std::vector<Connection> connections_;  // Sorted by number.
     std::size_t next_thread_{0};
     std::vector<Running> running_;

@@ -13,6 +13,7 @@ std::vector<RequestId> BrokerMachine::set_threads(Instant now, ThreadConfig cons
 {
     auto const as_count = [](std::int32_t number) { return static_cast<std::size_t>(number); };
     network_.resize(as_count(threads.num_network_threads), now);
+    next_thread_ %= network_.count();
     handlers_.resize(as_count(threads.num_io_threads), now);
     fetchers_for_leader_ = as_count(threads.num_replica_fetchers);
     for (Fetchers& one : fetchers_)

@@ -88,6 +88,12 @@ std::vector<sim::RequestId> Machine::set_threads(Instant now, ThreadConfig const
     return server != nullptr ? server->set_threads(now, threads) : std::vector<sim::RequestId>{};
 }
 
+void Machine::set_topic_codecs(std::map<TopicId, Codec> const& codecs)
+{
+    if (auto* const server = std::get_if<BrokerMachine>(&parts_->is))
+        server->set_topic_codecs(codecs);
+}
+
 void Machine::keep(std::int64_t heap_bytes)
 {
     if (auto* const server = std::get_if<BrokerMachine>(&parts_->is))

@@ -4,11 +4,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <vector>
 
+#include "model/codec.h"
 #include "model/machine/use.h"
 #include "model/message.h"
+#include "model/types.h"
 #include "sim/machine.h"
 #include "sim/time.h"
 
@@ -43,6 +46,7 @@ public:
 
     // Of a server: see BrokerMachine.
     std::vector<sim::RequestId> set_threads(sim::Instant now, ThreadConfig const& threads);
+    void set_topic_codecs(std::map<TopicId, Codec> const& codecs);
     void keep(std::int64_t heap_bytes);
     std::int64_t out_of_memory() const;
 

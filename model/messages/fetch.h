@@ -28,6 +28,16 @@ struct AbortedTransaction {
 };
 DESCRIBE(AbortedTransaction, producer_id, first_offset)
 
+// The front of the batch at which a read reached its byte limit (LogSegment.read). The fetcher
+// discards it, but it counts for the network, quotas and throttles.
+struct PartialBatch {
+    std::uint32_t bytes{0};
+
+    bool operator==(PartialBatch const&) const = default;
+};
+DESCRIBE(PartialBatch, bytes)
+constexpr std::uint64_t wire_size_of(PartialBatch const& partial) { return partial.bytes; }
+
 struct FetchPartitionResponse {
     TopicPartition partition;
     Error error{Error::none};
@@ -41,6 +51,7 @@ struct FetchPartitionResponse {
     // Of the metadata log: what was asked for is in this snapshot only (KIP-630).
     std::optional<EpochAndOffset> snapshot_id;
     std::optional<sim::NodeId> leader_node;  // Where current_leader listens (KIP-853).
+    Tagged<PartialBatch> partial_batch{};    // Follows `batches`; never sent alone.
     // To read_committed consumers: of what is in `batches`.
     Tagged<std::vector<AbortedTransaction>> aborted_transactions{};
 
@@ -48,7 +59,15 @@ struct FetchPartitionResponse {
 };
 DESCRIBE(FetchPartitionResponse, partition, error, high_watermark, last_stable_offset,
          log_start_offset, diverging_epoch, current_leader, preferred_read_replica, batches,
-         snapshot_id, leader_node, aborted_transactions)
+         snapshot_id, leader_node, partial_batch, aborted_transactions)
+
+inline std::uint64_t fetched_bytes(FetchPartitionResponse const& response)
+{
+    std::uint64_t bytes = response.partial_batch.value.bytes;
+    for (BatchRef const& batch : response.batches)
+        bytes += batch->size_bytes;
+    return bytes;
+}
 
 struct FetchResponse {
     Error error{Error::none};  // Of the session, or of the whole request.

@@ -160,15 +160,15 @@ void FetchManager::read_one(ReplicaContext const& at, PartitionTable& partitions
     }
     // A whole first batch is given however large it is, or nobody could ever get past it (KIP-74).
     partition.read(at, fetch, wanted, std::min(reading.left, limit), reading.bytes == 0, response);
-    if (!response.batches.empty() && hold(at).holds(fetch, partition))
+    if (!response.batches.empty() && hold(at).holds(fetch, partition)) {
         response.batches.clear();
+        response.partial_batch = {};
+    }
     if (fetch.replica != no_broker && reading.listener != nullptr &&
         tells_position(at.switches, response))
         take_position(at, partition, slot, reading, wanted, response);
     reading.urgent |= response.error != Error::none || response.diverging_epoch.has_value();
-    std::uint64_t read_bytes = 0;
-    for (BatchRef const& batch : response.batches)
-        read_bytes += batch->size_bytes;
+    std::uint64_t const read_bytes = fetched_bytes(response);
     reading.bytes += read_bytes;
     reading.left -= std::min(reading.left, read_bytes);
 }
@@ -205,8 +205,7 @@ void FetchManager::count_throttled(ReplicaContext const& at, FetchRequest const&
     std::uint64_t bytes = 0;
     for (FetchPartitionResponse const& part : response_.partitions)
         if (quota_.is_throttled(part.partition))
-            for (BatchRef const& batch : part.batches)
-                bytes += batch->size_bytes;
+            bytes += fetched_bytes(part);
     if (bytes != 0)
         quota_.record(at.env.wall, bytes);
 }

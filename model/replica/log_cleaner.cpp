@@ -15,7 +15,29 @@ static std::size_t cleaners_wanted(BrokerConfig const& config)
                : 0;
 }
 
-LogCleaner::LogCleaner(BrokerConfig const& config) : threads_(cleaners_wanted(config)) {}
+LogCleaner::Settings::Settings(BrokerConfig const& config)
+    : threads(cleaners_wanted(config)),
+      dedupe_buffer_size(config.log_cleaner_dedupe_buffer_size),
+      load_factor(config.log_cleaner_io_buffer_load_factor),
+      io_buffer_size(config.log_cleaner_io_buffer_size),
+      max_message_bytes(config.topic->max_message_bytes),
+      max_bytes_per_second(config.log_cleaner_io_max_bytes_per_second),
+      backoff(config.log_cleaner_backoff)
+{
+}
+
+LogCleaner::LogCleaner(BrokerConfig const& config) : settings_(config), threads_(settings_.threads)
+{
+}
+
+// LogCleaner.reconfigure restarts all threads. A segment swap cannot be interrupted.
+bool LogCleaner::restart_due(BrokerConfig const& config) const
+{
+    return !stopped_ && settings_ != Settings(config) &&
+           std::none_of(threads_.begin(), threads_.end(), [](Thread const& thread) {
+               return thread.cleaning && thread.cleaning->swapping();
+           });
+}
 
 void LogCleaner::start(ReplicaContext const& at, PartitionTable const& partitions)
 {
@@ -31,13 +53,13 @@ void LogCleaner::start(ReplicaContext const& at, PartitionTable const& partition
 // that much of it happens only when somebody needs it.
 void LogCleaner::wake(ReplicaContext const& at)
 {
-    // LogCleaner.reconfigure: when there are to be more or fewer, all end and begin anew.
-    std::size_t const wanted = cleaners_wanted(at.config);
-    if (wanted != threads_.size() && !stopped_) {
+    if (restart_due(at.config)) {
         for (Thread& thread : threads_)
             if (thread.cleaning)
                 thread.cleaning->abandon(at.out);
-        threads_.assign(wanted, {});
+        settings_ = Settings(at.config);
+        threads_.assign(settings_.threads, {});
+        started_ = at.env.now;
         running_ = false;
     }
     if (running_ || !started_once_ || stopped_ || threads_.empty())
@@ -181,6 +203,10 @@ LogCleaner::Turn LogCleaner::go_on(ReplicaContext const& at, PartitionTable& par
     Thread& thread = threads_[number];
     using Kind = Cleaning::Step::Kind;
     for (;;) {
+        if (restart_due(at.config)) {
+            wake(at);
+            return turn;
+        }
         if (!thread.cleaning && !pick(at, partitions, thread, turn)) {
             turn.looked = true;
             if (running_)

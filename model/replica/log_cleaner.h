@@ -48,12 +48,27 @@ private:
         std::optional<sim::FileId> writes;
         bool waits() const { return reads || writes; }
     };
+    // LogCleaner.RECONFIGURABLE_CONFIGS
+    struct Settings {
+        explicit Settings(BrokerConfig const& config);
+        bool operator==(Settings const&) const = default;
+
+        std::size_t threads;
+        std::int64_t dedupe_buffer_size;
+        sim::Ratio load_factor;
+        std::int32_t io_buffer_size;
+        std::int32_t max_message_bytes;
+        std::int64_t max_bytes_per_second;
+        Duration backoff;
+    };
+    bool restart_due(BrokerConfig const& config) const;
     Turn go_on(ReplicaContext const& at, PartitionTable& partitions, std::uint32_t thread);
     // The dirtiest of those that are due; none is in the hands of another thread.
     bool pick(ReplicaContext const& at, PartitionTable& partitions, Thread& thread, Turn& turn);
     void arm(ReplicaContext const& at, std::uint32_t thread, Duration delay);
     void charge(ReplicaContext const& at, std::uint64_t bytes);
 
+    Settings settings_;
     std::vector<Thread> threads_;
     std::set<TopicPartition> uncleanable_;  // Something in them is no batch (KAFKA-7215).
     Instant started_;

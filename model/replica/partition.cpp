@@ -96,8 +96,14 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
     if (request.read_committed && leading != nullptr && !at.switches.high_watermark_read_once &&
         leading->advanced_at == at.env.now && bound >= leading->advanced_from)
         bound = log_.high_watermark();
-    std::uint64_t const bytes =
-        log_.read(at.env, wanted.fetch_offset, bound, max_bytes, at_least_one, response.batches);
+    bool cut_off = false;
+    std::uint64_t bytes = log_.read(at.env, wanted.fetch_offset, bound, max_bytes, at_least_one,
+                                    response.batches, &cut_off);
+    // ReplicaManager.readFromLog sends nothing if the first batch is incomplete.
+    if (cut_off && bytes != 0 && bytes < max_bytes) {
+        response.partial_batch.value.bytes = static_cast<std::uint32_t>(max_bytes - bytes);
+        bytes = max_bytes;
+    }
     if (bytes != 0 && at.env.disk->has_page_cache())
         log_.load(wanted.fetch_offset, bytes, at.out);
     if (request.read_committed && !from_follower && !response.batches.empty())

@@ -142,9 +142,9 @@ Partition::Replicated Partition::on_fetched(ReplicaContext const& at,
         log_.append_as_follower(at.env, batch, topic(), at.out);
         at.out.observe(RecordsAppended{at.self, id_, false, batch});
         done.records = true;
-        if (at.follower_quota != nullptr && at.follower_quota->is_throttled(id_))
-            at.follower_quota->record(at.env.wall, batch->size_bytes);
     }
+    if (done.records && at.follower_quota != nullptr && at.follower_quota->is_throttled(id_))
+        at.follower_quota->record(at.env.wall, fetched_bytes(response));
     if (!at.switches.last_fetched_epoch_kept)
         follower_role()->epoch_forgotten = !done.records;
     Offset const before = log_.high_watermark();

@@ -56,6 +56,14 @@ void ReplicaManager::on_brokers_changed(Env const& env, std::vector<BrokerEntry>
     fetchers_.on_brokers_changed(context(env, out), partitions_);
 }
 
+static void update_codec(std::map<TopicId, Codec>& codecs, TopicId topic, TopicConfig const& config)
+{
+    if (config.compression_type)
+        codecs[topic] = *config.compression_type;
+    else
+        codecs.erase(topic);
+}
+
 void ReplicaManager::apply(Env const& env, std::vector<PartitionState> const& changed,
                            std::vector<TopicPartition> const& removed, Out& out)
 {
@@ -75,6 +83,7 @@ void ReplicaManager::apply(Env const& env, std::vector<PartitionState> const& ch
         if (slot == PartitionTable::none)
             continue;
         Partition& partition = *partitions_.at(slot);
+        update_codec(topic_codecs_, state.partition.topic, *state.topic);
         logs_.note_directory(state, partition.log());
         Partition::Changed const what = state.leader == self_
                                             ? partition.become_leader(at, state)
@@ -109,6 +118,8 @@ void ReplicaManager::on_topic_config(Env const& env, TopicId topic,
             partition->set_topic_config(config);
             hosted = true;
         }
+    if (hosted)
+        update_codec(topic_codecs_, topic, *config);
     if (hosted && config->cleanup_policy.compacts)
         cleaner_.wake(context(env, out));
 }

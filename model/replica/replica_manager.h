@@ -111,6 +111,8 @@ public:
     void on_topic_deleted(TopicId topic);
     // Dynamic configuration of the broker.
     void set_config(sim::Ref<BrokerConfig> config);
+    // Hosted topics with a compression.type other than "producer".
+    std::map<TopicId, Codec> const& topic_codecs() const { return topic_codecs_; }
     // Replicas that are in another log directory than the metadata says, since last asked.
     std::vector<AssignedReplica> take_assignments() { return logs_.take_assignments(); }
     // After the first image: deletes replicas on the disk that the image does not place here.
@@ -227,6 +229,7 @@ private:
 
     BrokerId self_;
     sim::Ref<BrokerConfig> config_;
+    std::map<TopicId, Codec> topic_codecs_;
     ProtocolSwitches switches_;
     BrokerEpoch broker_epoch_{no_broker_epoch};
     BrokerDirectory brokers_;

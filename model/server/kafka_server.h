@@ -85,6 +85,7 @@ private:
     void register_broker(Env const& env, Out& out);
     void on_registered(Env const& env, BrokerEpoch epoch, Out& out);
     void apply_configs(Env const& env, Out& out);
+    void update_unclean_default(Env const& env, Out& out);
     void tell_failed_directories(Env const& env, Out& out);
     void ask_to_stop(Env const& env, Out& out);
     // -- kafka_server_migration.cpp

@@ -81,7 +81,8 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::Errand& errand, Out& o
         configs.push_back(zk::get_data("/config/" + zk::entity_of(resource)));
     std::vector<zookeeper::ClientResponse> const& answers = zk::ask(errand, std::move(configs));
     for (std::size_t i = 0; i < resources.size(); ++i)
-        if (ConfigMap found = zk::config_in(answers[i]); !found.empty())
+        if (ConfigMap found = zk::config_in(answers[i]);
+            !found.empty() || is_quota_resource(resources[i]))
             broker_.configure(env, resources[i], std::move(found), out);
 }
 
@@ -108,6 +109,7 @@ void KafkaServer::on_registered(Env const& env, BrokerEpoch epoch, Out& out)
             kraft_->set_ready(env, out);
         }
     }
+    update_unclean_default(env, out);
     controller_.start(env, epoch, client_, out);
     configs_.start(env, client_, out);
 }
@@ -124,9 +126,17 @@ void KafkaServer::apply_configs(Env const& env, Out& out)
         if (!of_this)
             continue;
         broker_.configure(env, change.resource, std::move(change.configs), out);
-        if (allows)
-            controller_.on_unclean_election_enabled(env, of_topic ? name : "", client_, out);
+        if (of_topic && allows)
+            controller_.on_unclean_election_enabled(env, name, client_, out);
+        update_unclean_default(env, out);
     }
+}
+
+// The controller uses the current configuration of the broker that hosts it.
+void KafkaServer::update_unclean_default(Env const& env, Out& out)
+{
+    controller_.set_unclean_default(
+        env, broker_.config().broker->topic->unclean_leader_election_enable, client_, out);
 }
 
 // ReplicaManager.handleLogDirFailure: the controller looks what is left when it sees the znode.

@@ -174,6 +174,14 @@ void KafkaController::on_unclean_election_enabled(Env const& env, std::string_vi
         put(env, event::UncleanLeaderElectionEnable{std::string(topic)}, client, out);
 }
 
+void KafkaController::set_unclean_default(Env const& env, bool enabled, zookeeper::Client& client,
+                                          Out& out)
+{
+    bool const was_enabled = std::exchange(unclean_default_, enabled);
+    if (enabled && !was_enabled)
+        on_unclean_election_enabled(env, "", client, out);
+}
+
 void KafkaController::shut_down(Env const&, zookeeper::Client&, Out& out)
 {
     stand_still(false, out);
@@ -182,6 +190,8 @@ void KafkaController::shut_down(Env const&, zookeeper::Client&, Out& out)
 void KafkaController::put(Env const& env, ControllerEvent event, zookeeper::Client& client,
                           Out& out)
 {
+    if (queue_.empty())
+        is_.config.unclean_leader_election_enable = unclean_default_;
     queue_.push_back(std::move(event));
     if (!errand_.waits_for_answers())
         go_on(env, client, out);
@@ -207,6 +217,7 @@ void KafkaController::go_on(Env const& env, zookeeper::Client& client, Out& out)
             return;
         context_ = std::move(next);
         queue_.pop_front();
+        is_.config.unclean_leader_election_enable = unclean_default_;
         if (then)
             queue_.push_front(std::move(*then));
     }

@@ -49,6 +49,9 @@ public:
     // by default (empty).
     void on_unclean_election_enabled(Env const& env, std::string_view topic,
                                      zookeeper::Client& client, Out& out);
+    // The broker's current unclean.leader.election.enable. Turning it on starts elections
+    // (DynamicLogConfig.reconfigure).
+    void set_unclean_default(Env const& env, bool enabled, zookeeper::Client& client, Out& out);
     // It resigns; the broker will close its session.
     void shut_down(Env const& env, zookeeper::Client& client, Out& out);
 
@@ -75,6 +78,9 @@ private:
     void stand_still(bool session_over, Out& out);
 
     ControllerIdentity is_;
+    // Copied to is_ between events only: an event is replayed after each ZooKeeper response, and
+    // must make the same decisions each time.
+    bool unclean_default_{is_.config.unclean_leader_election_enable};
     ControllerContext context_;
     ControllerChannelManager channels_;
     std::deque<ControllerEvent> queue_;  // The first is being carried out.

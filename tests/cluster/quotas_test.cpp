@@ -245,4 +245,50 @@ TEST_CASE("a client has no more of a broker's threads than its share, where thre
     CHECK(client(held, "payments[0]").latency_avg_us < 20'000);
 }
 
+// On Kafka 4.4.0 the slowest record took 56 ms in the first row and 25 s in the second.
+TEST_CASE("a new quota counts earlier traffic only if that was metered under the same entity")
+{
+    struct Row {
+        std::string version;  // 3.9 runs with ZooKeeper.
+        std::string other;
+        std::string other_key;
+        bool other_deleted;
+        std::string entity;
+        bool throttled;
+    };
+    std::string const other_id = R"("clientId": "other")";
+    std::string const other_user = R"("user": "other")";
+    std::string const id = R"("clientId": "p")";
+    std::string const user = R"("user": "ANONYMOUS")";
+    std::string const produce = "producer_byte_rate";
+    for (Row const& row : std::vector<Row>{
+             {"4.4", other_id, "consumer_byte_rate", false, id, false},
+             {"4.4", other_user, produce, false, user, true},
+             {"4.4", other_user, produce, false, id, false},
+             {"4.4", other_id, produce, false, id, true},
+             {"4.4", other_user + "," + other_id, produce, false, user + "," + id, true},
+             {"3.9", other_id, "consumer_byte_rate", false, id, true},
+             {"4.1", other_id, produce, true, id, true},
+             {"4.2", other_id, produce, true, id, false},
+         }) {
+        INFO(row.version, " ", row.other, " ", row.other_key, " ", row.entity);
+        std::string const deletion =
+            fmt::format(R"({{"at": "5s", "do": "config", "with": {{{}, "delete": ["{}"]}}}},)",
+                        row.other, row.other_key);
+        ModelCluster cluster({"/run/kafka=" + row.version, "/run/duration=13s", "/run/settle=1s",
+                              fmt::format(R"(/cluster/controllers={{"mode": "{}"}})",
+                                          row.version == "3.9" ? "zookeeper" : "kraft"),
+                              R"(/workloads={
+                "bulk": {"type": "producer", "topic": "orders", "rate": "5/s", "start": "7s",
+                    "stop": "9s", "value": {"size": 500000}, "config": {"client.id": "p"}},
+                "p": {"type": "producer", "topic": "orders", "rate": "5/s", "start": "12s"}})",
+                              fmt::format(R"(/quotas=[{{{}, "config": {{"{}": 1000000}}}}])",
+                                          row.other, row.other_key),
+                              fmt::format(R"(/timeline=[{} {{"at": "10s", "do": "config",
+                "with": {{{}, "set": {{"producer_byte_rate": 100000}}}}}}])",
+                                          row.other_deleted ? deletion : "", row.entity)});
+        CHECK((client(cluster.finish(), "p[0]").throttled > sim::Duration{}) == row.throttled);
+    }
+}
+
 }  // namespace odradek::tests::quotas_test
