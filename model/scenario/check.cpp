@@ -26,6 +26,7 @@ void Decoder::check_all()
     check_quotas();
     check_keys();
     check_intent();
+    check_sizes();
 }
 
 Topic const* Decoder::topic_named(std::string_view name) const
@@ -72,9 +73,11 @@ void Decoder::check_topic(Topic const& topic, Node const& at)
               factor == nullptr ? "it comes from default.replication.factor" : "");
     }
     Member const* const configured = at.member("config");
-    tell_config_problems(
-        configured == nullptr ? at : configured->value,
-        check_topic_rules(scenario_.run.kafka, topic.config, scenario_.cluster.config));
+    std::vector<ConfigProblem> problems =
+        check_topic_rules(scenario_.run.kafka, topic.config, scenario_.cluster.config);
+    for (ConfigProblem& problem : problems)
+        problem.severity = severity_of_later_checks();
+    tell_config_problems(configured == nullptr ? at : configured->value, problems);
     sim::Ref<TopicConfig> const config =
         resolve_topic_config(scenario_.run.kafka, topic.config, *broker_config());
     if (config->min_insync_replicas > topic.replication_factor) {
@@ -144,6 +147,10 @@ void Decoder::check_topic_names()
     for (auto const& [name, at] : used_topics_) {
         if (topic_named(name) != nullptr)
             continue;
+        if (name.empty() && at->pointer.find("/with/") != std::string::npos) {
+            later_error(*at, "the topic name is empty", "name a topic");
+            continue;
+        }
         std::string const hint = did_you_mean(nearest_names(name, names));
         error(*at, fmt::format("there is no topic \"{}\"", name),
               !hint.empty() ? hint

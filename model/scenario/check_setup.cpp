@@ -44,10 +44,10 @@ void Decoder::check_creation(Topic const& topic, Node const& at)
                                        : topic.assignment.size();
     Member const* const count = at.member("partitions");
     if (1 + topic.config.size() + partitions > most_records_at_once)
-        error(count == nullptr ? at : count->value,
-              fmt::format("Kafka creates no topic with {} partitions at once", partitions),
-              fmt::format("{} are possible; a step \"add-partitions\" brings more",
-                          most_records_at_once - 1 - topic.config.size()));
+        later_error(count == nullptr ? at : count->value,
+                    fmt::format("Kafka creates no topic with {} partitions at once", partitions),
+                    fmt::format("{} are possible; a step \"add-partitions\" brings more",
+                                most_records_at_once - 1 - topic.config.size()));
 }
 
 void Decoder::check_collisions()
@@ -61,12 +61,12 @@ void Decoder::check_collisions()
         if (is_new)
             continue;
         Member const* const own = all == nullptr ? nullptr : all->value.member(topic.name);
-        error(own != nullptr   ? own->value
-              : all != nullptr ? all->value
-                               : root_,
-              fmt::format("topics {} and {} collide, and Kafka refuses the second", known->second,
-                          topic.name),
-              "'.' and '_' are the same in the names of its metrics");
+        later_error(own != nullptr   ? own->value
+                    : all != nullptr ? all->value
+                                     : root_,
+                    fmt::format("topics {} and {} collide, and Kafka refuses the second",
+                                known->second, topic.name),
+                    "'.' and '_' are the same in the names of its metrics");
     }
 }
 
@@ -83,7 +83,7 @@ void Decoder::check_groups()
             (reader == nullptr || !reader->group))
             continue;
         Node const* const at = value_at(root_, workload.source.pointer + "/group");
-        error(
+        later_error(
             at == nullptr ? root_ : *at,
             fmt::format("no group can work: __consumer_offsets wants {} replicas, and there {} {} "
                         "broker{}",
@@ -118,11 +118,12 @@ void Decoder::check_keys()
                      ->cleanup_policy.compacts)
                 continue;
             Node const* const at = value_at(root_, workload.source.pointer);
-            error(at == nullptr ? root_ : *at,
-                  fmt::format("topic {} is compacted and takes no record without a key, and {} has "
-                              "none",
-                              name, workload.name),
-                  "such as \"key\": { \"gen\": \"uniform\", \"cardinality\": 100 }");
+            later_error(
+                at == nullptr ? root_ : *at,
+                fmt::format("topic {} is compacted and takes no record without a key, and {} has "
+                            "none",
+                            name, workload.name),
+                "such as \"key\": { \"gen\": \"uniform\", \"cardinality\": 100 }");
             break;
         }
     }

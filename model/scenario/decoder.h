@@ -42,6 +42,13 @@ public:
     // `given`: where the configuration stands, or the workload that has none.
     void tell_config_problems(Node const& given, std::vector<ConfigProblem> const& problems);
 
+    // ---- Checks that were added after the format's first release: compatibility.cpp.
+    Severity severity_of_later_checks() const;
+    void later_error(Node const& at, std::string message, std::string suggestion = {});
+    // Turns the error about a value that was once accepted into a warning, and replaces the value
+    // with the one to simulate (empty: ignore the key). False: nothing was changed.
+    bool tolerate(ConfigProblem& problem, std::string& value) const;
+
     // ---- Values. Nothing, after saying why, if the text is wrong.
     std::optional<std::string> string(Node const& node);
     std::optional<KafkaVersion> kafka_version(Node const& node);
@@ -141,6 +148,7 @@ private:
     void check_after();
     void check_intent();
     void check_transactions();
+    void check_sizes();  // check_sizes.cpp
     // check_setup.cpp
     bool expects(std::string_view notice) const;
     void check_creation(Topic const& topic, Node const& at);

@@ -242,7 +242,7 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
     }
     if (action.verb == Verb::migrate && !decoder.scenario().cluster.zookeeper) {
         decoder.error(*fields.get("do"), "\"migrate\" is for clusters in ZooKeeper mode",
-                      "say \"controllers\": { \"mode\": \"zookeeper\" }");
+                      "say \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
         fields.forgive();
         return false;
     }

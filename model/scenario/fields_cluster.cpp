@@ -168,7 +168,11 @@ bool check_cluster(Decoder& decoder, Fields& fields, ClusterSpec& cluster)
 {
     check_controller_mode(decoder, fields, cluster);
     if (Node const* config = fields.get("config")) {
-        decoder.tell_config_problems(*config, check_server_rules(decoder.kafka(), cluster.config));
+        std::vector<ConfigProblem> problems = check_server_rules(decoder.kafka(), cluster.config);
+        for (ConfigProblem& problem : problems)
+            if (problem.key.starts_with("log.retention."))
+                problem.severity = decoder.severity_of_later_checks();
+        decoder.tell_config_problems(*config, problems);
         check_cleaner_buffer(decoder, *config, cluster);
     }
     auto const version = cluster.features.find("kraft.version");
@@ -251,11 +255,9 @@ void read_switch(Decoder& decoder, Member const& member, ProtocolSwitches& proto
     auto const text = decoder.string(member.value);
     if (!text)
         return;
-    std::vector<std::string_view> values;
     std::vector<std::string_view> simulated;
     SwitchValue const* chosen = nullptr;
     for (SwitchValue const& value : found->values) {
-        values.push_back(value.name);
         if (value.simulated)
             simulated.push_back(value.name);
         if (value.name == *text || (!value.also.empty() && value.also == *text))
@@ -263,7 +265,7 @@ void read_switch(Decoder& decoder, Member const& member, ProtocolSwitches& proto
     }
     if (chosen == nullptr)
         decoder.error(member.value, fmt::format("\"{}\" is no value of {}", *text, member.name),
-                      choices_text(values, *text));
+                      choices_text(simulated, *text));
     else if (!chosen->simulated)
         decoder.not_simulated(
             member.value,

@@ -30,8 +30,7 @@ using ControllersSpec = ClusterSpec::Controllers;
 
 constexpr std::array controller_fields{
     field<&ControllersSpec::mode>("mode", "How the cluster agrees on its metadata.")
-        .words("kraft zookeeper")
-        .needed("\"kraft\""),
+        .words("kraft zookeeper"),
     field<&ControllersSpec::count>("count", "How many there are.")
         .within(1, 9)
         .only(ControllerMode::kraft),
@@ -55,7 +54,12 @@ void check_zookeeper_mode(Decoder& decoder, Fields& fields, ControllersSpec& con
 {
     controllers.count = 0;
     if (decoder.kafka() >= KafkaVersion{4, 0})
-        decoder.error(*fields.get("mode"), "Kafka 4.0 removed ZooKeeper mode", "use \"kraft\"");
+        decoder.error(
+            *fields.get("mode"),
+            fmt::format("Kafka 4.0 removed ZooKeeper mode, and run.kafka is {}{}",
+                        to_string(decoder.kafka()),
+                        value_at(decoder.root(), "/run/kafka") == nullptr ? " by default" : ""),
+            R"(say "run": { "kafka": "3.9" }, or use "kraft")");
     for (char const* const of_kraft : {"count", "combined", "racks", "initialVoters", "machine"})
         fields.refuse(of_kraft, "the controller is one of the brokers in ZooKeeper mode",
                       "leave it out; the ensemble is described by cluster.zookeeper");
@@ -191,7 +195,8 @@ static void check_keys_of_mode(Decoder& decoder, Node const& config, ClusterSpec
         warn(of_zookeeper, "ZooKeeper");
     } else {
         warn(of_kraft, "KRaft");
-        if (decoder.broker_config(cluster.config)->group_consumer_protocol)
+        if (decoder.kafka() < KafkaVersion{4, 0} &&
+            decoder.broker_config(cluster.config)->group_consumer_protocol)
             problems.push_back({.severity = Severity::error,
                                 .key = "group.coordinator.rebalance.protocols",
                                 .message = "the group protocol \"consumer\" needs KRaft mode",
@@ -211,8 +216,9 @@ void check_controller_mode(Decoder& decoder, Fields& fields, ClusterSpec& cluste
             decoder.error(*fields.get("features"), "a cluster in ZooKeeper mode has no features",
                           "leave them out; run.kafka decides");
     } else if (cluster.zookeeper) {
-        decoder.error(*fields.get("zookeeper"), "the metadata of this cluster are kept by KRaft",
-                      "leave it out, or say \"controllers\": { \"mode\": \"zookeeper\" }");
+        decoder.error(
+            *fields.get("zookeeper"), "the metadata of this cluster are kept by KRaft",
+            "leave it out, or say \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
         cluster.zookeeper.reset();
     }
     if (Node const* const config = fields.get("config"))

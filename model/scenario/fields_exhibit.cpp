@@ -183,11 +183,13 @@ bool read_flaw(Decoder& decoder, Fields& fields, Exhibit& exhibit)
 }
 
 // A flaw that is there already shows nothing. A variant of a sweep that has it is no exhibit.
+// A version that has the bug is no mistake: running it shows whether that version is affected.
 bool is_flaw(Decoder& decoder, Node const& at, Exhibit const& exhibit)
 {
     std::string const pointer = exhibit.pointer();
     std::string before;
-    if (Node const* const found = value_at(decoder.root(), pointer))
+    Node const* const found = value_at(decoder.root(), pointer);
+    if (found != nullptr)
         before = to_json_text(*found);
     else if (exhibit.flaw == Exhibit::Flaw::protocol) {
         Switch const& known = *find_switch(exhibit.changed);
@@ -195,6 +197,14 @@ bool is_flaw(Decoder& decoder, Node const& at, Exhibit const& exhibit)
     }
     if (before != exhibit.value)
         return true;
+    if (found == nullptr || decoder.source_of(*found).file == "--set") {
+        decoder.warning(at, fmt::format("{} is {} {}, so the bug ({}) is present without --exhibit",
+                                        exhibit.changed, before,
+                                        found == nullptr ? "in Kafka " + to_string(decoder.kafka())
+                                                         : "by --set",
+                                        exhibit.ticket));
+        return found == nullptr;
+    }
     Member const* const sweep = decoder.root().member("sweep");
     if (sweep == nullptr || sweep->value.member(pointer) == nullptr)
         decoder.error(at,

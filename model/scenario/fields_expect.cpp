@@ -7,6 +7,7 @@
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
+#include "sim/one_line.h"
 
 namespace odradek::kafka {
 
@@ -169,6 +170,8 @@ constexpr std::array sometimes_fields{
 
 bool check_sometimes(Decoder& decoder, Fields& fields, Sometimes& sometimes)
 {
+    // The name is only a label, so it is escaped once for all outputs, like that of a variant.
+    sometimes.name = sim::one_line(sometimes.name);
     sometimes.source = decoder.source_of(fields.node());
     return fields.is_sound("when");
 }

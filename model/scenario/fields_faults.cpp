@@ -39,9 +39,11 @@ bool read_other_kafka(Decoder& decoder, Node const& node, FieldRow const&, void*
             all.push_back(&config);
     for (ConfigMap const* const config : all)
         for (auto const& [key, value] : *config)
-            for (ConfigProblem const& problem :
+            for (ConfigProblem& problem :
                  check_config({Scope::broker, Scope::controller}, *version, key, value))
-                if (problem.severity == Severity::error)
+                if (std::string kept = value; decoder.tolerate(problem, kept) && kept == value)
+                    decoder.warning(node, problem.message, problem.suggestion);
+                else if (kept != value || problem.severity == Severity::error)
                     decoder.error(node,
                                   fmt::format("cluster.config does not suit Kafka {}: {}",
                                               to_string(*version), problem.message),

@@ -5,6 +5,7 @@
 
 #include "model/assignor_name.h"
 #include "model/config/client_config.h"
+#include "model/config/values.h"
 #include "model/name_pattern.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
@@ -101,11 +102,15 @@ void settle_commits(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
     bool const by_clock = reader.group->commit == GroupSpec::Commit::automatic;
     Node const* const given = fields.get("config");
     auto const said = reader.config.find(automatic_commits);
-    if (said != reader.config.end() && (said->second == "true") != by_clock)
-        decoder.error(given->member(automatic_commits)->value,
-                      fmt::format("enable.auto.commit contradicts \"commit\": \"{}\"",
-                                  by_clock ? "auto" : "sync, async or none"),
-                      "leave it out: \"commit\" says it");
+    Node const* const commit = fields.get("commit");
+    if (said != reader.config.end() && (lower(said->second) == "true") != by_clock &&
+        fields.is_sound("commit"))
+        decoder.error(
+            given->member(automatic_commits)->value,
+            commit == nullptr
+                ? R"(enable.auto.commit contradicts "pattern": "at-most-once")"
+                : fmt::format(R"(enable.auto.commit contradicts "commit": "{}")", commit->text),
+            "remove one of them");
     check_member_config(decoder, given != nullptr ? *given : fields.node(), reader.config);
     reader.config[automatic_commits] = by_clock ? "true" : "false";
 }
@@ -140,6 +145,14 @@ bool check_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
     bool const at_most_once = group.pattern == GroupSpec::Pattern::at_most_once;
     if (at_most_once && commit == nullptr)
         group.commit = Commit::synchronous;
+    auto const automatic = reader.config.find(automatic_commits);
+    if (!at_most_once && commit == nullptr && automatic != reader.config.end() &&
+        lower(automatic->second) == "false") {
+        group.commit = Commit::synchronous;
+        decoder.warning(fields.get("config")->member(automatic_commits)->value,
+                        "without automatic commits, the members call commitSync() after each poll",
+                        R"(say "commit": "sync", "async" or "none" to choose)");
+    }
     if (at_most_once && group.commit != Commit::synchronous)
         decoder.error(*commit,
                       "at most once means that every poll is committed before it is worked on",

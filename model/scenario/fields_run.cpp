@@ -10,6 +10,7 @@
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 #include "model/spelling.h"
+#include "sim/one_line.h"
 
 namespace odradek::kafka {
 
@@ -97,7 +98,7 @@ bool check_scenario(Decoder&, Fields& fields, Scenario& scenario)
 {
     Member const* const variant = fields.node().member(variant_note);
     if (variant != nullptr && variant->value.kind == Node::Kind::string)
-        scenario.variant = variant->value.text;
+        scenario.variant = sim::one_line(variant->value.text);
     return true;
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -143,6 +144,7 @@ bool read_topics(Decoder& decoder, Node const& node, FieldRow const&, void* into
     auto& topics = *static_cast<std::vector<Topic>*>(into);
     if (!decoder.is_object(node, "topics"))
         return false;
+    std::set<std::string> described;
     for (Member const& member : node.members) {
         auto const names = expand_range(member.name);
         if (!names.value) {
@@ -158,7 +160,7 @@ bool read_topics(Decoder& decoder, Node const& node, FieldRow const&, void* into
         if (!decoder.read(member.value, topic_shape, &topic))
             continue;
         for (std::string const& name : *names.value) {
-            if (decoder.topic_named(name) != nullptr) {
+            if (!described.insert(name).second) {
                 decoder.key_error(member, fmt::format("topic {} is described twice", name));
                 break;
             }

@@ -16,8 +16,8 @@ namespace {
 
 // -- The types
 
-constexpr std::array<std::string_view, 5> workload_types{"producer", "reader", "consumer-group",
-                                                         "transform", "admin"};
+constexpr std::array<std::string_view, 4> workload_types{"producer", "reader", "consumer-group",
+                                                         "transform"};
 constexpr std::array<Shape const*, 4> workload_shapes{&producer_shape, &reader_shape, &group_shape,
                                                       &transform_shape};
 
@@ -98,12 +98,10 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
             fmt::format("workloads of type \"{}\" are not simulated yet ({})", text, feature));
         return std::nullopt;
     }
-    auto const type = decoder.choice(given->value, {workload_types.begin(), workload_types.end()});
-    if (type != workload_shapes.size())
-        return type;
-    decoder.not_simulated(given->value,
-                          fmt::format("workloads of type \"{}\" are not simulated yet", text),
-                          "\"producer\", \"reader\", \"consumer-group\" and \"transform\" are");
+    if (text != "admin")
+        return decoder.choice(given->value, {workload_types.begin(), workload_types.end()});
+    decoder.not_simulated(given->value, "workloads of type \"admin\" are not simulated yet",
+                          "admin requests are steps of the \"timeline\", such as \"create-topic\"");
     return std::nullopt;
 }
 

@@ -10,6 +10,7 @@
 #include "model/scenario/json.h"
 #include "model/scenario/leave_out.h"
 #include "model/scenario/other_format.h"
+#include "model/scenario/write.h"
 #include "model/spelling.h"
 #include "sim/one_line.h"
 
@@ -187,10 +188,10 @@ std::vector<Axis> read_sweep(Node const& root, Diagnostics& diagnostics)
 void apply_exhibit(Node& root, ReadOptions const& options, Diagnostics& diagnostics)
 {
     Member const* const section = root.member("exhibit");
-    std::vector<Exhibit> const exhibits = Decoder{diagnostics, root, options}.decode().exhibits;
+    Scenario const plain = Decoder{diagnostics, root, options}.decode();
     std::vector<std::string_view> names;
     Exhibit const* wanted = nullptr;
-    for (Exhibit const& exhibit : exhibits) {
+    for (Exhibit const& exhibit : plain.exhibits) {
         names.push_back(exhibit.name);
         if (exhibit.name == options.exhibit)
             wanted = &exhibit;
@@ -208,6 +209,14 @@ void apply_exhibit(Node& root, ReadOptions const& options, Diagnostics& diagnost
         Node value = parse_json(wanted->value, quiet.add_text("", wanted->value), quiet).value();
         value.place = written == nullptr ? section->place : written->place;
         put_value(root, wanted->pointer(), std::move(value));
+    } else if (wanted->flaw == Exhibit::Flaw::protocol) {
+        // A version that has the bug gets the newest rule that differs.
+        Switch const& rule = *find_switch(wanted->changed);
+        std::string_view const current = rule.values[rule.get(plain.protocol)].name;
+        if (json_quoted(current) == wanted->value)
+            for (SwitchValue const& other : rule.values)
+                if (other.simulated && other.name != current)
+                    put_value(root, wanted->pointer(), text_node(std::string{other.name}));
     }
     std::erase_if(root.members,
                   [](Member const& m) { return m.name == "exhibit" || m.name == "sweep"; });

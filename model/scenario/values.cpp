@@ -44,7 +44,7 @@ std::optional<std::int64_t> Decoder::integer(Node const& node, std::int64_t min,
     auto const value = taken(node, parse_scaled(node.text, 1));
     if (!value)
         return std::nullopt;
-    bool const bounded = max < std::numeric_limits<std::int32_t>::max();
+    bool const bounded = max < std::numeric_limits<std::int32_t>::max() || *value > max;
     if (*value < min || *value > max) {
         error(node, fmt::format("{} is too {}", node.text, *value < min ? "small" : "large"),
               bounded ? fmt::format("it lies between {} and {}", min, max)
@@ -159,7 +159,7 @@ std::optional<std::string> Decoder::word(Node const& node, std::vector<Word> con
         return std::nullopt;
     Word const* const found = find_word(words, *text);
     if (found == nullptr) {
-        std::string hint = did_you_mean(nearest_names(*text, names_of(words)));
+        std::string hint = did_you_mean(nearest_names(*text, names_of(words, true)));
         auto const names = names_of(words, true);
         if (hint.empty() && names.size() <= 20)
             hint = listed("known", names);
@@ -196,7 +196,7 @@ Labels Decoder::labels(Node const& node, std::vector<Word> const& known, std::st
     for (Member const& member : node.members) {
         Word const* const found = find_word(known, member.name);
         if (found == nullptr) {
-            std::string hint = did_you_mean(nearest_names(member.name, names_of(known)));
+            std::string hint = did_you_mean(nearest_names(member.name, names_of(known, true)));
             key_error(member, fmt::format("\"{}\" is no {}", member.name, kind),
                       hint.empty() ? listed("known", names_of(known, true)) : hint);
             continue;
@@ -234,6 +234,12 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
                 problem.severity = Severity::warning;
                 problem.suggestion = "ignored, because --lenient-config was given";
             }
+            if (tolerate(problem, *value) && value->empty())
+                good = false;
+            if (problem.suggestion.starts_with("run.kafka is") &&
+                value_at(root_, "/run/kafka") == nullptr)
+                problem.suggestion +=
+                    " by default; name another version there, or leave the key out";
             good = good && (problem.severity == Severity::warning);
             diagnostics_.add(
                 problem.severity, problem.about_key ? member.place : member.value.place,

@@ -3,10 +3,12 @@
     released_test.py PROGRAM [unittest's arguments]
 """
 
+import glob
 import json
 import os
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -86,6 +88,41 @@ class Folders(Case):
                 said = self.exits(0, *command).stderr
                 self.assertIn("warning: /cluster/colour: left out: unknown field", said)
                 self.assertIn("warning: /protocol/switch-of-old: left out: ", said)
+
+
+class Scenarios(Case):
+    def test_every_released_scenario_is_accepted(self):
+        root = os.path.dirname(os.path.dirname(RELEASED))
+        for release in ("b18a62d4", "d763459"):
+            archive = shutil.which("git") and subprocess.run(
+                ["git", "-C", root, "archive", release, "scenarios"],
+                capture_output=True, check=False).stdout
+            if not archive:
+                print(f"SKIP: this checkout lacks the release {release}", file=sys.stderr)
+                self.skipTest(f"this checkout lacks the release {release}")
+            with self.subTest(release=release), tempfile.TemporaryDirectory() as folder:
+                subprocess.run(["tar", "-xf", "-", "-C", folder], input=archive, check=True)
+                files = glob.glob(os.path.join(folder, "**", "*.json"), recursive=True)
+                self.assertGreater(len(files), 200)
+                done = cli_test.odradek("validate", *files, "--format", "json")
+                errors = [e for file in json.loads(done.stdout)["files"] for e in file["errors"]]
+                self.assertEqual(errors, [])
+
+    def test_later_checks_only_warn_about_clusters_of_the_first_release(self):
+        for code, setting in (
+            (0, "/cluster/config/metadata.log.segment.bytes=50000"),
+            (0, "/cluster/config/log.retention.ms=0"),
+            (0, "/cluster/config/group.coordinator.new.enable=true"),
+            (0, "/cluster/config/controller.quorum.fetch.timeout.ms=-2"),
+            (0, "/topics/orders/config/compression.type=none"),
+            (0, "/topics/orders/config/min.cleanable.dirty.ratio=20"),
+            (2, "/topics/orders/config/cleanup.policy=compact"),
+            (2, '/topics/large={"partitions":12000}'),
+        ):
+            with self.subTest(setting=setting):
+                command = ("run", "quiet.json", "--set", setting, "--set")
+                self.assertIn("warning: ", self.exits(code, *command, "/run/kafka=4.1").stderr)
+                self.exits(65, *command, "/run/kafka=4.4")
 
 
 class Formats(Case):

@@ -44,7 +44,11 @@ SCENARIO = {
         {"id": RAW, "at": "3s", "do": "note", "with": {"text": RAW}},
         {"at": "4s", "do": "crash", "target": "broker:1", "for": "2s", "_why": RAW},
     ],
-    "expect": {"allow": [{"violation": "unseen", "because": RAW}]},
+    "x-variant": RAW,
+    "expect": {
+        "allow": [{"violation": "unseen", "because": RAW}],
+        "sometimes": [{"name": RAW, "when": {"event": "IsrShrunk", "count": 1000}}],
+    },
 }
 
 
@@ -80,10 +84,11 @@ class Texts(Case):
         text = json.dumps(SCENARIO).encode()
         for arguments in (
             ("run", "-", "--story", "-v"),
+            ("run", "-", "--seeds", "2"),
             ("validate", "-"),
             ("explain", "-"),
             ("replay", "-", "--until", "5s", "--story"),
-            ("sweep", "-", "--seeds", "2"),
+            ("sweep", "-", "--seeds", "2", "-v"),
         ):
             done = self.given(text, *arguments)
             self.assertNotIn(done.returncode, (64, 65, 70), done.stderr)
