@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import contextlib
+import http.client
 import json
 import os
 import re
+import select
 import signal
 import subprocess
 import sys
@@ -122,6 +124,37 @@ class Lessons(Case):
         with open(path, "w", encoding="utf-8") as file:
             file.write(text)
         return path
+
+    def test_commands_run_with_their_seed_after_any_prompt_or_path(self):
+        calls = ("$ ./tools/odradek", "% odradek", r"PS C:\> .\odradek.exe", "me@pc:~$ odradek")
+        lines = [f"{call} run orders.json --seed {seed}" for seed, call in enumerate(calls, 7)]
+        with Served(self.write("seeds.MD", "\n".join(["```", *lines, "```"]))) as served:
+            choices = served.report(served.address)["lesson"]["scenarios"]
+            seeds = [int(served.report(served.root + one["address"])["runs"][0]["seed"])
+                     for one in choices]
+        self.assertEqual(seeds, [7, 8, 9, 10])
+
+    def test_a_command_that_is_not_run_is_named(self):
+        page = self.write("watch.md", "```\nwatch odradek run orders.json\n```")
+        self.assertIn("watch odradek", self.exits(0, "course", page, "--terminal").stderr)
+
+    def test_deep_nesting_is_refused(self):
+        for text in (">" * 100_000, "<details>\n\n" * 50_000, "*" * 500 + "a" + "*" * 500):
+            page = self.write("deep.md", text)
+            self.assertIn("nested", self.exits(65, "course", page, "--terminal").stderr)
+
+    def test_large_cookies_and_a_running_simulation_do_not_block_a_page(self):
+        page = self.write("slow.md", "```\nodradek run orders.json --set /run/duration=9s\n```")
+        with Served(page) as served:
+            self.assertEqual(served.ask(served.address, Cookie="a=" + "b" * 9000)[0], 200)
+            self.assertEqual(served.ask(served.address, Cookie="a=" + "b" * 200_000)[0], 431)
+            slow = http.client.HTTPConnection(served.root.removeprefix("http://"))
+            self.addCleanup(slow.close)
+            slow.request("POST", "/slow", '{"settings": {"/run/duration": "1000h"}}',
+                         {"Content-Type": "application/json"})
+            for _ in range(3):
+                self.assertEqual(served.ask(served.address)[0], 200)
+            self.assertEqual(select.select([slow.sock], [], [], 0)[0], [])
 
     def test_the_lessons_are_listed_and_each_can_be_read_in_a_terminal(self):
         listed = self.exits(0, "course").stdout

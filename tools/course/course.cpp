@@ -12,6 +12,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "sim/one_line.h"
 #include "tools/course/browser.h"
 #include "tools/course/lesson.h"
 #include "tools/course/lesson_site.h"
@@ -71,10 +72,10 @@ ChosenLesson choose_lesson(CourseArguments const& arguments)
     std::filesystem::path const first = words.empty() ? "" : words.front();
     std::error_code error;
     if (!words.empty() && !is_all_digits(words.front()) &&
-        (first.extension() == ".md" || std::filesystem::is_directory(first, error))) {
+        (lessons::is_markdown(first.string()) || std::filesystem::is_directory(first, error))) {
         chosen.typed = " " + shell_word(words.front());
         words.erase(words.begin());
-        if (first.extension() == ".md") {
+        if (lessons::is_markdown(first.string())) {
             std::filesystem::path const folder = first.parent_path();
             if (!std::filesystem::exists(first, error))
                 throw io_error(first.string(), "cannot be read: there is no such file");
@@ -104,7 +105,7 @@ void list_lessons(ChosenLesson const& chosen)
         std::string const numbered = fmt::format("{}. ", ++number);
         if (title.starts_with(numbered))
             title.erase(0, numbered.size());
-        fmt::print("{:>3}  {}\n", number, title);
+        fmt::print("{:>3}  {}\n", number, sim::one_line(title));
     }
     fmt::print("\nodradek course{} 1   opens the first in a browser; --terminal prints it.\n",
                chosen.typed);
@@ -171,6 +172,8 @@ static ExitCode course(CourseArguments const& arguments)
         return ExitCode::held;
     }
     lessons::Lesson const lesson = lessons::read_lesson(chosen.course, *chosen.page);
+    for (std::string const& warning : lesson.warnings)
+        fmt::print(stderr, "odradek: {}\n", sim::one_line(chosen.page->path + ": " + warning));
     bool const can_show = lessons::has_browser() && isatty(STDOUT_FILENO) == 1;
     if (arguments.terminal || (arguments.port.empty() && !can_show))
         fmt::print("{}", lessons::lesson_text(lesson.text, text_width()));

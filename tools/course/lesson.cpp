@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "tools/museum/exhibits.h"
 #include "tools/run/arguments.h"
 #include "tools/run/load.h"
 #include "tools/run/named_run.h"
@@ -21,11 +22,46 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::ordered_json;
 
-// Each line that begins with `odradek run`, with those that it goes on in.
-void add_commands(Node const& node, std::vector<std::string>& commands)
+std::string_view without_blanks(std::string_view text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+    return text.substr(0, text.find_last_not_of(" \t") + 1);
+}
+
+struct RunCall {
+    std::string_view before;     // The text before the program and its path.
+    std::string_view arguments;  // From "run" on.
+
+    bool follows_prompt() const
+    {
+        return before.empty() || before.ends_with('$') || before.ends_with('%') ||
+               before.ends_with('>') || before.ends_with("\u276f") ||
+               (before.size() > 1 && before.ends_with('#'));
+    }
+};
+
+std::optional<RunCall> run_call_in(std::string_view line)
+{
+    constexpr std::string_view program = "odradek";
+    for (std::size_t at = line.find(program); at != std::string_view::npos;
+         at = line.find(program, at + 1)) {
+        std::string_view rest = line.substr(at + program.size());
+        for (std::string_view const suffix : {".exe", "\"", "'"})
+            if (rest.starts_with(suffix))
+                rest.remove_prefix(suffix.size());
+        if (without_blanks(rest).starts_with("run "))
+            return RunCall{without_blanks(line.substr(0, line.find_last_of(" \t>", at) + 1)),
+                           without_blanks(rest)};
+    }
+    return {};
+}
+
+// Each `odradek run` at the start of a line or after a prompt, with its continuation lines.
+void add_commands(Node const& node, std::vector<std::string>& commands,
+                  std::vector<std::string>& warnings)
 {
     for (Node const& child : node.children)
-        add_commands(child, commands);
+        add_commands(child, commands, warnings);
     if (node.kind != Node::Kind::code_block)
         return;
     std::string const all = plain_words(node);
@@ -35,16 +71,22 @@ void add_commands(Node const& node, std::vector<std::string>& commands)
         std::size_t const end = std::min(code.find('\n'), code.size());
         std::string_view line = code.substr(0, end);
         code.remove_prefix(std::min(end + 1, code.size()));
-        if (line.starts_with("$ "))
-            line.remove_prefix(2);
-        bool const begins = !goes_on && line.starts_with("odradek run ");
-        if (!begins && !goes_on)
-            continue;
-        goes_on = line.ends_with('\\');
+        if (!goes_on) {
+            std::optional<RunCall> const call = run_call_in(line);
+            if (!call || call->before.ends_with(':'))  // Output, such as "repeat: odradek run".
+                continue;
+            if (!call->follows_prompt()) {
+                warnings.push_back(fmt::format(
+                    "`{}` is not run beside the page; put `odradek run` at the start of a line",
+                    line));
+                continue;
+            }
+            line = call->arguments;
+            commands.emplace_back("odradek ");
+        }
+        goes_on = line.ends_with('\\') || line.ends_with(" `") || line.ends_with(" ^");
         if (goes_on)
             line.remove_suffix(1);
-        if (begins)
-            commands.emplace_back();
         commands.back() += line;
     }
 }
@@ -56,7 +98,8 @@ cli::RunArguments arguments_of_command(std::string const& command)
     words.erase(std::find_if(words.begin(), words.end(),
                              [](std::string const& word) {
                                  return word.starts_with('#') || word.starts_with('>') ||
-                                        word.starts_with("2>") || word == "|";
+                                        word.starts_with("2>") || word == "|" || word == "&&" ||
+                                        word == "||";
                              }),
                 words.end());
     return cli::run_arguments_of(words);
@@ -72,13 +115,30 @@ std::string value_at(Json const& scenario, std::string const& name)
     }
 }
 
-LessonScenario scenario_of(Course const& course, std::string const& typed)
+LessonScenario scenario_of(Course const& course, cli::RunArguments const& arguments)
 {
+    std::string const typed = arguments.files.empty() ? cli::need_exhibit(arguments.exhibit).file
+                                                      : arguments.files.front();
     std::error_code error;
     std::string const beside = (fs::path(course.folder) / typed).string();
     std::string const file = !course.folder.empty() && fs::exists(beside, error) ? beside : typed;
     cli::ScenarioText const found = cli::find_scenario(file);
-    return {fs::path(found.name).stem().string(), file, {}};
+    LessonScenario scenario{fs::path(found.name).stem().string(), file};
+    scenario.arguments = arguments;
+    auto const given = [&](std::string_view option, std::string const& value) {
+        if (!value.empty())
+            scenario.options += fmt::format(" {} {}", option, value);
+        return !value.empty();
+    };
+    if (arguments.seed != "random" && given("--seed", arguments.seed))
+        scenario.seeds = cli::SeedRange{true, cli::read_seed("--seed", arguments.seed), 1};
+    if (given("--seeds", arguments.seeds))
+        scenario.seeds = cli::read_seeds(arguments.seeds);
+    if (given("--until", arguments.until))
+        scenario.until = cli::read_time("--until", arguments.until);
+    if (given("--exhibit", arguments.exhibit) && arguments.with_fix)
+        scenario.options += " --with-fix";
+    return scenario;
 }
 
 void add_settings(LessonScenario& scenario, std::vector<std::string> const& set)
@@ -115,20 +175,30 @@ LessonScenario const* Lesson::find(std::string_view name) const
 
 Lesson read_lesson(Course const& course, Page const& page)
 {
-    Lesson lesson{&page, title_of(page), read_markdown(page.text), {}};
+    Lesson lesson{&page, title_of(page), read_markdown(page.text, page.path), {}};
     std::vector<std::string> commands;
-    add_commands(lesson.text, commands);
+    add_commands(lesson.text, commands, lesson.warnings);
     for (std::string const& command : commands) {
         try {
             cli::RunArguments const typed = arguments_of_command(command);
-            if (typed.files.empty())
+            if (typed.files.empty() && typed.exhibit.empty())
                 continue;
-            LessonScenario scenario = scenario_of(course, typed.files.front());
-            auto known =
-                std::find_if(lesson.scenarios.begin(), lesson.scenarios.end(),
-                             [&](LessonScenario const& one) { return one.file == scenario.file; });
-            if (known == lesson.scenarios.end())
+            if (!typed.real.empty() || typed.seed == "random")
+                lesson.warnings.push_back(
+                    fmt::format("`{}` is run beside the page without {}", command,
+                                typed.real.empty() ? "--seed random" : "--real"));
+            LessonScenario scenario = scenario_of(course, typed);
+            auto known = std::find_if(
+                lesson.scenarios.begin(), lesson.scenarios.end(), [&](LessonScenario const& one) {
+                    return one.file == scenario.file && one.options == scenario.options;
+                });
+            if (known == lesson.scenarios.end()) {
+                if (lesson.find(scenario.name) != nullptr)
+                    scenario.name = scenario.file + scenario.options;
                 known = lesson.scenarios.insert(known, std::move(scenario));
+            }
+            if (known->arguments.variant != typed.variant)
+                known->arguments.variant.clear();
             add_settings(*known, typed.set);
         } catch (cli::UserError const& error) {
             std::string const where = error.file.empty() ? "" : error.file + ": ";

@@ -1,11 +1,14 @@
 // What can be run beside a lesson, read from the commands in its page.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "tools/arguments.h"
 #include "tools/course/markdown.h"
 #include "tools/course/pages.h"
+#include "tools/text/values.h"
 
 namespace odradek::lessons {
 
@@ -19,7 +22,11 @@ struct Setting {
 struct LessonScenario {
     std::string name;  // "acks"
     std::string file;  // Where it is.
-    std::vector<Setting> settings;
+    std::vector<Setting> settings{};
+    std::string options{};  // Those below, as typed: " --seed 7".
+    std::optional<cli::SeedRange> seeds{};
+    std::optional<sim::Instant> until{};
+    cli::ScenarioArguments arguments{};  // Of its first command; the variant only if all agree.
 };
 
 struct Lesson {
@@ -27,6 +34,7 @@ struct Lesson {
     std::string title;
     Node text;
     std::vector<LessonScenario> scenarios;  // In the order in which the page runs them.
+    std::vector<std::string> warnings{};    // About commands that are not run as printed.
 
     LessonScenario const* find(std::string_view name) const;
 };

@@ -12,11 +12,14 @@
 #include "tools/report/reports_of_runs.h"
 #include "tools/report/written_reports.h"
 #include "tools/run/all_runs.h"
+#include "tools/run/chosen_variants.h"
 #include "tools/run/jobs.h"
 #include "tools/run/load.h"
+#include "tools/run/named_run.h"
 #include "tools/run/result_text.h"
 #include "tools/terminal/signals.h"
 #include "tools/terminal/terminal.h"
+#include "tools/text/user_error.h"
 #include "tools/text/values.h"
 
 namespace odradek::lessons {
@@ -79,16 +82,28 @@ cli::Sweep sweep_of(LessonScenario const& scenario, kafka::ReadResult const& rea
     cli::Sweep sweep;
     sweep.file = scenario.file;
     sweep.variants_in_file = read.variants.size();
-    for (kafka::Scenario const& one : read.variants) {
+    cli::ScenarioArguments arguments = scenario.arguments;
+    cli::SeedRange const seeds = scenario.seeds.value_or(cli::SeedRange{});
+    constexpr std::uint64_t most_seeds = 10'000;
+    if (seeds.count == 0 || seeds.count > most_seeds)
+        throw cli::usage_error(fmt::format("--seeds: a lesson runs at most {} seeds", most_seeds));
+    for (std::size_t const number : cli::chosen_variants(read.variants, arguments.variant)) {
+        kafka::Scenario const& one = read.variants[number];
         cli::Variant variant;
-        variant.number = sweep.variants.size();
+        variant.number = number;
         variant.scenario = std::make_shared<kafka::Scenario const>(one);
-        variant.first_seed = one.run.seed.value_or(1);
-        variant.whole = one.run.seeds <= 1;
+        variant.first_seed = seeds.has_first ? seeds.first : one.run.seed.value_or(1);
+        variant.seeds = seeds.count;
+        variant.chosen = seeds.chosen;
+        variant.whole = static_cast<std::uint64_t>(one.run.seeds) <= seeds.count && !scenario.until;
         sweep.variants.push_back(std::move(variant));
     }
-    for (std::string const& one : set)
-        sweep.settings += " --set " + cli::shell_word(one);
+    arguments.set = set;
+    sweep.settings = cli::settings_of(arguments);
+    if (arguments.lenient_config)
+        sweep.options += " --lenient-config";
+    if (scenario.until)
+        sweep.options += " --until " + cli::shell_word(arguments.until);
     return sweep;
 }
 
@@ -98,6 +113,9 @@ LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsig
 {
     LessonRun done;
     kafka::ReadOptions options;
+    options.exhibit = scenario.arguments.exhibit;
+    options.with_fix = scenario.arguments.with_fix;
+    options.lenient_config = scenario.arguments.lenient_config;
     options.set = changes_by(scenario, values, done.mistakes);
     if (!done.mistakes.empty())
         return done;
@@ -120,6 +138,7 @@ LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsig
             cli::RunRequest request;
             request.scenario = sweep.variants[variant].scenario;
             request.seed = sweep.seed_of(run);
+            request.until = scenario.until;
             report.runs[run] = cli::run_one(request, watch);
             report.runs[run].variant = variant;
         },

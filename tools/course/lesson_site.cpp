@@ -31,10 +31,9 @@ std::string address_of_link(Course const& course, std::string const& to)
     if (to.starts_with("https://") || to.starts_with("http://"))
         return to;
     std::string_view const file = std::string_view(to).substr(0, to.find('#'));
-    constexpr std::string_view ending = ".md";
-    if (!file.ends_with(ending))
+    if (!is_markdown(file))
         return {};
-    Page const* const page = course.find(from_address(file.substr(0, file.size() - ending.size())));
+    Page const* const page = course.find(from_address(file.substr(0, file.rfind('.'))));
     return page == nullptr ? std::string{} : "/" + in_address(page->name);
 }
 
@@ -131,30 +130,37 @@ report::LessonBeside LessonSite::beside(Lesson const& lesson, LessonScenario con
 
 WebAnswer LessonSite::page_of(Lesson const& lesson, LessonScenario const* shown)
 {
-    std::string& made =
-        made_[shown == nullptr ? lesson.page->name : address_of(*lesson.page, *shown)];
-    if (made.empty()) {
-        LessonRun run;
-        if (shown != nullptr)
-            run = run_lesson(*shown, {}, seconds_);
-        for (Mistake const& mistake : run.mistakes)
-            run.data.text += mistake.text + "\n";
-        if (!run.mistakes.empty())
-            run.data.runs.clear();
-        run.data.title = lesson.title;
-        run.data.lesson = beside(lesson, shown, {});
-        std::string page = report::report_page(run.data);
-        if (!run.mistakes.empty())
-            return {200, "text/html; charset=utf-8", std::move(page), {}};
-        made = std::move(page);
+    std::string const address =
+        shown == nullptr ? lesson.page->name : address_of(*lesson.page, *shown);
+    {
+        std::scoped_lock const lock(made_mutex_);
+        if (auto const made = made_.find(address); made != made_.end())
+            return {200, "text/html; charset=utf-8", made->second, {}};
     }
-    return {200, "text/html; charset=utf-8", made, {}};
+    LessonRun run;
+    if (shown != nullptr) {
+        std::scoped_lock const lock(run_mutex_);
+        run = run_lesson(*shown, {}, seconds_);
+    }
+    for (Mistake const& mistake : run.mistakes)
+        run.data.text += mistake.text + "\n";
+    if (!run.mistakes.empty())
+        run.data.runs.clear();
+    run.data.title = lesson.title;
+    run.data.lesson = beside(lesson, shown, {});
+    std::string page = report::report_page(run.data);
+    if (run.mistakes.empty()) {
+        std::scoped_lock const lock(made_mutex_);
+        made_[address] = page;
+    }
+    return {200, "text/html; charset=utf-8", std::move(page), {}};
 }
 
 WebAnswer LessonSite::run_again(Lesson const& lesson, LessonScenario const& shown,
                                 std::string const& body) const
 {
     Values const values = values_in(body);
+    std::scoped_lock const lock(run_mutex_);
     LessonRun run = run_lesson(shown, values, seconds_);
     if (!run.mistakes.empty())
         return mistakes_as_json(run.mistakes);

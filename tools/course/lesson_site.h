@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <mutex>
 #include <string>
 #include <utility>
 
@@ -18,6 +19,7 @@ public:
     LessonSite(Course const& course, unsigned seconds) : course_(course), seconds_(seconds) {}
 
     // "/03-acks?scenario=acks"; a POST has the settings with which it is run again.
+    // Thread-safe. Runs take turns; a page that needs no run does not wait for one.
     WebAnswer answer(WebRequest const& request);
 
 private:
@@ -29,6 +31,8 @@ private:
 
     Course const& course_;
     unsigned seconds_;
+    mutable std::mutex run_mutex_;
+    std::mutex made_mutex_;
     std::map<std::string, std::string> made_;  // Pages, by lesson and scenario.
 };
 

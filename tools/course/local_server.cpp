@@ -9,6 +9,8 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 #include <fmt/format.h>
@@ -26,6 +28,10 @@ using asio::ip::tcp;
 
 constexpr std::uint64_t most_bytes = 64 * 1024;  // Of a request's body: a few settings.
 constexpr std::chrono::seconds patience{30};     // With who asks slowly.
+// Browsers send the cookies of every other program on localhost.
+constexpr std::uint32_t most_header_bytes = 60 * 1024;
+// More than the six connections that a browser opens, so that waiting runs leave a thread free.
+constexpr std::size_t handler_threads = 8;
 
 using Answer = std::function<WebAnswer(WebRequest const&)>;
 
@@ -39,27 +45,47 @@ WebAnswer refusal(http::status status, std::string text)
 // One request and its answer.
 class Visit : public std::enable_shared_from_this<Visit> {
 public:
-    Visit(tcp::socket socket, std::uint16_t port, Answer const& answer)
-        : stream_(std::move(socket)), port_(port), answer_(answer)
+    Visit(tcp::socket socket, std::uint16_t port, Answer const& answer, asio::thread_pool& handlers)
+        : stream_(std::move(socket)), port_(port), answer_(answer), handlers_(handlers)
     {
         parser_.body_limit(most_bytes);
+        parser_.header_limit(most_header_bytes);
     }
 
     void begin()
     {
         stream_.expires_after(patience);
-        http::async_read(stream_, buffer_, parser_,
-                         [self = shared_from_this()](beast::error_code error, std::size_t) {
-                             if (!error)
-                                 self->reply(self->answer_to(self->parser_.get()));
-                             else if (error == http::error::body_limit)
-                                 self->reply(refusal(http::status::payload_too_large,
-                                                     "this is more than a few settings"));
-                         });
+        http::async_read(
+            stream_, buffer_, parser_,
+            [self = shared_from_this()](beast::error_code error, std::size_t) {
+                if (!error)
+                    self->handle();
+                else if (error == http::error::body_limit)
+                    self->reply(refusal(http::status::payload_too_large,
+                                        "this is more than a few settings"));
+                else if (error == http::error::header_limit)
+                    self->reply(
+                        refusal(http::status::request_header_fields_too_large,
+                                "the headers are too large; delete the cookies of this address"));
+                else if (error != http::error::end_of_stream && error != beast::error::timeout)
+                    self->reply(refusal(http::status::bad_request, error.message()));
+            });
     }
 
 private:
     using Asked = http::request<http::string_body>;
+
+    // Only the server's own thread touches the socket.
+    void handle()
+    {
+        asio::post(handlers_, [self = shared_from_this(),
+                               server = stream_.get_executor()]() mutable {
+            WebAnswer response = self->answer_to(self->parser_.get());
+            asio::post(server, [visit = std::move(self), ready = std::move(response)]() mutable {
+                visit->reply(std::move(ready));
+            });
+        });
+    }
 
     bool is_ours(std::string_view host) const
     {
@@ -139,16 +165,19 @@ private:
     http::response<http::string_body> response_;
     std::uint16_t port_;
     Answer const& answer_;
+    asio::thread_pool& handlers_;
 };
 
-void accept_next(tcp::acceptor& acceptor, std::uint16_t port, Answer const& answer)
+void accept_next(tcp::acceptor& acceptor, std::uint16_t port, Answer const& answer,
+                 asio::thread_pool& handlers)
 {
-    acceptor.async_accept([&acceptor, port, &answer](beast::error_code error, tcp::socket socket) {
-        if (!error)
-            std::make_shared<Visit>(std::move(socket), port, answer)->begin();
-        if (acceptor.is_open())
-            accept_next(acceptor, port, answer);
-    });
+    acceptor.async_accept(
+        [&acceptor, port, &answer, &handlers](beast::error_code error, tcp::socket socket) {
+            if (!error)
+                std::make_shared<Visit>(std::move(socket), port, answer, handlers)->begin();
+            if (acceptor.is_open())
+                accept_next(acceptor, port, answer, handlers);
+        });
 }
 
 }  // namespace
@@ -172,7 +201,8 @@ void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const&
                              "cannot be listened on: " + error.message(),
                              "--port 0 takes one that is free"};
     std::uint16_t const taken = acceptor.local_endpoint().port();
-    accept_next(acceptor, taken, answer);
+    asio::thread_pool handlers{handler_threads};
+    accept_next(acceptor, taken, answer, handlers);
     ready(taken);
     while (!stop)
         context.run_for(std::chrono::milliseconds{100});

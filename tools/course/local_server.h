@@ -23,8 +23,8 @@ struct WebAnswer {
     std::string location{};  // Where else it is.
 };
 
-// Until `stop` is set; one request at a time. `port`: 0 is any that is free; `ready` is told which.
-// UserError (74) when it is taken.
+// Until `stop` is set; `answer` is called on several threads. `port`: 0 is any that is free;
+// `ready` is told which. UserError (74) when it is taken.
 void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const& ready,
                    std::function<WebAnswer(WebRequest const&)> const& answer,
                    std::atomic<bool> const& stop);

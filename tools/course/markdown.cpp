@@ -7,12 +7,16 @@
 #include <md4c.h>
 
 #include "sim/ensure.h"
+#include "tools/text/user_error.h"
 
 namespace odradek::lessons {
 
 namespace {
 
 using Kind = Node::Kind;
+
+// The tree is walked recursively, so its depth is limited.
+constexpr std::size_t deepest_nesting = 100;
 
 // A child is only added to what is innermost, so what is open stays where it is.
 class Tree {
@@ -24,6 +28,7 @@ public:
         std::vector<Node>& children = open_.back()->children;
         children.push_back({kind, std::move(text), level, {}});
         open_.push_back(&children.back());
+        too_deep = too_deep || open_.size() > deepest_nesting;
     }
     void end()
     {
@@ -71,6 +76,10 @@ public:
         open_.pop_back();
     }
 
+    // For the parser, which stops at a negative status.
+    int status() const { return too_deep ? -1 : 0; }
+
+    bool too_deep{false};
     bool in_html{false};
     std::string html;  // Of the block that is being read.
 
@@ -137,7 +146,7 @@ int enter_block(MD_BLOCKTYPE type, void* detail, void* told)
             level = static_cast<MD_BLOCK_OL_DETAIL const*>(detail)->start;
         tree.begin(kind_of(type), {}, level);
     }
-    return 0;
+    return tree.status();
 }
 
 int leave_block(MD_BLOCKTYPE type, void* /*detail*/, void* told)
@@ -149,7 +158,7 @@ int leave_block(MD_BLOCKTYPE type, void* /*detail*/, void* told)
     } else if (is_a_node(type)) {
         tree.end();
     }
-    return 0;
+    return tree.status();
 }
 
 int enter_span(MD_SPANTYPE type, void* detail, void* told)
@@ -163,7 +172,7 @@ int enter_span(MD_SPANTYPE type, void* detail, void* told)
                    : type == MD_SPAN_STRONG ? Kind::strong
                                             : Kind::emphasis);
     }
-    return 0;
+    return tree.status();
 }
 
 int leave_span(MD_SPANTYPE /*type*/, void* /*detail*/, void* told)
@@ -187,12 +196,12 @@ int add_text(MD_TEXTTYPE type, MD_CHAR const* begin, MD_SIZE size, void* told)
                       : type == MD_TEXT_ENTITY   ? character(text)
                                                  : text);
     }
-    return 0;
+    return tree.status();
 }
 
 }  // namespace
 
-Node read_markdown(std::string_view page)
+Node read_markdown(std::string_view page, std::string const& path)
 {
     Node read;
     Tree tree(read);
@@ -204,6 +213,11 @@ Node read_markdown(std::string_view page)
     parser.leave_span = leave_span;
     parser.text = add_text;
     int const failed = md_parse(page.data(), static_cast<MD_SIZE>(page.size()), &parser, &tree);
+    if (tree.too_deep)
+        throw cli::UserError{cli::ExitCode::invalid, path,
+                             "the page is nested more than " + std::to_string(deepest_nesting) +
+                                 " levels deep",
+                             "use fewer levels of quotes, lists, emphasis and <details>"};
     ENSURE(failed == 0, "any text is Markdown");
     return read;
 }

@@ -41,7 +41,8 @@ struct Node {
     std::vector<Node> children{};
 };
 
-Node read_markdown(std::string_view page);
+// UserError (65), naming `path`, if the page is nested too deeply.
+Node read_markdown(std::string_view page, std::string const& path);
 
 // All text in it, without its form.
 std::string plain_words(Node const& node);

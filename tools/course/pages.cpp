@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "model/config/values.h"
 #include "model/spelling.h"
 #include "tools/course/markdown.h"
 #include "tools/text/plain_text.h"
@@ -65,7 +66,7 @@ std::vector<Page> pages_in(fs::path const& folder, std::string const& also)
     for (fs::directory_entry const& entry : fs::directory_iterator(folder, error)) {
         std::string const name = entry.path().stem().string();
         bool const has_number = std::isdigit(static_cast<unsigned char>(name.front())) != 0;
-        if (entry.path().extension() == ".md" && (has_number || name == also))
+        if (is_markdown(entry.path().string()) && (has_number || name == also))
             pages.push_back({name, entry.path().string(),
                              cli::plain_text(cli::read_file(entry.path().string()))});
     }
@@ -85,6 +86,12 @@ bool is_language(std::string const& name)
 }
 
 }  // namespace
+
+bool is_markdown(std::string_view path)
+{
+    std::string const name = kafka::lower(path);
+    return name.ends_with(".md") || name.ends_with(".markdown");
+}
 
 Page const* Course::find(std::string_view name) const
 {
@@ -124,7 +131,7 @@ Course course_in(std::string const& folder, std::string const& language, std::st
 
 std::string title_of(Page const& page)
 {
-    for (Node const& node : read_markdown(page.text).children)
+    for (Node const& node : read_markdown(page.text, page.path).children)
         if (node.kind == Node::Kind::heading && node.level == 1)
             return plain_words(node);
     return page.name;

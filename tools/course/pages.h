@@ -39,4 +39,7 @@ Course course_in(std::string const& folder, std::string const& language,
 
 std::string title_of(Page const& page);
 
+// By its extension, in upper or lower case.
+bool is_markdown(std::string_view path);
+
 }  // namespace odradek::lessons
