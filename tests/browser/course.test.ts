@@ -62,7 +62,7 @@ test('a lesson is read, stepped through, and run with another setting', async ()
   // Long names, in the story and among the settings, stay on the page.
   const lost = (): Promise<number[]> =>
     page.evaluate(() =>
-      [document.documentElement, ...document.querySelectorAll('.lesson, .lesson .commands')]
+      [document.documentElement, ...document.querySelectorAll('.lesson, .lesson pre')]
         .map((part) => part.scrollWidth - part.clientWidth)
         .filter((pixels) => pixels > 0),
     );
@@ -71,4 +71,20 @@ test('a lesson is read, stepped through, and run with another setting', async ()
   await lesson.getByRole('heading', { name: /^5\. / }).waitFor();
   expect(await lost()).toEqual([]);
   expect(complaints).toEqual([]);
+});
+
+test('the lost and duplicated invoices of a pipeline are in view', async () => {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(new URL('/07-once', address).href);
+  const table = page.locator('.tables table').first();
+  const printed = await page.locator('.lesson pre').first().innerText();
+  for (const count of [/(\d+) are missing/, /(\d+) are in its results twice/]) {
+    const name = new RegExp(`\\b${count.exec(printed)?.[1] ?? 'none'}\\b`);
+    const cell = await table.getByRole('cell', { name }).first().boundingBox();
+    expect(cell && cell.x + cell.width).toBeLessThan(1440);
+  }
+  const cutOff = await page
+    .locator('.lesson pre')
+    .evaluateAll((blocks) => blocks.filter((one) => one.scrollWidth > one.clientWidth).length);
+  expect(cutOff).toBe(0);
 });

@@ -25,6 +25,10 @@ struct VariantSums {
     sim::Duration unwritable{};
     bool has_groups{false};
     GroupTotals groups;
+    // Input records of pipelines with no result, and with more than one.
+    bool has_pipelines{false};
+    std::uint64_t results_lost{0};
+    std::uint64_t results_doubled{0};
 
     void add(RunRecord const& run)
     {
@@ -40,6 +44,12 @@ struct VariantSums {
         kafka::OutageResult const& outages = run.result.availability.outages;
         leaderless = std::max(leaderless, outages.leaderless.longest);
         unwritable = std::max(unwritable, outages.unwritable.longest);
+        for (kafka::GroupResult const& group : run.result.groups)
+            if (group.delivery.by_results) {
+                has_pipelines = true;
+                results_lost += group.delivery.lost;
+                results_doubled += group.delivery.repeated;
+            }
         if (std::optional<GroupTotals> const all = group_totals(run)) {
             has_groups = true;
             groups.rebalances += all->rebalances;
@@ -110,6 +120,26 @@ std::array<Criterion, 13> const& criteria()
     return all;
 }
 
+// For a pipeline these two matter most, so they come first.
+void add_pipeline_columns(Table& table, std::vector<VariantSums> const& rows)
+{
+    if (std::none_of(rows.begin(), rows.end(),
+                     [](VariantSums const& sums) { return sums.has_pipelines; }))
+        return;
+    table.columns.insert(
+        table.columns.begin() + 1,
+        {TableColumn{"results lost", "resultsLost", Is::count, Better::less},
+         TableColumn{"results doubled", "resultsDoubled", Is::count, Better::less}});
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        auto const cell = [&](std::uint64_t count) {
+            return rows[i].has_pipelines ? count_cell(count) : TableCell{};
+        };
+        std::vector<TableCell>& cells = table.rows[i].cells;
+        cells.insert(cells.begin() + 1,
+                     {cell(rows[i].results_lost), cell(rows[i].results_doubled)});
+    }
+}
+
 }  // namespace
 
 Table variants_table(std::vector<VariantRuns> const& variants)
@@ -119,6 +149,7 @@ Table variants_table(std::vector<VariantRuns> const& variants)
     for (Criterion const& column : criteria())
         table.columns.push_back(column.is);
     std::size_t most = 0;
+    std::vector<VariantSums> sums;
     for (VariantRuns const& variant : variants) {
         VariantFigures row;
         for (RunRecord const* run : variant.runs)
@@ -129,6 +160,7 @@ Table variants_table(std::vector<VariantRuns> const& variants)
         most = std::max(most, row.runs);
         if (row.runs == 0)
             continue;
+        sums.push_back(row.sums);
         TableRow& cells = table.rows.emplace_back();
         cells.group = variant.group;
         cells.run = variant.run;
@@ -136,6 +168,7 @@ Table variants_table(std::vector<VariantRuns> const& variants)
         for (Criterion const& column : criteria())
             cells.cells.push_back(column.cell(row));
     }
+    add_pipeline_columns(table, sums);
     if (most > 1)
         table.title = "Of all runs of a variant: counts together, times the longest.";
     return table;

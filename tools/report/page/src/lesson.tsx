@@ -46,11 +46,13 @@ export function cleaned(html: string): DocumentFragment {
       let into = to;
       if (allowed.has(child.tagName)) {
         const element = document.createElement(child.tagName);
-        // It may be wider than there is room, and is then moved with the arrow keys.
-        if (child.tagName === 'PRE') element.tabIndex = 0;
-        // Commands alone have no columns to keep, and what they change stands at their end.
-        if (child.tagName === 'PRE' && child.textContent.startsWith('odradek ')) {
-          element.className = 'commands';
+        // The style sheet scales a printed table to fit, since wrapping would break its columns.
+        if (child.tagName === 'PRE') {
+          const rows = child.textContent
+            .split('\n')
+            .filter((line) => line.split(/ {2,}/).length > 4);
+          const columns = rows.reduce((most, row) => Math.max(most, row.length), 1);
+          element.style.setProperty('--columns', String(columns));
         }
         const link = child.getAttribute('href') ?? '';
         if (child.tagName === 'A' && /^(#|\/(?!\/)|https?:)/.test(link)) {
