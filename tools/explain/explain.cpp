@@ -33,6 +33,7 @@ struct ExplainArguments : ScenarioArguments {
     bool full{false};
     std::vector<std::string> likelihood;
     std::string branches;
+    std::string budget;
     std::vector<std::string> reports;
 };
 
@@ -217,8 +218,10 @@ std::set<std::uint32_t> steps_of(std::vector<kafka::Deed> const& deeds)
     return steps;
 }
 
-void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report)
+void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
+                       RerunBudget& budget)
 {
+    budget.events_per_run = start.known->result.events;
     write_out(start, report);
     Complaint const& complaint = report.complaints[report.chosen];
     kafka::explain::Prospect run{
@@ -245,7 +248,7 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
     }
     ProgressLine progress(!options.quiet);
     Needed const needed = find_needed(run, kafka::explain::timeline_behind(*report.chronicle),
-                                      options.jobs, progress);
+                                      options.jobs, progress, budget);
     kafka::explain::Tried const& tried = needed.tried;
     report.steps = kafka::explain::explain(*report.chronicle, tried);
     if (flawed.fixed)
@@ -258,9 +261,9 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
         report.waits = kafka::explain::waits_in(*cluster);
     report.futures = options.futures;
     if (options.moments)
-        find_odds(run, *options.moments, options.jobs, report);
+        find_odds(run, *options.moments, options.jobs, report, budget);
     else if (takes_any)
-        find_turn(run, report);
+        find_turn(run, report, budget);
 }
 
 // "orders-0@9812", "payments[0]#41".
@@ -313,6 +316,9 @@ ExplainArguments with_file_given_back(ExplainArguments arguments)
 ExitCode explain_as_told(ExplainArguments const& arguments)
 {
     ExplainWishes const options = read_options(arguments);
+    RerunBudget budget;
+    if (!arguments.budget.empty())
+        budget.most_ms = (read_time("--budget", arguments.budget) - sim::Instant{}).ms();
     ExplainedRun start = read_start(arguments);
     ExplainReport report;
     report.flaw = start.flaw;
@@ -327,7 +333,7 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     report.title = start.run.title();
     report.repeat = start.run.alone.command();
     if (!report.complaints.empty())
-        explain_complaint(start, options, report);
+        explain_complaint(start, options, report, budget);
     if (start.known &&
         (report.complaints.empty() ||
          asks_where_time_went(*start.run.scenario, report.complaints[report.chosen])))
@@ -338,6 +344,9 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
                      : options.format == "dot" ? explain_dot(report)
                                                : explain_text(report, arguments.full, paint));
     std::fflush(stdout);
+    for (std::string const& omission : budget.omissions)
+        fmt::print(stderr, "odradek: left out: {}; {} searches further\n", omission,
+                   budget.most_ms ? "a larger --budget" : "--budget 60s");
     fmt::print(stderr, "repeat: {}\n", report.repeat);
     if (!options.reports.empty())
         report::write_reports(options.reports,
@@ -385,6 +394,9 @@ static void explain_options(Options& options, ExplainArguments& a)
         "chance begin anew there, and which step made it so.");
     options.value("--branches", a.branches, "N",
                   "With --likelihood: how often the future is tried at each moment (default: 10).");
+    options.value("--budget", a.budget, "TIME",
+                  "Stop searching for causes after this time, as in 60s (default: after 30 to 200 "
+                  "reruns, fewer for longer runs).");
     options.value("--jobs", a.jobs, "N",
                   "Run N at a time (default: one for each core). Changes no output.");
     options.value("--format", a.format, "text|json|dot",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <functional>
+#include <limits>
 #include <map>
 #include <numeric>
 #include <optional>
@@ -24,35 +25,48 @@ using kafka::explain::Prospect;
 using kafka::explain::Tried;
 using Steps = std::set<std::uint32_t>;
 
-std::optional<std::size_t> first_that_does_it(Prospect const& prospect,
-                                              std::vector<Steps> const& tries, unsigned jobs,
-                                              std::function<void()> const& tick)
+struct SearchRound {
+    std::optional<std::size_t> first;  // The first subset that reproduces the failure.
+    std::size_t runs{0};
+};
+
+// Tries the first `count` subsets in order, until one fails or the time is up.
+SearchRound first_that_does_it(Prospect const& prospect, std::vector<Steps> const& tries,
+                               std::size_t count, unsigned jobs, RerunBudget const& budget,
+                               std::function<void()> const& tick)
 {
-    std::vector<char> comes(tries.size());
-    std::optional<std::size_t> first;
-    std::atomic<bool> stop{false};
+    std::vector<char> comes(count);
+    SearchRound round;
+    std::atomic<bool> stop{budget.timed_out()};
     in_order(
-        tries.size(), jobs,
-        [&](std::size_t i) { comes[i] = kafka::explain::comes_with(prospect, tries[i]); },
+        count, jobs,
         [&](std::size_t i) {
-            if (first || comes[i] == 0)
+            comes[i] = kafka::explain::comes_with(prospect, tries[i]);
+            if (comes[i] != 0 || budget.timed_out())
+                stop = true;
+        },
+        [&](std::size_t i) {
+            if (round.first)
                 return;
-            first = i;
-            stop = true;
+            ++round.runs;
+            if (comes[i] != 0)
+                round.first = i;
         },
         tick, stop);
-    return first;
+    return round;
 }
 
+// Of as many moments as the budget allows.
 std::vector<Odds> odds_of(Prospect const& prospect, std::vector<sim::Instant> const& moments,
-                          std::uint32_t futures, unsigned jobs)
+                          std::uint32_t futures, unsigned jobs, RerunBudget const& budget)
 {
     std::vector<Odds> odds(moments.size());
-    std::atomic<bool> const stop{false};
-    in_order(
+    std::atomic<bool> stop{budget.timed_out()};
+    std::size_t const done = in_order(
         moments.size(), jobs,
         [&](std::size_t i) { odds[i] = kafka::explain::odds_at(prospect, moments[i], futures); },
-        [](std::size_t) {}, [] {}, stop);
+        [](std::size_t) {}, [&] { stop = budget.timed_out(); }, stop);
+    odds.resize(done);
     return odds;
 }
 
@@ -77,15 +91,19 @@ bool weighs(ExplainReport const& report, std::size_t place)
 // most.
 std::optional<std::size_t> close_in(Prospect const& prospect, ExplainReport const& report,
                                     std::vector<std::size_t> between, std::uint32_t low,
-                                    std::uint32_t high, std::uint32_t futures)
+                                    std::uint32_t high, std::uint32_t futures, RerunBudget& budget)
 {
     auto const when = [&](std::size_t step) { return time_of(report, step); };
     while (!between.empty() && when(between.front()) != when(between.back())) {
+        if (budget.timed_out()) {
+            budget.omissions.emplace_back("the point of no return");
+            return std::nullopt;
+        }
         std::size_t middle = between.size() / 2;
         while (middle + 1 < between.size() && when(between[middle]) == when(between.front()))
             ++middle;
         sim::Instant const at = when(between[middle]);
-        std::uint32_t const came = odds_of(prospect, {at}, futures, 1).front().came;
+        std::uint32_t const came = kafka::explain::odds_at(prospect, at, futures).came;
         bool const before = std::int64_t{came} - low >= std::int64_t{high} - came;
         (before ? high : low) = came;
         std::erase_if(between, [&](std::size_t step) { return (when(step) < at) != before; });
@@ -104,19 +122,27 @@ std::optional<std::size_t> close_in(Prospect const& prospect, ExplainReport cons
 
 }  // namespace
 
-Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
-                   ProgressLine& progress)
+std::size_t RerunBudget::most_runs() const
 {
-    constexpr std::size_t most_runs = 200;
+    if (most_ms)
+        return std::numeric_limits<std::size_t>::max();
+    constexpr std::uint64_t events = 2'000'000;
+    return std::clamp<std::uint64_t>(events / std::max<std::uint64_t>(events_per_run, 1), 30, 200);
+}
+
+Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
+                   ProgressLine& progress, RerunBudget& budget)
+{
     Steps all;
     for (kafka::Deed const& deed : prospect.deeds)
         if (!deed.chaos)
             all.insert(deed.step);
-    bool const are_enough =
-        likely.size() < all.size() && kafka::explain::comes_with(prospect, likely);
+    bool const are_enough = likely.size() < all.size() && !budget.timed_out() &&
+                            kafka::explain::comes_with(prospect, likely);
     Steps const& those = are_enough ? likely : all;
     std::vector<std::uint32_t> const steps(those.begin(), those.end());
     std::size_t runs = 0;
+    bool complete = true;
     auto const needed =
         kafka::shrink::ddmin(steps.size(), [&](std::vector<kafka::shrink::Subset> const& tries) {
             std::vector<Steps> subsets;
@@ -125,15 +151,20 @@ Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
                 for (std::size_t const place : subset)
                     chosen.insert(steps[place]);
             }
-            if (runs >= most_runs)
-                return std::optional<std::size_t>{};
-            auto const first = first_that_does_it(prospect, subsets, jobs, [&] {
-                progress.say(fmt::format("looking for what it took: {} runs", runs));
-            });
-            runs += first ? *first + 1 : tries.size();
-            return first;
+            std::size_t const allowed = std::min(tries.size(), budget.most_runs() - runs);
+            SearchRound const round =
+                first_that_does_it(prospect, subsets, allowed, jobs, budget, [&] {
+                    progress.say(fmt::format("looking for what it took: {} runs", runs));
+                });
+            runs += round.runs;
+            complete = complete && (round.first || round.runs == tries.size());
+            return round.first;
         });
-    Needed found{{}, runs < most_runs};
+    if (!complete)
+        budget.omissions.push_back(fmt::format(
+            "the needed steps and the point of no return ({} reruns narrowed {} steps down to {})",
+            runs, all.size(), needed.size()));
+    Needed found{{}, complete};
     for (std::uint32_t const step : all)
         found.tried[step] = false;
     for (std::size_t const place : needed)
@@ -144,7 +175,7 @@ Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
     return found;
 }
 
-void find_turn(Prospect const& prospect, ExplainReport& report)
+void find_turn(Prospect const& prospect, ExplainReport& report, RerunBudget& budget)
 {
     std::map<std::uint32_t, std::size_t> begun;  // By needed step of the timeline, its first time.
     for (std::size_t i = 0; i < report.steps.size(); ++i) {
@@ -159,11 +190,11 @@ void find_turn(Prospect const& prospect, ExplainReport& report)
     for (std::size_t i = first + 1; i < report.steps.size(); ++i)
         if (weighs(report, i))
             behind.push_back(i);
-    report.turn = close_in(prospect, report, std::move(behind), 0, 1, 0);
+    report.turn = close_in(prospect, report, std::move(behind), 0, 1, 0, budget);
 }
 
 void find_odds(Prospect const& prospect, std::uint32_t moments, unsigned jobs,
-               ExplainReport& report)
+               ExplainReport& report, RerunBudget& budget)
 {
     sim::Instant const end = report.chronicle->steps().back().time + sim::Duration{1};
     std::vector<std::size_t> between(report.steps.size());
@@ -172,9 +203,14 @@ void find_odds(Prospect const& prospect, std::uint32_t moments, unsigned jobs,
     for (std::uint32_t i = 0; i < moments; ++i)
         when.push_back(sim::Instant{} + sim::Duration{end.ns / std::max(moments - 1, 1U) * i});
     when.back() = end;
-    std::vector<Odds> const odds = odds_of(prospect, when, report.futures, jobs);
-    for (std::size_t i = 0; i < when.size(); ++i)
+    std::vector<Odds> const odds = odds_of(prospect, when, report.futures, jobs, budget);
+    for (std::size_t i = 0; i < odds.size(); ++i)
         report.moments.push_back({when[i], odds[i]});
+    if (odds.size() < when.size()) {
+        budget.omissions.push_back(fmt::format("the likelihood at {} of {} moments",
+                                               when.size() - odds.size(), when.size()));
+        return;
+    }
     std::size_t rise = 0;
     for (std::size_t i = 1; i < odds.size(); ++i)
         if (rise == 0 || std::int64_t{odds[i].came} - odds[i - 1].came >
@@ -186,7 +222,7 @@ void find_odds(Prospect const& prospect, std::uint32_t moments, unsigned jobs,
         return time_of(report, step) < when[rise - 1] || time_of(report, step) >= when[rise];
     });
     report.turn = close_in(prospect, report, std::move(between), odds[rise - 1].came,
-                           odds[rise].came, report.futures);
+                           odds[rise].came, report.futures, budget);
 }
 
 }  // namespace odradek::cli
