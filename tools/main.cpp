@@ -2,6 +2,7 @@
 // code.
 #include <cstdio>
 #include <exception>
+#include <filesystem>
 #include <string_view>
 
 #include <fmt/core.h>
@@ -85,6 +86,18 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
                              "fewer --jobs need less, and so does a smaller scenario"},
                    wishes.json);
             return ExitCode::memory;
+        }
+        // fmt throws when a write fails, and so does std::filesystem.
+        if (std::ferror(stdout) != 0 || std::ferror(stderr) != 0) {
+            report(
+                io_error(std::ferror(stdout) != 0 ? "<stdout>" : "<stderr>", "cannot be written"),
+                wishes.json);
+            return ExitCode::io;
+        }
+        if (auto const* const file =
+                dynamic_cast<std::filesystem::filesystem_error const*>(&error)) {
+            report(io_error(file->path1().string(), file->code().message()), wishes.json);
+            return ExitCode::io;
         }
         report(UserError{ExitCode::internal, {}, error.what(), bug_hint}, wishes.json);
     }

@@ -263,7 +263,7 @@ std::string check_text(CheckedHistory const& checked, bool all, Paint const& pai
         if (!checked.allows(kind))
             verdict += (verdict.empty() ? "" : ", ") + std::string{to_string(kind)};
     verdict = verdict.empty() ? paint.good("VALID") + "\n"
-                              : paragraph("", 0, paint.bad("INVALID") + ": " + verdict);
+                              : paragraph(paint.bad("INVALID") + ":", 0, verdict);
 
     std::string const tail = progress_text(checked) + verdict;
     Words const words(history);

@@ -8,6 +8,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/one_line.h"
 #include "tools/kafka/described_configs.h"
 #include "tools/kafka/described_group.h"
 #include "tools/kafka/described_quotas.h"
@@ -160,7 +161,7 @@ std::string header(Entity const& entity, bool all)
     if (entity.kind == Entity::Kind::broker_defaults)
         return "Default configs for brokers in the cluster are:\n";
     return fmt::format("{} configs for {} {} are:\n", all ? "All" : "Dynamic", entity.type(),
-                       entity.name);
+                       sim::one_line(entity.name));
 }
 
 std::string line(DescribedConfig const& config)
@@ -170,7 +171,8 @@ std::string line(DescribedConfig const& config)
         synonyms += fmt::format("{}{}:{}={}", synonyms.empty() ? "" : ", ",
                                 to_string(synonym.source), synonym.name, synonym.value);
     return fmt::format("  {}={} sensitive={} synonyms={{{}}}\n", config.name,
-                       config.value.value_or("null"), config.sensitive, synonyms);
+                       sim::one_line(config.value.value_or("null")), config.sensitive,
+                       sim::one_line(synonyms));
 }
 
 Json json_of(DescribedConfig const& config)

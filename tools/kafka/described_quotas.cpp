@@ -1,4 +1,5 @@
 #include "tools/kafka/described_quotas.h"
+#include "sim/one_line.h"
 
 #include <algorithm>
 #include <utility>
@@ -72,7 +73,7 @@ std::string quota_line(DescribedQuotas const& quotas)
     std::string values;
     for (auto const& [key, value] : quotas.values)
         values += fmt::format("{}{}={}", values.empty() ? "" : ", ", key, value);
-    return fmt::format("Quota configs for {} are {}\n", who, values);
+    return fmt::format("Quota configs for {} are {}\n", sim::one_line(who), values);
 }
 
 }  // namespace odradek::cli

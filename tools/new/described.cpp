@@ -229,6 +229,43 @@ void read_properties(Described& described, std::string const& text, std::string 
         into.insert_or_assign(key, std::move(value));
 }
 
+// ---- YAML
+
+// The first line, from 1, with YAML structure: a list item, a block value, or a key without a
+// value above a more deeply indented key. Flat `key: value` lines are valid properties.
+std::optional<std::size_t> first_yaml_line(std::vector<std::string_view> const& lines)
+{
+    constexpr std::size_t none = std::string_view::npos;
+    std::size_t parent_indent = none;  // Of the previous line, if it may open a block.
+    bool continued = false;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        std::string_view const line = trimmed(lines[i].substr(0, lines[i].find(" #")));
+        if (line.starts_with('#') || line.starts_with('!') ||
+            std::exchange(continued, line.ends_with('\\')) || line.empty())
+            continue;
+        std::size_t const indent = lines[i].find_first_not_of(blanks_and_tabs);
+        std::string_view const word = line.substr(0, line.find_first_of(blanks_and_tabs));
+        std::string_view const value = trimmed(line.substr(word.size()));
+        bool const is_key = word.ends_with(':') && word.find('=') == none;
+        bool const opens_block = value == "|" || value == "|-" || value == "|+" || value == ">" ||
+                                 value == ">-" || value.starts_with('{');
+        if (word == "-" || (is_key && (opens_block || word == "apiVersion:" ||
+                                       (parent_indent != none && indent > parent_indent))))
+            return i + 1;
+        parent_indent = is_key && (value.empty() || value.starts_with('&')) ? indent : none;
+    }
+    return {};
+}
+
+[[noreturn]] void refuse_yaml(std::string const& place)
+{
+    throw UserError{
+        ExitCode::invalid, place,
+        "this is YAML (as for Strimzi, Spring, Helm or Compose), which `new` cannot read",
+        "give it a server.properties, or the output of kafka-topics --describe or "
+        "kafka-configs --describe"};
+}
+
 }  // namespace
 
 void read_described(Described& described, std::string_view bytes, std::string const& file)
@@ -238,11 +275,21 @@ void read_described(Described& described, std::string_view bytes, std::string co
         throw UserError{ExitCode::invalid, file, "it is empty",
                         "what kafka-topics --describe has printed belongs there"};
     std::vector<std::string_view> const lines = kafka::split(text, '\n');
+    if (std::string const name = kafka::lower(file);
+        name.ends_with(".yaml") || name.ends_with(".yml"))
+        refuse_yaml(file);
     auto const any = [&](auto const& is_such) {
         return std::any_of(lines.begin(), lines.end(), [&](std::string_view line) {
             return !trimmed(line).starts_with('#') && is_such(line);
         });
     };
+    // Text that was pasted along with a tool's output may look like YAML.
+    bool const is_tool_output = any([](std::string_view line) {
+        return config_title(line).value_or("").find(" are") != std::string_view::npos ||
+               (after_label(line, "Topic:") && line.find("Partition") != std::string_view::npos);
+    });
+    if (auto const line = is_tool_output ? std::nullopt : first_yaml_line(lines))
+        refuse_yaml(fmt::format("{}:{}", file == "-" ? "<stdin>" : file, *line));
     if (any([](std::string_view line) { return config_title(line).has_value(); })) {
         ConfigLines reader(described);
         for (std::string_view const line : lines)

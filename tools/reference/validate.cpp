@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/one_line.h"
 #include "tools/run/load.h"
 #include "tools/terminal/terminal.h"
 #include "tools/text/counted.h"
@@ -45,11 +46,12 @@ void print_text(std::vector<Checked> const& all, ScenarioArguments const& argume
         fmt::print("{}", paint_diagnostics(kafka::render(checked.errors), paint));
         if (!arguments.quiet)
             fmt::print("{}", paint_diagnostics(kafka::render(checked.warnings), paint));
-        std::string line = checked.errors.empty()
-                               ? fmt::format("{}: {}, {}", checked.file, paint.good("valid"),
-                                             counted(checked.variants, "variant"))
-                               : fmt::format("{}: {}, {}", checked.file, paint.bad("invalid"),
-                                             counted(checked.errors.size(), "error"));
+        std::string line =
+            checked.errors.empty()
+                ? fmt::format("{}: {}, {}", sim::one_line(checked.file), paint.good("valid"),
+                              counted(checked.variants, "variant"))
+                : fmt::format("{}: {}, {}", sim::one_line(checked.file), paint.bad("invalid"),
+                              counted(checked.errors.size(), "error"));
         if (!checked.warnings.empty())
             line += ", " + counted(checked.warnings.size(), "warning");
         fmt::print("{}\n", line);

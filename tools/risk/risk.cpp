@@ -2,6 +2,7 @@
 // as it is and with other settings.
 #include <algorithm>
 #include <cstdio>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -54,20 +55,26 @@ void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> 
     Progress shown;
     ProgressLine progress(!arguments.quiet);
     std::size_t const configurations = scenarios.size();
+    constexpr std::size_t most = 1'000'000;
+    if (seeds.count == 0 || seeds.count > most / std::max<std::size_t>(configurations, 1))
+        throw usage_error(
+            fmt::format("--seeds: more than {} runs at a time", most),
+            fmt::format("each seed is run in {} configurations; use fewer seeds", configurations));
     std::size_t const count = configurations * seeds.count;
     shown.runs = count;
-    std::vector<RunRecord> records(count);
+    std::vector<std::unique_ptr<RunRecord>> records(count);
     in_order(
         count, read_jobs(arguments.jobs),
         [&](std::size_t i) {
             std::uint64_t const nth = i / configurations;
             std::uint64_t const seed = seeds.chosen.empty() ? seeds.first + nth : seeds.chosen[nth];
-            records[i] = run_one({scenarios[i % configurations], seed, {}, {}}, watch);
+            records[i] = std::make_unique<RunRecord>(
+                run_one({scenarios[i % configurations], seed, {}, {}}, watch));
         },
         [&](std::size_t i) {
-            if (records[i].outcome != Outcome::interrupted)
-                risks.rows[i % configurations].add(records[i], risks.bound);
-            records[i] = {};
+            if (records[i]->outcome != Outcome::interrupted)
+                risks.rows[i % configurations].add(*records[i], risks.bound);
+            records[i].reset();
             ++shown.runs_done;
         },
         [&] {

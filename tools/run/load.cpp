@@ -8,6 +8,7 @@
 
 #include <fmt/core.h>
 
+#include "sim/one_line.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/folder_mark.h"
 #include "tools/text/user_error.h"
@@ -89,7 +90,8 @@ void tell_version(std::string const& file, kafka::ReadResult const& read,
             stderr,
             "odradek: {} does not say \"run\": {{ \"kafka\": ... }}, so this is Kafka {}; the "
             "newest is \"{}\"\n",
-            file, to_string(kafka::default_version), to_string(kafka::simulated_versions().back()));
+            sim::one_line(file), to_string(kafka::default_version),
+            to_string(kafka::simulated_versions().back()));
 }
 
 }  // namespace odradek::cli

@@ -92,7 +92,11 @@ Beginning read_beginning(ShrinkArguments const& arguments)
 // Runs its seeds until one fails.
 void find_failure(Beginning& start, ShrinkArguments const& arguments, unsigned jobs)
 {
-    std::vector<RunRecord> records(start.seeds);
+    constexpr std::uint64_t most = 10'000'000;
+    if (start.seeds > most)
+        throw usage_error(fmt::format("run.seeds: more than {} runs at a time", most),
+                          "name a failing seed with --seed");
+    std::vector<std::unique_ptr<RunRecord>> records(start.seeds);
     std::atomic<bool> stop{false};
     Watch watch{interrupted_flag()};
     ProgressLine progress(!arguments.quiet);
@@ -103,20 +107,21 @@ void find_failure(Beginning& start, ShrinkArguments const& arguments, unsigned j
             RunRequest request;
             request.scenario = start.run.scenario;
             request.seed = start.run.seed + i;
-            records[i] = run_one(request, watch);
+            records[i] = std::make_unique<RunRecord>(run_one(request, watch));
         },
         [&](std::size_t i) {
             if (start.breach)
                 return;
             tried = i + 1;
-            std::vector<Breach> const all = breaches(records[i]);
+            std::unique_ptr<RunRecord> const record = std::move(records[i]);
+            std::vector<Breach> const all = breaches(*record);
             start.breach = choose_breach(all, arguments.violation, start.judges);
             if (!start.breach) {
                 for (Breach const& other : all)
                     start.others.insert(other.name);
                 return;
             }
-            start.record = std::move(records[i]);
+            start.record = std::move(*record);
             stop = true;
         },
         [&] {

@@ -2,7 +2,6 @@
 
 #include <cstdio>
 
-#include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
 #include "sim/one_line.h"
@@ -19,9 +18,9 @@ void report(UserError const& error, bool json)
         diagnostic.file = error.file;
         diagnostic.message = error.message;
         diagnostic.suggestion = error.suggestion;
-        fmt::print("{}", errors_json({diagnostic}, error.code));
-        std::fflush(stdout);
-        return;
+        std::fputs(errors_json({diagnostic}, error.code).c_str(), stdout);
+        if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
+            return;
     }
     std::string line = error.code == ExitCode::internal ? "odradek: internal error: " : "odradek: ";
     if (!error.file.empty())
@@ -31,7 +30,7 @@ void report(UserError const& error, bool json)
         line += "; " + sim::one_line(error.suggestion);
     if (error.code == ExitCode::usage)
         line += "\n`odradek help` lists the verbs, `odradek help VERB` their options.";
-    fmt::print(stderr, "{}\n", line);
+    std::fputs((line + "\n").c_str(), stderr);  // Unlike fmt::print, it never throws.
 }
 
 std::string errors_json(std::vector<kafka::Diagnostic> const& diagnostics, ExitCode code)

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/one_line.h"
+
 namespace odradek::cli {
 
 void flow(std::string& text, std::size_t column, std::size_t margin, std::string_view words,
@@ -33,7 +35,7 @@ std::string paragraph(std::string_view lead, std::size_t margin, std::string_vie
     if (text.size() < margin)
         text.append(margin - text.size(), ' ');
     std::size_t const column = text.size();
-    flow(text, column, std::min(margin, column), words, width);
+    flow(text, column, std::min(margin, column), sim::one_line(std::string{words}), width);
     return text;
 }
 

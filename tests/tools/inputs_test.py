@@ -1,0 +1,110 @@
+"""Unusual inputs either run or are refused with useful advice.
+
+    inputs_test.py PROGRAM [unittest's arguments]
+"""
+
+import json
+import os
+import subprocess
+import sys
+import unittest
+
+import cli_test
+from cli_test import Case
+
+
+def changed(*settings):
+    return ["quiet.json", *(word for one in settings for word in ("--set", one))]
+
+
+class Scenarios(Case):
+    def errors(self, *settings):
+        result = self.loads(65, "validate", *changed(*settings), "--format", "json")
+        return result["files"][0]["errors"]
+
+    def resolved(self, *settings):
+        return self.loads(0, "run", *changed(*settings), "--print-resolved")
+
+    def test_sizes_that_exhaust_memory_are_refused_at_their_cause(self):
+        step = {"do": "note", "with": {"text": "again"}}
+        for pointer, value in (
+            ("/topics/t-[1-9000]", {"partitions": 9000}),
+            ("/cluster/config/offsets.topic.num.partitions", 2_000_000_000),
+            ("/cluster/config/transaction.state.log.num.partitions", 2_000_000_000),
+            ("/timeline", [{"every": "1ns", **step}]),
+            ("/chaos/faults", [{"every": {"dist": "exponential", "mean": "5ns"}, **step}]),
+        ):
+            (error,) = self.errors(f"{pointer}={json.dumps(value)}")
+            self.assertIn(pointer, error["pointer"])
+            self.assertIn("at most", error["suggestion"])
+        self.resolved("/timeline=" + json.dumps([{"every": "1ns", "count": 5, **step}]))
+
+    def test_too_many_seeds_are_refused_by_name(self):
+        for seeds in ("1000000", "10000000000", f"0..{2**64 - 1}"):
+            self.assertIn("--seeds", self.exits(64, "risk", "quiet.json", "--seeds", seeds).stderr)
+        self.assertIn("seeds", self.exits(64, "shrink", *changed("/run/seeds=2000000000")).stderr)
+
+    def test_controllers_default_to_kraft(self):
+        controllers = self.resolved('/cluster/controllers={"count":3}')["cluster"]["controllers"]
+        self.assertEqual((controllers["mode"], controllers["count"]), ("kraft", 3))
+
+    def test_a_group_without_automatic_commits_commits_after_each_poll(self):
+        group = {"type": "consumer-group", "group": "g", "topics": ["orders"],
+                 "config": {"enable.auto.commit": False}}
+        scenario = self.resolved("/workloads/g=" + json.dumps(group))
+        self.assertEqual(scenario["workloads"]["g"]["commit"], "sync")
+
+    def test_advice_leads_to_a_scenario_that_runs(self):
+        zookeeper = '/cluster/controllers={"mode":"zookeeper"}'
+        (error,) = self.errors(zookeeper, "/run={}")
+        self.assertIn('"kafka": "3.9"', error["suggestion"])
+        self.resolved(zookeeper, "/run/kafka=3.9")
+        (error,) = self.errors('/workloads/m={"type":"mirror-maker"}')
+        self.assertNotIn("admin", error["suggestion"])
+
+    def test_an_exhibit_runs_on_a_version_that_has_its_bug(self):
+        command = ("run", "late-marker", "--set", "/run/kafka=4.1")
+        self.assertIn("KAFKA-19446", self.exits(1, *command).stderr)
+        name = "marker-epoch-strictly-newer"
+        fixed = self.loads(0, *command, "--exhibit", name, "--with-fix", "--print-resolved")
+        self.assertEqual(fixed["protocol"][name], "on")
+
+
+class Commands(Case):
+    def test_new_refuses_yaml_but_reads_properties_with_colons(self):
+        for code, text in (
+            (65, "apiVersion: kafka.strimzi.io/v1beta2\nnum.partitions: 3\n"),
+            (65, "spring: # app\n\n  kafka:\n    compression.type: snappy\n"),
+            (65, "extraConfig: |\n  num.partitions=3\n"),
+            (65, "environment:\n- KAFKA_BROKER_ID=1\n"),
+            (65, "kafka: { num.partitions: 3 }\n"),
+            (0, "broker.rack:\nnum.partitions: 3\n  min.insync.replicas: 2\n"),
+            (0, "listeners: \\\n  PLAINTEXT://:9092\nnum.partitions: 3\n"),
+        ):
+            done = subprocess.run([cli_test.PROGRAM, "new", "--from", "-"], input=text, text=True,
+                                  capture_output=True, check=False)
+            self.assertEqual((done.returncode, "YAML" in done.stderr), (code, code != 0), text)
+
+    @unittest.skipUnless(os.path.exists("/dev/full"), "this system has no /dev/full")
+    def test_a_full_disk_is_an_io_error(self):
+        for line in ("schema", "configs", "configs --format json", "switches", "examples", "--help",
+                     "course 1 --terminal", "completions bash", "run leader-crash --story"):
+            with open("/dev/full", "wb") as full:
+                for errors in (subprocess.PIPE, full):
+                    done = subprocess.run([cli_test.PROGRAM, *line.split()], stdout=full,
+                                          stderr=errors, check=False)
+                    self.assertEqual(done.returncode, 74, line)
+
+    def test_explain_names_the_marks_that_its_budget_leaves_out(self):
+        short = self.exits(0, "explain", "first-failure", "--budget", "0s")
+        self.assertIn("lost-write", short.stdout)
+        self.assertNotIn("* needed", short.stdout)
+        self.assertIn("left out: the needed steps", short.stderr)
+        ample = self.exits(0, "explain", "first-failure", "--budget", "1h")
+        self.assertIn("* needed", ample.stdout)
+        self.assertNotIn("left out", ample.stderr)
+
+
+if __name__ == "__main__":
+    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
+    unittest.main()
