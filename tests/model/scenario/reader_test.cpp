@@ -248,7 +248,8 @@ TEST_CASE("a step names a topic or a workload that is there; nothing is no name"
          {R"("delete-topic", "with": { "topic": "" })",
           R"("set-workload", "with": { "workload": "", "rate": "1/s" })"}) {
         CAPTURE(std::string(with));
-        CHECK(read_with(std::string{R"(, "timeline": [ { "at": "1s", "do": )"} + with + " } ]")
+        CHECK(read_with(std::string{R"(, "run": { "kafka": "4.4" })"} +
+                        R"(, "timeline": [ { "at": "1s", "do": )" + with + " } ]")
                   .has_errors());
     }
 }
