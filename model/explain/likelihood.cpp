@@ -119,11 +119,15 @@ std::optional<sim::Instant> noticed_at(Prospect const& prospect)
     return std::nullopt;
 }
 
-bool comes_with(Prospect const& prospect, std::set<std::uint32_t> const& steps)
+bool comes_with(Prospect const& prospect, std::set<std::uint32_t> const& steps,
+                std::uint64_t* events)
 {
     Cluster cluster(std::make_shared<Scenario const>(with_only(*prospect.scenario, steps)),
                     prospect.seed);
-    return comes(cluster, prospect);
+    bool const came = comes(cluster, prospect);
+    if (events != nullptr)
+        *events = cluster.engine().events_handled();
+    return came;
 }
 
 Odds odds_at(Prospect const& prospect, sim::Instant moment, std::uint32_t futures)

@@ -42,8 +42,10 @@ Scenario left_alone(Scenario scenario, std::vector<Deed> const& deeds, sim::Inst
 // When its judge speaks; nothing: not before the run is over.
 std::optional<sim::Instant> noticed_at(Prospect const& prospect);
 
-// Does it come to it if only these steps of the timeline do something?
-bool comes_with(Prospect const& prospect, std::set<std::uint32_t> const& steps);
+// Does it come to it if only these steps of the timeline do something? `events` receives the run's
+// cost.
+bool comes_with(Prospect const& prospect, std::set<std::uint32_t> const& steps,
+                std::uint64_t* events = nullptr);
 
 // If the cluster is left alone from `moment` on, just before what happened then. Of so many futures
 // in which chance begins anew; 0: as chance had it, which is one.

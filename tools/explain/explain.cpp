@@ -221,7 +221,6 @@ std::set<std::uint32_t> steps_of(std::vector<kafka::Deed> const& deeds)
 void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
                        RerunBudget& budget)
 {
-    budget.events_per_run = start.known->result.events;
     write_out(start, report);
     Complaint const& complaint = report.complaints[report.chosen];
     kafka::explain::Prospect run{

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <atomic>
 #include <functional>
-#include <limits>
 #include <map>
 #include <numeric>
 #include <optional>
@@ -30,27 +29,33 @@ struct SearchRound {
     std::size_t runs{0};
 };
 
-// Tries the first `count` subsets in order, until one fails or the time is up.
+// Tries the subsets in order, until one reproduces the failure or the budget is spent. Runs that
+// other jobs made beyond that point do not count.
 SearchRound first_that_does_it(Prospect const& prospect, std::vector<Steps> const& tries,
-                               std::size_t count, unsigned jobs, RerunBudget const& budget,
+                               unsigned jobs, RerunBudget& budget,
                                std::function<void()> const& tick)
 {
-    std::vector<char> comes(count);
+    std::vector<char> comes(tries.size());
+    std::vector<std::uint64_t> events(tries.size());
     SearchRound round;
-    std::atomic<bool> stop{budget.timed_out()};
+    std::atomic<bool> stop{budget.is_spent()};
     in_order(
-        count, jobs,
+        tries.size(), jobs,
         [&](std::size_t i) {
-            comes[i] = kafka::explain::comes_with(prospect, tries[i]);
-            if (comes[i] != 0 || budget.timed_out())
+            comes[i] = kafka::explain::comes_with(prospect, tries[i], &events[i]);
+            if (comes[i] != 0)
                 stop = true;
         },
         [&](std::size_t i) {
-            if (round.first)
-                return;
-            ++round.runs;
-            if (comes[i] != 0)
-                round.first = i;
+            if (!round.first && !budget.is_spent()) {
+                ++round.runs;
+                ++budget.runs;
+                budget.events += events[i];
+                if (comes[i] != 0)
+                    round.first = i;
+            }
+            if (budget.is_spent())
+                stop = true;
         },
         tick, stop);
     return round;
@@ -122,12 +127,13 @@ std::optional<std::size_t> close_in(Prospect const& prospect, ExplainReport cons
 
 }  // namespace
 
-std::size_t RerunBudget::most_runs() const
+bool RerunBudget::is_spent() const
 {
-    if (most_ms)
-        return std::numeric_limits<std::size_t>::max();
-    constexpr std::uint64_t events = 2'000'000;
-    return std::clamp<std::uint64_t>(events / std::max<std::uint64_t>(events_per_run, 1), 30, 200);
+    constexpr std::size_t fewest_runs = 30;
+    constexpr std::size_t most_runs = 200;
+    constexpr std::uint64_t most_events = 3'000'000;
+    return most_ms ? timed_out()
+                   : runs >= most_runs || (runs >= fewest_runs && events >= most_events);
 }
 
 Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
@@ -141,7 +147,6 @@ Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
                             kafka::explain::comes_with(prospect, likely);
     Steps const& those = are_enough ? likely : all;
     std::vector<std::uint32_t> const steps(those.begin(), those.end());
-    std::size_t runs = 0;
     bool complete = true;
     auto const needed =
         kafka::shrink::ddmin(steps.size(), [&](std::vector<kafka::shrink::Subset> const& tries) {
@@ -151,19 +156,16 @@ Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
                 for (std::size_t const place : subset)
                     chosen.insert(steps[place]);
             }
-            std::size_t const allowed = std::min(tries.size(), budget.most_runs() - runs);
-            SearchRound const round =
-                first_that_does_it(prospect, subsets, allowed, jobs, budget, [&] {
-                    progress.say(fmt::format("looking for what it took: {} runs", runs));
-                });
-            runs += round.runs;
+            SearchRound const round = first_that_does_it(prospect, subsets, jobs, budget, [&] {
+                progress.say(fmt::format("looking for what it took: {} runs", budget.runs));
+            });
             complete = complete && (round.first || round.runs == tries.size());
             return round.first;
         });
     if (!complete)
         budget.omissions.push_back(fmt::format(
             "the needed steps and the point of no return ({} reruns narrowed {} steps down to {})",
-            runs, all.size(), needed.size()));
+            budget.runs, all.size(), needed.size()));
     Needed found{{}, complete};
     for (std::uint32_t const step : all)
         found.tried[step] = false;

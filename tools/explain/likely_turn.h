@@ -16,12 +16,13 @@ namespace odradek::cli {
 // Bounds the reruns of one explanation, and records which parts of it were left out.
 struct RerunBudget {
     std::optional<std::int64_t> most_ms;  // --budget. It replaces the default bound on reruns.
-    std::uint64_t events_per_run{0};      // Of the explained run; sets the default bound.
+    std::size_t runs{0};                  // Spent in the search for the needed steps.
+    std::uint64_t events{0};
     Stopwatch watch;
     std::vector<std::string> omissions;
 
     bool timed_out() const { return most_ms && watch.milliseconds() >= *most_ms; }
-    std::size_t most_runs() const;  // In the search for the needed steps.
+    bool is_spent() const;
 };
 
 // Of all that was done to the cluster until it came to it, a few steps that do it alone, and cannot
