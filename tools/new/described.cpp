@@ -246,7 +246,7 @@ std::optional<std::size_t> first_yaml_line(std::vector<std::string_view> const& 
         std::size_t const indent = lines[i].find_first_not_of(blanks_and_tabs);
         std::string_view const word = line.substr(0, line.find_first_of(blanks_and_tabs));
         std::string_view const value = trimmed(line.substr(word.size()));
-        bool const is_key = word.ends_with(':') && word.find('=') == none;
+        bool const is_key = word.ends_with(':') && word.find_first_of("=\"") == none;
         bool const opens_block = value == "|" || value == "|-" || value == "|+" || value == ">" ||
                                  value == ">-" || value.starts_with('{');
         if (word == "-" || (is_key && (opens_block || word == "apiVersion:" ||
