@@ -109,9 +109,30 @@ std::vector<bool> decided_to_stay(sim::LongList<Entry> const& log)
 
 }  // namespace
 
-void CompactionLaws::see(Fact const& fact, Ledger& ledger, Names const& names,
-                         Verdicts& verdicts) const
+void CompactionLaws::track_replica(Fact const& fact)
 {
+    if (auto const* truncated = get_if<LogTruncated>(&fact.is)) {
+        Replica& replica = replicas_[{truncated->partition, truncated->broker}];
+        replica = {std::min(replica.peak, truncated->to), std::min(replica.first, truncated->to),
+                   std::min(replica.start, truncated->to)};
+    } else if (auto const* recovered = get_if<LogRecovered>(&fact.is)) {
+        replicas_[{recovered->partition, recovered->broker}] = {
+            Offset{0},
+            recovered->batches.empty() ? recovered->log_end
+                                       : recovered->batches.front()->base_offset,
+            recovered->log_start};
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        replicas_[{segment->partition, segment->broker}].first = segment->to;
+    } else if (auto const* raised = get_if<LogStartRaised>(&fact.is)) {
+        replicas_[{raised->partition, raised->broker}].start = raised->to;
+    } else if (auto const* deleted = get_if<ReplicaDeleted>(&fact.is)) {
+        replicas_.erase({deleted->partition, deleted->broker});
+    }
+}
+
+void CompactionLaws::see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts)
+{
+    track_replica(fact);
     auto const* compacted = get_if<LogCompacted>(&fact.is);
     if (compacted == nullptr)
         return;
@@ -119,7 +140,8 @@ void CompactionLaws::see(Fact const& fact, Ledger& ledger, Names const& names,
         "{}: broker-{} has compacted {}", names.partition(compacted->partition),
         compacted->broker.value, offsets_text(compacted->from.value, compacted->to.value));
     verdicts.exercised(law("compaction-below-high-watermark"));
-    if (compacted->mapped > compacted->high_watermark)
+    Replica const& replica = replicas_[{compacted->partition, compacted->broker}];
+    if (compacted->mapped > std::max(compacted->high_watermark, replica.peak))
         verdicts.violated(
             law("compaction-below-high-watermark"),
             violation_at(fact, compacted->partition,
@@ -137,6 +159,8 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
                                    Mirror const& mirror, std::string const& who, Names const& names,
                                    Verdicts& verdicts) const
 {
+    Replica const& replica = replica_of(compacted);
+    Offset const committed_to = std::max(compacted.high_watermark, replica.peak);
     Findings wrong;
     std::vector<bool> const stays = decided_to_stay(mirror.log);
     std::map<CompactionKey, std::vector<Gone>> gone;  // By offset.
@@ -179,7 +203,7 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
     std::map<CompactionKey, Offset> oldest_left;
     for (std::size_t i = 0; i < mirror.log.size() && !gone.empty(); ++i) {
         RecordBatch const& batch = *mirror.log[i].batch;
-        if (batch.control || !stays[i])
+        if (batch.control || !stays[i] || batch.end_offset() <= replica.first)
             continue;
         for (std::int32_t place = 0; place < batch.record_count; ++place) {
             auto const key = compaction_key(batch, place);
@@ -187,12 +211,13 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
             if (is_gone == gone.end())
                 continue;
             Offset const offset = batch.offset(place);
-            if (offset < compacted.high_watermark)
+            if (offset < committed_to)
                 latest[*key] = offset;
             auto const same = std::lower_bound(
                 is_gone->second.begin(), is_gone->second.end(), offset,
                 [](Gone const& record, Offset wanted) { return record.offset < wanted; });
-            if (same == is_gone->second.end() || same->offset != offset)
+            if (offset >= replica.start &&
+                (same == is_gone->second.end() || same->offset != offset))
                 oldest_left.emplace(*key, offset);
         }
     }
@@ -227,11 +252,12 @@ void CompactionLaws::check_markers(Fact const& fact, LogCompacted const& compact
 {
     Findings wrong;
     std::map<ProducerId, Offset> left;  // Of its transaction, since its last marker: the first.
+    Offset const first = replica_of(compacted).first;
     Stretch stretch(mirror, compacted);
     for (auto entry = mirror.log.begin(); entry != stretch.last; ++entry) {
         RecordBatch const& before = *entry->batch;
         RecordBatch const* const after = entry < stretch.first ? &before : stretch.after(*entry);
-        if (!before.transactional)
+        if (!before.transactional || entry->end <= first)
             continue;
         if (!before.control) {
             if (after != nullptr && after->record_count != 0)

@@ -5,6 +5,8 @@
 // compaction; KIP-534.
 #pragma once
 
+#include <algorithm>
+#include <map>
 #include <string>
 
 #include "model/check/ledger.h"
@@ -15,9 +17,27 @@ namespace odradek::kafka::check {
 class CompactionLaws {
 public:
     // Before the ledger sees the fact: it has the log as it was.
-    void see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts) const;
+    void see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts);
+    // A follower's high watermark can go back while its cleaner runs. The records stay committed.
+    void see(HighWatermarkAdvanced const& moved)
+    {
+        if (moved.to < moved.from) {
+            Offset& peak = replicas_[{moved.partition, moved.broker}].peak;
+            peak = std::max(peak, moved.from);
+        }
+    }
 
 private:
+    struct Replica {
+        Offset peak{0};   // The highest high watermark that it has gone back from.
+        Offset first{0};  // Earlier segments are deleted, although the ledger still has them.
+        Offset start{0};  // Earlier records are invisible, and the cleaner does not map their keys.
+    };
+    void track_replica(Fact const& fact);
+    Replica const& replica_of(LogCompacted const& compacted) const
+    {
+        return replicas_.at({compacted.partition, compacted.broker});
+    }
     // `who`: has compacted what, in words.
     void check_records(Fact const& fact, LogCompacted const& compacted, Mirror const& mirror,
                        std::string const& who, Names const& names, Verdicts& verdicts) const;
@@ -25,6 +45,8 @@ private:
                        std::string const& who, Verdicts& verdicts) const;
     void check_empty(Fact const& fact, LogCompacted const& compacted, std::string const& who,
                      Verdicts& verdicts) const;
+
+    std::map<std::pair<TopicPartition, BrokerId>, Replica> replicas_;
 };
 
 }  // namespace odradek::kafka::check

@@ -21,6 +21,7 @@
 #include "model/check/quotas.h"
 #include "model/check/recovery.h"
 #include "model/check/registrations.h"
+#include "model/check/removals.h"
 #include "model/check/replication.h"
 #include "model/check/resets.h"
 #include "model/check/run_history.h"
@@ -59,6 +60,7 @@ struct Judges::Bench {
 
     Verdicts verdicts;
     Ledger ledger;
+    Removals removals;
     ReplicationLaws replication;
     RegistrationLaws registrations;
     QuorumLaws quorum;
@@ -112,7 +114,8 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         sessions.see(fact, verdicts);
     } else if (holds_alternative<ClientQuotaUsed>(fact.is)) {
         quotas.see(fact, verdicts);
-    } else if (holds_alternative<HighWatermarkAdvanced>(fact.is)) {
+    } else if (auto const* moved = get_if<HighWatermarkAdvanced>(&fact.is)) {
+        compaction.see(*moved);
         replication.see(fact, ledger, names, verdicts);
         isr.see(fact, ledger, names, verdicts);
     } else if (holds_alternative<RecordsAppended>(fact.is)) {
@@ -126,19 +129,20 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         clients.see(fact, ledger, names, verdicts);
         transactions.see(fact, names, verdicts);
         key_order.see(fact);
-        transformations.see(fact);
+        transformations.see(fact, removals);
     } else if (holds_alternative<RecordsAcknowledged>(fact.is)) {
         replication.see(fact, ledger, names, verdicts);
         clients.see(fact, ledger, names, verdicts);
         transactions.see(fact, names, verdicts);
+        transformations.see(fact, removals);
     } else if (holds_alternative<RecordsConsumed>(fact.is)) {
-        polls.see(fact, names, verdicts);
+        polls.see(fact, removals, names, verdicts);
         isr.see(fact, ledger, names, verdicts);
         clients.see(fact, ledger, names, verdicts);
         transactions.see(fact, names, verdicts);
         key_order.see(fact);
         resets.see(fact, names, verdicts);
-        transformations.see(fact);
+        transformations.see(fact, removals);
     } else if (holds_alternative<MetadataAppended>(fact.is) ||
                holds_alternative<MetadataHighWatermarkAdvanced>(fact.is)) {
         quorum.see(fact, verdicts);
@@ -161,6 +165,7 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->compaction.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->recovery.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->ledger.see(fact);
+    bench_->removals.see(fact);
     bench_->replication.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->registrations.see(fact, bench_->ledger, bench_->replication, names, bench_->verdicts);
     bench_->quorum.see(fact, bench_->verdicts);
@@ -170,7 +175,7 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->deletion.see(fact, names, bench_->verdicts);
     bench_->sequences.see(fact);
     bench_->groups.see(fact, names, bench_->verdicts);
-    bench_->polls.see(fact, names, bench_->verdicts);
+    bench_->polls.see(fact, bench_->removals, names, bench_->verdicts);
     bench_->isr.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->clients.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->storage.see(fact, names, bench_->verdicts);
@@ -179,7 +184,7 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->fencing.see(fact, names, bench_->verdicts);
     bench_->key_order.see(fact);
     bench_->resets.see(fact, names, bench_->verdicts);
-    bench_->transformations.see(fact);
+    bench_->transformations.see(fact, bench_->removals);
 }
 
 // On the way to KRaft the cluster has gone back to ZooKeeper (KIP-866).
@@ -204,11 +209,11 @@ void Judges::finish(ClusterEnd const& end, Names const& names)
     bench_->sequences.finish(end, names, bench_->verdicts);
     bench_->sessions.finish(end, names, bench_->verdicts);
     bench_->storage.finish(end, names, bench_->verdicts);
-    bench_->transactions.finish(end, bench_->ledger, names, bench_->verdicts);
+    bench_->transactions.finish(end, bench_->ledger, bench_->removals, names, bench_->verdicts);
     bench_->open_transactions.finish(end, bench_->ledger, names, bench_->verdicts);
     bench_->deletion.finish(end, names, bench_->verdicts);
     bench_->groups.finish(end, names, bench_->verdicts);
-    bench_->transformations.finish(end, names, bench_->verdicts);
+    bench_->transformations.finish(end, bench_->removals, names, bench_->verdicts);
     bench_->polls.finish(end, names, bench_->verdicts);
     bench_->key_order.finish(end, names, bench_->verdicts);
     bench_->zookeeper.finish(end, names, bench_->verdicts);

@@ -15,11 +15,12 @@ void PollLaws::begin_anew(std::uint32_t client, TopicPartition partition)
         known->second[partition].reset();
 }
 
-void PollLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
+void PollLaws::see(Fact const& fact, Removals const& removals, Names const& names,
+                   Verdicts& verdicts)
 {
     if (auto const* now = get_if<RecordsConsumed>(&fact.is)) {
         if (!in_groups_.contains(now->client))
-            polled(fact, *now, names, verdicts);
+            polled(fact, *now, removals, names, verdicts);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
         begin_anew(moved->client, moved->partition);
     } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
@@ -29,8 +30,8 @@ void PollLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     }
 }
 
-void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Names const& names,
-                      Verdicts& verdicts)
+void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Removals const& removals,
+                      Names const& names, Verdicts& verdicts)
 {
     Reader const reader{now.client, now.partition};
     Moment const moment{fact.time, fact.event};
@@ -56,6 +57,7 @@ void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Names const&
                         place.offset.value, first ? "" : " in the same poll")));
         } else if (follows && (next > place.offset || batch->leader_epoch > place.epoch)) {
             joints_.push_back({reader, place, next, batch->leader_epoch, !first, moment});
+            removals.copy(now.partition, place.offset, next, joints_.back().removed);
         }
         place = {batch->end_offset(), batch->leader_epoch};
         first = false;
@@ -91,9 +93,12 @@ void PollLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdi
             // Of transactions it is not looked up here which were aborted.
             if (one.control || one.transactional)
                 continue;
-            Offset const until = std::min(one.end_offset(), joint.next);
-            skipped += static_cast<std::uint64_t>(until - one.base_offset);
-            witness = &one;
+            for (std::int32_t place = 0; place < one.record_count; ++place)
+                if (Offset const offset = one.offset(place);
+                    offset < joint.next && !joint.removed.has(offset.value)) {
+                    ++skipped;
+                    witness = &one;
+                }
         }
         if (skipped == 0)
             continue;

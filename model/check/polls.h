@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "model/check/by_partition.h"
+#include "model/check/removals.h"
 #include "model/check/verdicts.h"
 #include "model/observations/clients.h"
 
@@ -22,7 +23,7 @@ namespace odradek::kafka::check {
 
 class PollLaws {
 public:
-    void see(Fact const& fact, Names const& names, Verdicts& verdicts);
+    void see(Fact const& fact, Removals const& removals, Names const& names, Verdicts& verdicts);
     void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts);
 
 private:
@@ -43,10 +44,11 @@ private:
         Epoch epoch;         // Of what it was given there.
         bool within{false};  // One poll.
         Moment at;
+        OffsetRanges removed{};  // The part of the gap that some replica had removed by then.
     };
 
-    void polled(Fact const& fact, RecordsConsumed const& now, Names const& names,
-                Verdicts& verdicts);
+    void polled(Fact const& fact, RecordsConsumed const& now, Removals const& removals,
+                Names const& names, Verdicts& verdicts);
     void begin_anew(std::uint32_t client, TopicPartition partition);
 
     std::map<std::uint32_t, ByPartition<std::optional<Place>>> places_;  // By client.

@@ -83,9 +83,16 @@ void ReplicationLaws::see(Fact const& fact, Ledger& ledger, Names const& names, 
                                               acknowledged->base_offset),
                              Moment{fact.time, fact.event}});
         }
-    } else if (auto const* leader = get_if<BecameLeader>(&fact.is))
+    } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
+        partitions_[leader->partition].deleted_to = leader->log_start;
         on_leader(fact, *leader, ledger, names, verdicts);
-    else if (auto const* change = get_if<PartitionChanged>(&fact.is))
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        Offset& deleted_to = partitions_[segment->partition].deleted_to;
+        deleted_to = std::max(deleted_to, segment->to);
+    } else if (auto const* raised = get_if<LogStartRaised>(&fact.is)) {
+        Offset& deleted_to = partitions_[raised->partition].deleted_to;
+        deleted_to = std::max(deleted_to, raised->to);
+    } else if (auto const* change = get_if<PartitionChanged>(&fact.is))
         on_change(fact, *change, names, verdicts);
     else if (auto const* truncated = get_if<LogTruncated>(&fact.is)) {
         Offset& checked = partitions_[truncated->partition].checked_of(truncated->broker);
@@ -253,7 +260,8 @@ void ReplicationLaws::compare(Fact const& fact, TopicPartition partition, Broker
             // Compaction had taken it from whoever told first what is committed there.
             bool const taken = ledger.of(partition).compacted && at != committed.log.size() &&
                                committed.log[at].base >= entry.end;
-            if (!taken &&
+            // A follower drops a divergent batch below the log start without truncating it.
+            if (!taken && entry.end > committed.deleted_to &&
                 (at == committed.log.size() || !same_batch(*committed.log[at].batch, batch)) &&
                 committed.disputed.insert({entry.base, BatchIdentity(batch)}).second &&
                 !verdicts.violated_again(law("committed-prefix-agree"), partition,
@@ -323,8 +331,16 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
                 ++at;
         };
         std::size_t const alike = first->batches.packed_alike(replica.batches);
-        for (std::size_t i = alike, j = alike; i < ours.size() && j < theirs.size() && what.empty();
-             ++i, ++j) {
+        // Each replica deletes its segments on its own schedule.
+        auto const first_shared = [&](sim::LongList<BatchRef>::Reader& list) {
+            Offset const start = std::max(first->log_start, replica.log_start);
+            std::size_t at = alike;
+            while (at < list.size() && list[at]->end_offset() <= start)
+                ++at;
+            return at;
+        };
+        for (std::size_t i = first_shared(ours), j = first_shared(theirs);
+             i < ours.size() && j < theirs.size() && what.empty(); ++i, ++j) {
             skip(ours, i, theirs[j]->base_offset);
             if (i == ours.size())
                 break;

@@ -51,6 +51,7 @@ private:
     struct Committed {
         sim::LongList<CommittedBatch> log;  // What some leader has said is committed.
         Offset end{0};
+        Offset deleted_to{0};          // By retention or DeleteRecords, under the current leader.
         std::vector<Checked> checked;  // As many as there are replicas, or a few more.
         std::map<Epoch, std::pair<BrokerId, Moment>> leaders;
         sim::LongList<AcknowledgedBatch> acknowledged;  // acks=all; by offset.

@@ -108,8 +108,6 @@ void TransactionLaws::see(Fact const& fact, Names const& names, Verdicts& verdic
             transaction->offsets.push_back(*offsets);
     } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
         ready_[ready->transactional_id] = {ready->client, now};
-    } else if (auto const* compacted = get_if<LogCompacted>(&fact.is)) {
-        compacted_.insert(compacted->partition);
     } else if (transactions_.empty()) {
         return;
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
@@ -121,8 +119,10 @@ void TransactionLaws::see(Fact const& fact, Names const& names, Verdicts& verdic
         transaction->sent.push_back(
             {sent->partition, sent->batch, false, false, now, {}, false, 0});
     } else if (auto const* acknowledged = get_if<RecordsAcknowledged>(&fact.is)) {
-        if (Sent* const known = find(acknowledged->partition, *acknowledged->batch))
+        if (Sent* const known = find(acknowledged->partition, *acknowledged->batch)) {
             known->acknowledged = true;
+            known->offset = acknowledged->base_offset;
+        }
     } else if (auto const* failed = get_if<RecordsFailed>(&fact.is)) {
         if (Sent* const known = find(failed->partition, *failed->batch)) {
             known->failed = true;
@@ -219,14 +219,15 @@ void TransactionLaws::on_read(Fact const& fact, RecordsConsumed const& consumed,
 }
 
 // -- At the end ---------------------------------------------------------------------------------
-void TransactionLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const& names,
-                             Verdicts& verdicts)
+void TransactionLaws::finish(ClusterEnd const& end, Ledger& ledger, Removals const& removals,
+                             Names const& names, Verdicts& verdicts)
 {
     if (!transactions_.empty())
-        judge_outcomes(end, ledger, names, verdicts);
+        judge_outcomes(end, ledger, removals, names, verdicts);
 }
 
-void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger, Names const& names,
+void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger,
+                                     Removals const& removals, Names const& names,
                                      Verdicts& verdicts)
 {
     std::map<Place, Found> fates;
@@ -246,6 +247,13 @@ void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger, Name
     auto const found_of = [&fates](Sent const& sent) {
         auto const known = fates.find({sent.partition, BatchIdentity(*sent.batch)});
         return known == fates.end() ? Found{} : known->second;
+    };
+    auto const was_removed = [&](Sent const& sent) {
+        Offset const start = starts[sent.partition];
+        if (sent.offset == no_offset)
+            return start > Offset{0} || removals.any(sent.partition);
+        return removals.of(sent.partition).end_from(std::max(sent.offset, start).value) >=
+               sent.offset.value + sent.batch->record_count;
     };
     std::vector<bool> visible;
     Moment const now{end.time, 0};
@@ -270,9 +278,7 @@ void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger, Name
             } else if (fate == Fate::committed) {
                 committed = &sent;
                 records_visible += records_of(*sent.batch);
-            } else if (sent.acknowledged &&
-                       !(fate == Fate::missing && (starts[sent.partition] > Offset{0} ||
-                                                   compacted_.count(sent.partition) != 0))) {
+            } else if (sent.acknowledged && !(fate == Fate::missing && was_removed(sent))) {
                 lost = &sent;
                 how = fate;
                 records_lost += records_of(*sent.batch);

@@ -8,13 +8,13 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "model/check/fates.h"
 #include "model/check/ledger.h"
+#include "model/check/removals.h"
 #include "model/check/verdicts.h"
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
@@ -26,7 +26,8 @@ namespace odradek::kafka::check {
 class TransactionLaws {
 public:
     void see(Fact const& fact, Names const& names, Verdicts& verdicts);
-    void finish(ClusterEnd const& end, Ledger& ledger, Names const& names, Verdicts& verdicts);
+    void finish(ClusterEnd const& end, Ledger& ledger, Removals const& removals, Names const& names,
+                Verdicts& verdicts);
 
 private:
     struct Sent {
@@ -37,7 +38,8 @@ private:
         Moment at;
         Moment read;  // By a read_committed consumer.
         bool was_read{false};
-        std::uint32_t reader{0};  // The first.
+        std::uint32_t reader{0};   // The first.
+        Offset offset{no_offset};  // From the acknowledgement.
     };
     enum class Outcome : std::uint8_t { open, committed, aborted, unknown };
     struct Transaction {
@@ -73,8 +75,8 @@ private:
     // ... and what became of a batch of it: sent, ended in the log, read.
     static void tell_batch(Transaction const& transaction, Sent const& sent, Found const& found,
                            Ledger& ledger, Names const& names, std::vector<Proof>& story);
-    void judge_outcomes(ClusterEnd const& end, Ledger& ledger, Names const& names,
-                        Verdicts& verdicts);
+    void judge_outcomes(ClusterEnd const& end, Ledger& ledger, Removals const& removals,
+                        Names const& names, Verdicts& verdicts);
     void judge_offsets(ClusterEnd const& end, Names const& names, Verdicts& verdicts,
                        std::vector<bool> const& visible) const;
 
@@ -82,7 +84,6 @@ private:
     std::map<std::uint32_t, std::size_t> current_;                   // By client.
     std::map<Place, std::pair<std::size_t, std::size_t>> places_;    // Transaction, batch.
     std::map<std::string, std::pair<std::uint32_t, Moment>> ready_;  // By transactional id.
-    std::set<TopicPartition> compacted_;  // What is not there may have been superseded.
 };
 
 }  // namespace odradek::kafka::check

@@ -21,7 +21,7 @@ std::size_t TransformationLaws::group(std::string const& name)
     return groups_.size() - 1;
 }
 
-void TransformationLaws::see(Fact const& fact)
+void TransformationLaws::see(Fact const& fact, Removals const& removals)
 {
     if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         members_[assigned->client] = group(assigned->group);
@@ -53,7 +53,88 @@ void TransformationLaws::see(Fact const& fact)
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
         if (made_.contains(sent->client))
             outputs_.insert(sent->partition);
+    } else if (!made_.empty()) {
+        see_progress(fact, removals);
+        see_output(fact);
     }
+}
+
+void TransformationLaws::see_progress(Fact const& fact, Removals const& removals)
+{
+    if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
+        Progress& progress = groups_[group(commit->group)].progress[commit->partition];
+        bool const by_operator =
+            commit->member.empty() && commit->generation < 0 && !commit->transactional;
+        if (by_operator)
+            progress.unavailable.add(progress.committed.value, commit->offset.value);
+        removals.copy(commit->partition, progress.committed, commit->offset, progress.unavailable);
+        progress.committed = commit->offset;
+    } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
+        auto const member = members_.find(reset->client);
+        if (member == members_.end() || reset->reason != words::ResetReason::out_of_range)
+            return;
+        Progress& progress = groups_[member->second].progress[reset->partition];
+        if (removals.of(reset->partition).has(progress.committed.value))
+            progress.unavailable.add(progress.committed.value, reset->to.value);
+    }
+}
+
+void TransformationLaws::see_output(Fact const& fact)
+{
+    if (auto const* acknowledged = get_if<RecordsAcknowledged>(&fact.is)) {
+        if (made_.contains(acknowledged->client))
+            writers_[acknowledged->client].batches.push_back(
+                {acknowledged->partition, acknowledged->base_offset, acknowledged->batch});
+    } else if (auto const* failed = get_if<RecordsFailed>(&fact.is)) {
+        if (!failed->definite && made_.contains(failed->client))
+            writers_[failed->client].batches.push_back(
+                {failed->partition, no_offset, failed->batch});
+    } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
+        Writer& writer = writers_[began->client];
+        writer.before_transaction = writer.batches.size();
+    } else if (auto const* ended = get_if<TransactionEnded>(&fact.is)) {
+        Writer& writer = writers_[ended->client];
+        if (ended->outcome == TransactionOutcome::aborted)
+            writer.batches.resize(writer.before_transaction);
+    }
+}
+
+std::optional<std::pair<TransformationLaws::Input, Moment>>
+TransformationLaws::origin_of(RecordId record) const
+{
+    auto const client = made_.find(record.client);
+    if (client == made_.end())
+        return std::nullopt;
+    auto const next = client->second.upper_bound(record.number);
+    if (next == client->second.begin())
+        return std::nullopt;
+    auto const& [first_number, made] = *std::prev(next);
+    std::uint64_t const behind = record.number - first_number;
+    if (behind >= made.count)
+        return std::nullopt;
+    return std::pair{Input{made.group, made.from, made.first + static_cast<std::int64_t>(behind)},
+                     made.at};
+}
+
+std::set<TransformationLaws::Input>
+TransformationLaws::with_removed_output(Removals const& removals) const
+{
+    std::set<Input> inputs;
+    for (TopicPartition const partition : outputs_) {
+        if (!removals.any(partition))
+            continue;
+        OffsetRanges const& removed = removals.of(partition);
+        for (auto const& [client, writer] : writers_)
+            for (Written const& written : writer.batches) {
+                if (written.partition != partition)
+                    continue;
+                for (std::int32_t place = 0; place < written.batch->record_count; ++place)
+                    if (written.base == no_offset || removed.has(written.base.value + place))
+                        if (auto const origin = origin_of(written.batch->record(place)))
+                            inputs.insert(origin->first);
+            }
+    }
+    return inputs;
 }
 
 std::map<TransformationLaws::Input, std::vector<TransformationLaws::Output>>
@@ -69,38 +150,24 @@ TransformationLaws::match(ClusterEnd const& end) const
         if (leader == nullptr || !leader->running)
             continue;
         for (auto const& [batch, fate] : fates_of(*leader)) {
-            auto const client = made_.find(batch->client);
-            if (fate != Fate::committed || !batch->synthetic() || client == made_.end())
+            if (fate != Fate::committed || !batch->synthetic() || !made_.contains(batch->client))
                 continue;
             for (std::int32_t place = 0; place < batch->record_count; ++place) {
                 RecordId const record = batch->record(place);
-                auto made = client->second.upper_bound(record.number);
-                if (made == client->second.begin())
-                    continue;
-                --made;
-                std::uint64_t const behind = record.number - made->first;
-                if (behind >= made->second.count)
-                    continue;
-                Input const input{made->second.group, made->second.from,
-                                  made->second.first + static_cast<std::int64_t>(behind)};
-                matched[input].push_back(
-                    {record, partition, batch->offset(place), made->second.at});
+                if (auto const origin = origin_of(record))
+                    matched[origin->first].push_back(
+                        {record, partition, batch->offset(place), origin->second});
             }
         }
     }
     return matched;
 }
 
-// Whether all that was ever sent could still be there: nothing was deleted, compacted away, or has
-// no leader.
-bool TransformationLaws::all_there(ClusterEnd const& end) const
+bool TransformationLaws::outputs_have_leaders(ClusterEnd const& end) const
 {
     return std::all_of(outputs_.begin(), outputs_.end(), [&](TopicPartition partition) {
         return std::any_of(end.replicas.begin(), end.replicas.end(), [&](ReplicaEnd const& one) {
-            return one.partition == partition && one.leads && one.running &&
-                   one.log_start == Offset{0} &&
-                   std::none_of(one.batches.begin(), one.batches.end(),
-                                [](BatchRef const& batch) { return !!batch->kept; });
+            return one.partition == partition && one.leads && one.running;
         });
     });
 }
@@ -119,15 +186,20 @@ void TransformationLaws::count(CommittedOffsets const& committed,
                 continue;
             Delivery& delivery = deliveries_[groups_[of].name];
             delivery.by_results = true;
-            std::uint64_t found = 0;
+            OffsetRanges accounted = groups_[of].progress[partition].unavailable;
             for (auto at = matched.lower_bound({of, partition, Offset{0}});
-                 at != matched.end() && at->first < Input{of, partition, *done}; ++at, ++found)
+                 at != matched.end() && at->first < Input{of, partition, *done}; ++at) {
                 ++(at->second.size() == 1 ? delivery.once : delivery.repeated);
-            delivery.lost += static_cast<std::uint64_t>(records.count(0, done->value)) - found;
+                accounted.add(at->first.offset.value, at->first.offset.value + 1);
+            }
+            records.for_each(0, done->value, [&](std::int64_t from, std::int64_t to) {
+                delivery.lost += static_cast<std::uint64_t>(to - from - accounted.count(from, to));
+            });
         }
 }
 
-void TransformationLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
+void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals, Names const& names,
+                                Verdicts& verdicts)
 {
     if (made_.empty())
         return;
@@ -160,14 +232,23 @@ void TransformationLaws::finish(ClusterEnd const& end, Names const& names, Verdi
                           makes(input, outputs[1].record, outputs[1].made)}),
             {outputs[0].record, outputs[1].record});
     }
-    if (!all_there(end))
+    if (!outputs_have_leaders(end))
         return;
     CommittedOffsets const committed(end, names);
-    count(committed, matched);
+    // A coordinator that died may never have reported the last commit.
+    for (Group& group : groups_)
+        for (auto const& input : group.inputs)
+            if (auto const done = committed.of(group.name, input.first)) {
+                Progress& progress = group.progress[input.first];
+                removals.copy(input.first, progress.committed, *done, progress.unavailable);
+            }
+    std::set<Input> const removed_output = with_removed_output(removals);
+    if (removed_output.empty())
+        count(committed, matched);
     std::set<Input> said;
     for (auto const& [client, outputs] : made_)
         for (auto const& [number, made] : outputs) {
-            Group const& group = groups_[made.group];
+            Group& group = groups_[made.group];
             auto const done = committed.of(group.name, made.from);
             if (group.at_most_once || !done)
                 continue;
@@ -177,7 +258,9 @@ void TransformationLaws::finish(ClusterEnd const& end, Names const& names, Verdi
                     break;
                 verdicts.exercised(law("lost-processing"));
                 Input const input{made.group, made.from, offset};
-                if (matched.contains(input) || !said.insert(input).second)
+                if (matched.contains(input) || removed_output.contains(input) ||
+                    group.progress[made.from].unavailable.has(offset.value) ||
+                    !said.insert(input).second)
                     continue;
                 verdicts.violated(
                     law("lost-processing"),
