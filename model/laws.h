@@ -20,7 +20,6 @@ struct Law {
         always,
         on_request,    // An application may want it, and Kafka does not promise it.
         in_histories,  // Of clients only (model/check/history/), not while a cluster runs.
-        not_yet,
     };
 
     std::string_view name;
@@ -313,19 +312,7 @@ inline constexpr Law laws[] = {
                  "that it was not given",
      .counts = "offset",
      .judged = Law::Judged::on_request},
-    // -- Known by name, and not judged in runs
-    {.name = "epoch-cache-consistent",
-     .sentence = "the leader-epoch cache agrees with the log",
-     .judged = Law::Judged::not_yet},
-    {.name = "producer-sequence-gapless",
-     .sentence = "a producer's sequence numbers have no gaps",
-     .judged = Law::Judged::not_yet},
-    {.name = "offset-commit-fenced",
-     .sentence = "a fenced member commits nothing",
-     .judged = Law::Judged::not_yet},
-    {.name = "retention-safe",
-     .sentence = "retention deletes nothing above the high watermark",
-     .judged = Law::Judged::not_yet},
+    // -- Checked only in client histories (`odradek check`)
     {.name = "int-nonmonotonic-send",
      .sentence = "the records of one transaction are stored in the order they were sent",
      .seen = Law::Seen::by_clients,

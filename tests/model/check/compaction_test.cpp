@@ -210,4 +210,20 @@ TEST_CASE("of empty batches one of each producer may stay, and the last")
     }
 }
 
+TEST_CASE("compaction-below-high-watermark: a follower's high watermark may go back meanwhile")
+{
+    for (bool const truncated : {false, true}) {
+        Court court;
+        court.appended(2, stored(0, 0));
+        court.high_watermark(2, 1, 0, false);
+        if (truncated) {
+            court.truncated(2, 1, 0);
+            court.appended(2, stored(0, 0));
+        }
+        court.see(LogCompacted{
+            BrokerId{2}, orders, Offset{0}, Offset{1}, {stored(0, 0)}, Offset{1}, Offset{0}, {}});
+        CHECK(has(court.said(), "compaction-below-high-watermark") == truncated);
+    }
+}
+
 }  // namespace odradek::tests::compaction_test

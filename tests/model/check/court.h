@@ -12,6 +12,7 @@
 #include "model/observations/clients.h"
 #include "model/observations/controller.h"
 #include "model/observations/replicas.h"
+#include "tests/model/check/violation_coverage.h"
 
 namespace odradek::kafka::check::test {
 
@@ -65,6 +66,7 @@ public:
     {
         now_ = now_ + sim::Duration{1'000'000};
         judges.see({now_, ++event_, &speaker, observation}, names);
+        record_coverage();
     }
     void see_after(sim::Duration wait, Observation const& observation)
     {
@@ -75,6 +77,7 @@ public:
     {
         end.time = now_;
         judges.finish(end, names);
+        record_coverage();
     }
 
     // -- Short words for facts.
@@ -111,6 +114,17 @@ public:
     void truncated(std::int32_t broker, std::int64_t from, std::int64_t to)
     {
         see(LogTruncated{BrokerId{broker}, orders, Offset{from}, Offset{to}, Offset{0}});
+    }
+    // The cleaner of broker 2 leaves only `kept` of the offsets before `to`.
+    void cleaned(std::int64_t to, std::vector<BatchRef> const& kept, TopicPartition p = orders)
+    {
+        see(LogCompacted{BrokerId{2}, p, Offset{0}, Offset{to}, kept, Offset{to}, Offset{to}, {}});
+    }
+    void deleted_before(std::int64_t to, TopicPartition p = orders)
+    {
+        see(DeletionAsked{0, p, Offset{to}});
+        see(LogStartRaised{BrokerId{1}, p, Epoch{0}, LogStartReason::client_record_deletion,
+                           Offset{0}, Offset{to}, Offset{to}});
     }
     // It is started again and finds these on its disk.
     void recovered(std::int32_t broker, std::vector<BatchRef> const& log)
@@ -222,6 +236,12 @@ public:
     std::string speaker{"broker-1"};  // The process that states what is seen next.
 
 private:
+    void record_coverage() const
+    {
+        for (Violation const& violation : judges.violations())
+            tests::violated_in_runs.insert(violation.name);
+    }
+
     sim::Instant now_{};
     std::uint64_t event_{0};
 };

@@ -42,19 +42,32 @@ struct Ensemble {
     }
     void write(Verb verb, std::string path, zookeeper::ContentsRef data)
     {
+        write({{.verb = verb, .path = std::move(path), .data = std::move(data)}});
+    }
+    void elect_controller(Verb verb, int broker, int epoch)
+    {
+        write({{.verb = Verb::set_data,
+                .path = ControllerZNode::path(),
+                .data = znode(ControllerZNode{BrokerId{broker}, {}, no_epoch})},
+               {.verb = verb,
+                .path = ControllerEpochZNode::path(),
+                .data = znode(ControllerEpochZNode{Epoch{epoch}})}});
+    }
+    void write(std::vector<zookeeper::ZnodeChange> changes)
+    {
         Transaction::Is is;
         is.zxid = tree.last() + 1;
-        is.changes.push_back({.verb = verb, .path = std::move(path), .data = std::move(data)});
+        is.changes = std::move(changes);
         auto const step = sim::share<Transaction>(std::move(is));
         std::vector<zookeeper::WatcherEvent> changed;
         tree.apply(*step, changed, nullptr);
         court.see(ZnodesCommitted{sim::NodeId{0}, true, tree.last(), step});
     }
-    void write_leader(Verb verb, int leader)
+    void write_leader(Verb verb, int leader, int leader_epoch = 0)
     {
         write(verb, TopicPartitionStateZNode::path("orders", 0),
               znode(TopicPartitionStateZNode{
-                  BrokerId{leader}, Epoch{0}, {BrokerId{1}, BrokerId{2}}, Epoch{1}}));
+                  BrokerId{leader}, Epoch{leader_epoch}, {BrokerId{1}, BrokerId{2}}, Epoch{1}}));
     }
     std::string end_with_leader(int leader)
     {
@@ -139,6 +152,51 @@ TEST_CASE("deleted-topic-gone: a topic that was to be deleted is there in the en
         CHECK(is_there == std::any_of(said.begin(), said.end(), [](Violation const& violation) {
                   return violation.name == "deleted-topic-gone";
               }));
+    }
+}
+
+TEST_CASE("controller-epoch-once: two brokers are elected in one controller epoch")
+{
+    Ensemble zookeeper;
+    zookeeper.elect_controller(Verb::create, 1, 1);
+    zookeeper.elect_controller(Verb::set_data, 2, 2);
+    CHECK(zookeeper.court.said().empty());
+    zookeeper.elect_controller(Verb::set_data, 3, 2);
+    CHECK(zookeeper.court.said() == "controller-epoch-once 1");
+}
+
+TEST_CASE("deposed-controller-fenced: a controller writes after its successor was elected")
+{
+    Ensemble zookeeper;
+    zookeeper.elect_controller(Verb::create, 1, 1);
+    zookeeper.write_leader(Verb::create, 1);
+    zookeeper.elect_controller(Verb::set_data, 2, 2);
+    CHECK(zookeeper.court.said().empty());
+    zookeeper.write_leader(Verb::set_data, 2);
+    CHECK(zookeeper.court.said() == "deposed-controller-fenced 1");
+}
+
+TEST_CASE("partition-state-forward: the leader epoch in ZooKeeper goes back")
+{
+    Ensemble zookeeper;
+    zookeeper.elect_controller(Verb::create, 1, 1);
+    zookeeper.write_leader(Verb::create, 1, 5);
+    CHECK(zookeeper.court.said().empty());
+    zookeeper.write_leader(Verb::set_data, 2, 4);
+    CHECK(zookeeper.court.said() == "partition-state-forward 1");
+}
+
+TEST_CASE("metadata-cache-agrees: a running broker does not know a partition in the end")
+{
+    for (bool const running : {false, true}) {
+        Ensemble zookeeper;
+        Court& court = zookeeper.court;
+        court.ends_well(orders, {});
+        court.end.nodes.push_back({"broker-2", BrokerId{2}, running, "", {}, false});
+        court.end.controller = "broker-1";
+        court.end.settled_for = sim::Duration{60'000'000'000};
+        court.finish();
+        CHECK(has(court.said(), "metadata-cache-agrees 1") == running);
     }
 }
 

@@ -83,4 +83,37 @@ TEST_CASE("poll-skip: another log stands where a consumer has read to")
     CHECK(court.said().find("poll-skip 2") != std::string::npos);
 }
 
+TEST_CASE("poll-skip: a record may be missing if a replica had compacted it before the poll")
+{
+    for (bool const before : {true, false}) {
+        Court court(of_polls());
+        court.polled({log_of_three[0]});
+        if (before)
+            court.cleaned(2, {log_of_three[0]});
+        court.polled({log_of_three[2]});
+        court.cleaned(2, {log_of_three[0]});
+        court.ends_with(1, log_of_three, 3);
+        court.finish();
+        CHECK(court.said() == (before ? "" : "poll-skip 1"));
+    }
+}
+
+TEST_CASE("int-poll-skip: compaction excuses only the records that it removed")
+{
+    std::vector<BatchRef> const log = {stored(0, 0), stored(1, 1), stored(2, 2), stored(3, 3)};
+    Court court(of_polls());
+    court.cleaned(3, {log[0], log[2]});
+    court.polled({log[0], log[3]});
+    court.ends_with(1, log, 4);
+    court.finish();
+    CHECK(court.said() == "int-poll-skip 1");
+}
+
+TEST_CASE("int-nonmonotonic-poll: one poll returns an offset twice")
+{
+    Court court(of_polls());
+    court.polled({log_of_three[0], log_of_three[1], log_of_three[1]});
+    CHECK(court.said() == "int-nonmonotonic-poll 1");
+}
+
 }  // namespace odradek::kafka::check::test

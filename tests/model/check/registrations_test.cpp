@@ -171,4 +171,23 @@ TEST_CASE("what was written to a topic that an operator deleted is not missed")
     }
 }
 
+TEST_CASE("elected-leader-alive: a KRaft election is checked against the metadata log only")
+{
+    for (bool const fenced_in_log : {false, true}) {
+        Court court;
+        auto const state = [&](std::uint64_t event, Observation const& fact) {
+            court.judges.see({{}, event, &court.speaker, fact}, court.names);
+        };
+        BrokerId const broker{1};
+        court.elected(2, {1, 2}, {1, 2});
+        if (fenced_in_log)
+            state(1, MetadataCommitted{});
+        state(1, BrokerFenced{broker});
+        state(2, MetadataCommitted{});
+        state(2, PartitionChanged{
+                     orders, broker, Epoch{1}, PartitionEpoch{1}, {broker}, {broker}, true});
+        CHECK(has(court.said(), "elected-leader-alive") == fenced_in_log);
+    }
+}
+
 }  // namespace odradek::tests::registrations_test

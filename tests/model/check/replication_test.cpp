@@ -293,4 +293,30 @@ TEST_CASE(
     }
 }
 
+TEST_CASE("replicas-identical-after-settle: logs are compared from the later log start on")
+{
+    for (std::int64_t const start : {0, 1}) {
+        Court court({.all = false, .only = {"replicas-identical-after-settle"}, .skip = {}});
+        court.ends_with(1, {stored(0, 0), stored(1, 1)}, 2);
+        court.ends_with(2, {stored(1, 1)}, 2);
+        court.end.replicas.back().log_start = Offset{start};
+        court.finish();
+        CHECK(court.said().empty() == (start == 1));
+    }
+}
+
+TEST_CASE("committed-prefix-agree: a follower may differ where the records are deleted")
+{
+    for (bool const deleted : {false, true}) {
+        Court court;
+        court.appended(1, stored(0, 0, 1));
+        court.appended(2, stored(7, 0, 0));
+        court.high_watermark(1, 0, 1);
+        if (deleted)
+            court.deleted_before(1);
+        court.high_watermark(2, 0, 1, false);
+        CHECK(court.said() == (deleted ? "" : "committed-prefix-agree 1"));
+    }
+}
+
 }  // namespace odradek::kafka::check::test

@@ -280,4 +280,48 @@ TEST_CASE("lso-le-hw: the last stable offset is not above the high watermark")
     }
 }
 
+TEST_CASE("txn-atomic: compaction excuses only the batches that it removed, read or not")
+{
+    for (std::int64_t const cleaned_to : {1, 2}) {
+        Clerk court;
+        court.both_acknowledged();
+        court.asks(true);
+        court.ended(TransactionOutcome::committed);
+        court.read_committed(in_transaction(1, 0, 1));
+        court.cleaned(cleaned_to, {});
+        court.ends({marker(true, 2)});
+        CHECK(has(court.said(), "txn-atomic 1") == (cleaned_to == 1));
+    }
+}
+
+TEST_CASE("coordinator-agrees-with-log: a state that is not in the log must be pending")
+{
+    for (bool const pending : {true, false}) {
+        Clerk court;
+        TransactionSnapshot state;
+        state.producer_id = pid;
+        state.producer_epoch = 0;
+        court.end.transactions.push_back({BrokerId{1}, "clerk", state, pending});
+        court.finish();
+        CHECK(court.said() == (pending ? "" : "coordinator-agrees-with-log 1"));
+    }
+}
+
+TEST_CASE("compaction-keeps-markers: a marker may go after retention has deleted its records")
+{
+    for (bool const deleted : {false, true}) {
+        Court court;
+        RecordBatch expired = *marker(true, 1);
+        expired.delete_horizon = sim::Instant{};
+        court.appended(1, in_transaction(0, 0, 0));
+        court.appended(1, sim::share<RecordBatch>(expired));
+        Offset const end{2};
+        if (deleted)
+            court.see(SegmentDeleted{
+                BrokerId{1}, orders, DeletionReason::size, Offset{0}, Offset{1}, {}, {}, {}, end});
+        court.see(LogCompacted{BrokerId{1}, orders, Offset{1}, end, {}, end, end, {}});
+        CHECK(court.said() == (deleted ? "" : "compaction-keeps-markers 1"));
+    }
+}
+
 }  // namespace odradek::kafka::check::test

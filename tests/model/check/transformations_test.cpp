@@ -87,4 +87,58 @@ TEST_CASE("what is not committed may be without output")
     CHECK(court.said() == "");
 }
 
+TEST_CASE("lost-processing: input that was removed before the retry is not lost")
+{
+    Billing court;
+    court.makes(0, 0, 2, 0);
+    SUBCASE("compaction") { court.cleaned(2, {}); }
+    SUBCASE("DeleteRecords") { court.deleted_before(2); }
+    SUBCASE("retention")
+    {
+        court.see(SegmentDeleted{BrokerId{1},
+                                 orders,
+                                 DeletionReason::size,
+                                 Offset{0},
+                                 Offset{2},
+                                 {},
+                                 {},
+                                 {},
+                                 Offset{3}});
+    }
+    SUBCASE("an operator resets the group's offset")
+    {
+        court.see(OffsetCommitted{BrokerId{1}, "billing", "", -1, orders, Offset{2}});
+    }
+    court.makes(1, 2, 3, 0);
+    court.see(RecordsProcessed{1, "billing", orders, Offset{2}, Offset{3}});
+    court.see(OffsetCommitted{BrokerId{1}, "billing", "", -1, orders, Offset{3}, true});
+    court.ends({stored(0, 0, 0, 1, 1)}, 3);
+    CHECK(court.said() == "");
+}
+
+TEST_CASE("lost-processing: removing the input after the commit excuses nothing")
+{
+    Billing court;
+    court.makes(0, 0, 3, 0);
+    court.see(OffsetCommitted{BrokerId{1}, "billing", "", -1, orders, Offset{3}, true});
+    court.cleaned(3, {});
+    court.ends({stored(0, 0, 0, 2)}, 3);
+    CHECK(court.said() == "lost-processing 1");
+}
+
+TEST_CASE("lost-processing: removed output is excused, and other missing output is not")
+{
+    Billing court;
+    court.makes(0, 0, 2, 0);
+    court.acknowledged(batch(0, 2), 0, -1, invoices);
+    court.makes(0, 2, 3, 2);
+    court.makes(0, 3, 4, 3);
+    court.deleted_before(2, invoices);
+    court.ends_well(invoices, {stored(3, 2)});
+    court.end.replicas.back().log_start = Offset{2};
+    court.ends_well(offsets_log, {committed_of_orders("billing", 4)});
+    court.finish();
+    CHECK(court.said() == "lost-processing 1");
+}
+
 }  // namespace odradek::kafka::check::test

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "tests/model/check/violation_coverage.h"
+
 namespace odradek::kafka::history::test {
 
 namespace {
@@ -125,6 +127,8 @@ History told(std::string_view events)
 std::string found(History const& history, Expected const& expected)
 {
     Anomalies const all = find_anomalies(history, expected);
+    for (Kind const kind : all.kinds())
+        tests::violated_in_histories.emplace(to_string(kind));
     Found found(history);
     for (LostWrite const& lost : all.lost_writes)
         found.add(fmt::format("lost-write {} of {}, index {} of {} read by {}",

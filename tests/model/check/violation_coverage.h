@@ -1,0 +1,12 @@
+// The invariants that the checker tests of this process have seen fail.
+#pragma once
+
+#include <set>
+#include <string>
+
+namespace odradek::tests {
+
+inline std::set<std::string, std::less<>> violated_in_runs;       // Filled by Court.
+inline std::set<std::string, std::less<>> violated_in_histories;  // Filled by found().
+
+}  // namespace odradek::tests
