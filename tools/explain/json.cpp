@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/explain/report.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/json_text.h"
 
 namespace odradek::cli {
@@ -171,8 +172,12 @@ std::string explain_json(ExplainReport const& report)
         return dump(json);
     }
     json["complaints"] = Json::array();
-    for (Complaint const& complaint : report.complaints)
+    for (Complaint const& complaint : report.complaints) {
         json["complaints"].push_back(complaint_json(complaint));
+        if (auto const* const found =
+                find_cause(report.causes, complaint.name, complaint.partition))
+            json["complaints"].back()["cause"] = cause_json(*found);
+    }
     if (report.course)
         json["course"] = course_json(*report.course);
     if (!report.chronicle)

@@ -18,6 +18,7 @@
 #include "tools/explain/complaint.h"
 #include "tools/explain/course.h"
 #include "tools/explain/flaw.h"
+#include "tools/run/violation_causes.h"
 #include "tools/terminal/terminal.h"
 
 namespace odradek::cli {
@@ -34,6 +35,7 @@ struct ExplainReport {
     std::vector<Complaint> complaints;
     std::size_t chosen{0};  // Which of them is explained.
     sim::Instant end;       // Of the run.
+    Attributions causes;    // Of the violations of the chosen invariant.
 
     std::unique_ptr<kafka::explain::Chronicle> chronicle;  // Null: nothing went wrong.
     std::vector<kafka::explain::ToldStep> steps;

@@ -9,6 +9,7 @@
 
 #include "sim/one_line.h"
 #include "tools/explain/report.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
 
@@ -117,6 +118,9 @@ private:
                             complaint.partition.empty() ? "" : ", " + complaint.partition,
                             extent_text(complaint.count, complaint.unit), when);
         text += paragraph("    ", 4, complaint.what);
+        if (auto const* const found =
+                find_cause(report_.causes, complaint.name, complaint.partition))
+            text += cause_lines(*found, complaint.expected);
         return text + (report_.flaw ? flaw(*report_.flaw) : "") + "\n";
     }
 

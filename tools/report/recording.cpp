@@ -22,6 +22,7 @@
 #include "tools/report/processes_over_time.h"
 #include "tools/report/steps_of_run.h"
 #include "tools/report/trimmed.h"
+#include "tools/run/violation_causes.h"
 
 namespace odradek::report {
 
@@ -121,7 +122,8 @@ cli::RunRecord find_out(RunToRecord const& run, std::atomic<bool> const& interru
 
 RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrupted)
 {
-    cli::RunRecord const record = run.known != nullptr ? *run.known : find_out(run, interrupted);
+    cli::RunRecord record = run.known != nullptr ? *run.known : find_out(run, interrupted);
+    cli::name_causes(record, {run.scenario, run.seed, run.until});
     std::vector<cli::Complaint> complaints = cli::complaints_of(record);
     sort_by_harm(complaints);
     Cluster cluster(run.scenario, run.seed);

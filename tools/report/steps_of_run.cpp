@@ -10,6 +10,7 @@
 
 #include "model/utf8.h"
 #include "model/words/matter.h"
+#include "tools/run/violation_causes.h"
 
 namespace odradek::report {
 
@@ -150,6 +151,10 @@ RecordedFinding finding_of(cli::Complaint const& complaint, cli::RunRecord const
     finding.about = complaint.partition.empty() ? complaint.lacking_in : complaint.partition;
     finding.promise = promise_of(record, complaint.name);
     finding.text = complaint.what;
+    if (auto const* const found =
+            record.causes ? cli::find_cause(*record.causes, complaint.name, complaint.partition)
+                          : nullptr)
+        finding.text += ". " + cli::cause_sentences(*found, complaint.expected);
     finding.because = complaint.because;
     finding.count = complaint.count;
     finding.unit = complaint.unit;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/cluster/result.h"
+#include "model/explain/cause.h"
 #include "model/scenario/scenario.h"
 #include "sim/storage.h"
 #include "sim/story.h"
@@ -71,6 +72,8 @@ struct RunRecord {
     std::vector<std::string> violation_partitions;  // By violation; "orders-0", or empty.
     std::vector<std::uint64_t> required_found;      // By `require` of the scenario.
     std::optional<GroupTotals> groups;              // Where a sweep keeps no more of them.
+    // Of the violations (violation_causes.h); nothing: no search was made.
+    std::optional<std::vector<kafka::explain::Attribution>> causes;
     std::string error;
     // Why the files that the run leaves are not complete; never a part of the run.
     std::string storage_failure;

@@ -8,6 +8,7 @@
 #include "tools/build_version.h"
 #include "tools/run/counts.h"
 #include "tools/run/outage_numbers.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/json_text.h"
 #include "tools/text/values.h"
 
@@ -237,6 +238,8 @@ Json violations_json(RunRecord const& run)
             {"because", violation.because},
             {"events", violation.events},
         });
+        if (auto const* const found = find_cause(run, i))
+            list.back()["cause"] = cause_json(*found);
     }
     return list;
 }

@@ -15,6 +15,7 @@
 #include "tools/run/notice_text.h"
 #include "tools/run/result_numbers.h"
 #include "tools/run/variants_table.h"
+#include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
@@ -155,6 +156,14 @@ std::string summary(Report const& report, bool verbose, Paint const& paint)
 }
 
 }  // namespace
+
+void name_printed_causes(Report& report, std::optional<sim::Instant> until)
+{
+    std::size_t failures = 0;
+    for (RunRecord& run : report.runs)
+        if (has_failed(run) && failures++ < failures_in_full)
+            name_causes(run, {report.sweep->variants[run.variant].scenario, run.seed, until});
+}
 
 std::string report_text(Report const& report, bool verbose, Paint const& paint)
 {

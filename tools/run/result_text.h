@@ -12,4 +12,7 @@ namespace odradek::cli {
 // `verbose`: every seed, and every line of Kafka's performance summary.
 std::string report_text(Report const& report, bool verbose, Paint const& paint);
 
+// Finds the causes for the failed runs that report_text() prints in full without `verbose`.
+void name_printed_causes(Report& report, std::optional<sim::Instant> until);
+
 }  // namespace odradek::cli

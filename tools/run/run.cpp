@@ -25,6 +25,7 @@
 #include "tools/run/result_json.h"
 #include "tools/run/result_text.h"
 #include "tools/run/story_choice.h"
+#include "tools/run/violation_causes.h"
 #include "tools/terminal/signals.h"
 #include "tools/terminal/terminal.h"
 #include "tools/text/error_text.h"
@@ -269,6 +270,8 @@ private:
             };
         RunRecord record = run_one(request, watch_);
         record.variant = number;
+        if (options_.json || arguments_.verbose || folder)
+            name_causes(record, {request.scenario, request.seed, request.until});
         if (options_.run_twice && is_in_share(run, *options_.run_twice))
             run_twice(record, request, watch_.interrupted);
         if (options_.check_reckoning)
@@ -388,7 +391,8 @@ ExitCode run_as_told(RunArguments const& arguments)
         sweep.options += " --backend memory";
     Stopwatch const watch;
     Runner runner(arguments, options, sweep, data);
-    Report const report = runner.perform();
+    Report report = runner.perform();
+    name_printed_causes(report, options.until);
     if (options.json)
         fmt::print("{}", report_json(report));
     else

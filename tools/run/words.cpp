@@ -1,12 +1,14 @@
 #include "tools/run/words.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/core.h>
 
 #include "sim/one_line.h"
-#include "tools/text/counted.h"
 #include "tools/run/notice_text.h"
+#include "tools/run/violation_causes.h"
+#include "tools/text/counted.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {
@@ -116,6 +118,7 @@ char const* complaint(ExpectationResult::Kind kind)
 std::string explanation(RunRecord const& run, std::string const& whose, Paint const& paint)
 {
     std::string text;
+    std::set<std::string> described;
     for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
         kafka::check::Violation const& violation = run.result.violations[i];
         bool const expected = i < run.result.expected.size() && run.result.expected[i];
@@ -133,6 +136,10 @@ std::string explanation(RunRecord const& run, std::string const& whose, Paint co
                             expected ? " (expected)" : "", sim::one_line(violation.what));
         for (std::string const& fact : violation.because)
             text += fmt::format("      {}\n", sim::one_line(fact));
+        if (auto const* const found = find_cause(run, i))
+            text +=
+                cause_lines(*found, expected,
+                            !described.insert(found->cause.name + found->cause.evidence).second);
     }
     for (ExpectationResult const& expectation : run.result.expectations)
         if (!expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)

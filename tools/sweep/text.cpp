@@ -7,6 +7,7 @@
 #include "tools/run/notice_text.h"
 #include "tools/run/result_numbers.h"
 #include "tools/run/variants_table.h"
+#include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
 #include "tools/text/counted.h"
@@ -86,7 +87,9 @@ std::string failures(CampaignResult const& result, Paint const& paint)
             if (kind.expected || told++ >= kinds_in_full)
                 continue;
             std::size_t const number = campaign.run_of(part, kind.first->seed);
-            text += explained(only_of(kind), campaign.title(number),
+            RunRecord first = only_of(kind);
+            name_causes(first, {campaign.variant_of(campaign.parts()[part]).scenario, first.seed});
+            text += explained(first, campaign.title(number),
                               fmt::format("in {} of {}; repeat: {}", kind.runs,
                                           counted(runs.size(), "run"), campaign.command(number)),
                               paint);

@@ -1,0 +1,345 @@
+#include "model/explain/incidents.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/check/verdicts.h"
+#include "model/explain/invariant_sets.h"
+#include "model/list_of_brokers.h"
+#include "model/transaction_state.h"
+
+namespace odradek::kafka::explain {
+
+namespace {
+
+Cause unclean_election_cause()
+{
+    return {Cause::Kind::design, "unclean-election",
+            "An unclean election chooses a leader from outside the ISR and discards the committed "
+            "records that it lacks."};
+}
+
+Cause disk_loss_cause()
+{
+    return {
+        Cause::Kind::design, "data-lost-on-disk",
+        "Kafka trusts the log of an in-sync replica or last leader even after a power loss or disk "
+        "failure has shortened it. By default, records are acknowledged before they are flushed."};
+}
+
+Cause weak_acks_cause(std::int16_t acks)
+{
+    return {Cause::Kind::design, fmt::format("acks-{}", acks),
+            acks == 0
+                ? "With acks=0, a record counts as written as soon as it is sent."
+                : "With acks=1, the leader acknowledges a record before any follower has it."};
+}
+
+constexpr std::string_view bugs_after_disk_loss =
+    "former-life-leaves-isr unclean-shutdown-detected";
+
+}  // namespace
+
+void LogIncidents::see(check::Fact const& fact)
+{
+    now_ = fact.time;
+    if (auto const* append = get_if<RecordsAppended>(&fact.is)) {
+        on_append(*append);
+    } else if (auto const* advance = get_if<HighWatermarkAdvanced>(&fact.is)) {
+        on_high_watermark(*advance);
+    } else if (auto const* ack = get_if<RecordsAcknowledged>(&fact.is)) {
+        Writer& writer = partitions_[ack->partition].writers[ack->client];
+        writer.acks = ack->acks;
+        writer.acknowledged += ack->batch->record_count;
+    } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
+        on_change(*change);
+    } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
+        on_log_end(leader->partition, leader->broker, leader->log_end);
+        on_leader(*leader);
+    } else if (auto const* follower = get_if<BecameFollower>(&fact.is)) {
+        on_log_end(follower->partition, follower->broker, follower->log_end);
+    } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
+        on_log_end(recovery->partition, recovery->broker, recovery->log_end);
+        reload_producers(recovery->partition, recovery->broker);
+    } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
+        on_tail_dropped(truncation->partition, truncation->broker, truncation->to);
+        partitions_[truncation->partition].replicas[truncation->broker].end = truncation->to;
+        reload_producers(truncation->partition, truncation->broker);
+    } else if (auto const* deletion = get_if<ReplicaDeleted>(&fact.is)) {
+        on_tail_dropped(deletion->partition, deletion->broker, Offset{0});
+        partitions_[deletion->partition].replicas.erase(deletion->broker);
+    } else if (auto const* refusal = get_if<BatchRefused>(&fact.is)) {
+        on_refusal(*refusal);
+    }
+}
+
+void LogIncidents::on_append(RecordsAppended const& append)
+{
+    RecordBatch const& batch = *append.batch;
+    Partition& partition = partitions_[append.partition];
+    Replica& replica = partition.replicas[append.broker];
+    replica.end = batch.end_offset();
+    replica.last_epoch = batch.leader_epoch;
+    ++replica.batches[batch.producer_id];
+    if (replica.loss && replica.end >= replica.loss->to) {
+        evidence_.incidents[replica.loss->incident].until = now_;
+        replica.loss.reset();
+    }
+    if (!append.as_leader || !batch.synthetic())
+        return;
+    replica.led_to[batch.client] = replica.end;
+    Writer& writer = partition.writers[batch.client];
+    if (writer.appended == 0 && batch.producer_id == no_producer)
+        evidence_.incidents.push_back(
+            {.cause = Cause{Cause::Kind::design, "no-idempotence",
+                            "Without enable.idempotence, a broker cannot detect a batch that is "
+                            "retried or arrives out of order."},
+             .evidence = fmt::format("{} wrote these records without a producer id",
+                                     names_.client(batch.client)),
+             .time = now_,
+             .invariants = "duplicate nonmonotonic-send",
+             .partition = append.partition,
+             .client = batch.client});
+    writer.appended += batch.record_count;
+}
+
+void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
+{
+    Partition& partition = partitions_[advance.partition];
+    if (!advance.as_leader)
+        return;
+    if (advance.leader_epoch < partition.unclean_epoch &&
+        partition.unclean_epoch <= partition.epoch) {
+        add_loss(advance.partition, unclean_election_cause(),
+                 fmt::format("broker-{} still committed records of {} at {}, after an unclean "
+                             "election had replaced it",
+                             advance.broker.value, names_.partition(advance.partition),
+                             to_string(now_)));
+        partition.unclean_epoch = no_epoch;
+    } else if (advance.to > partition.committed) {
+        partition.committed = advance.to;
+        partition.committed_epoch = partition.replicas[advance.broker].last_epoch;
+    }
+}
+
+void LogIncidents::on_change(PartitionChanged const& change)
+{
+    Partition& partition = partitions_[change.partition];
+    if (change.unclean)
+        partition.unclean_epoch = change.leader_epoch;
+    partition.isr_at_election =
+        std::max(partition.state.isr.size() + partition.state.elr.size(), change.isr.size());
+    partition.state = change;
+}
+
+void LogIncidents::on_leader(BecameLeader const& leader)
+{
+    TopicPartition const id = leader.partition;
+    Partition& partition = partitions_[id];
+    if (leader.leader_epoch < partition.epoch)
+        return;
+    Replica const& replica = partition.replicas[leader.broker];
+    if (replica.loss && leader.leader_epoch == partition.epoch)
+        evidence_.incidents.push_back(
+            {.cause = Cause{Cause::Kind::known_bug, "same-epoch-again",
+                            "A leader that restarts before the controller notices keeps its leader "
+                            "epoch, and assigns the offsets that it lost a second time."},
+             .evidence =
+                 fmt::format("{} and led again in epoch {}",
+                             describe(id, leader.broker, *replica.loss), leader.leader_epoch.value),
+             .time = now_,
+             .invariants = "offset-epoch-unique poll-skip replicas-identical-after-settle",
+             .partition = id,
+             .suspects = bugs_after_disk_loss});
+    bool const unclean = partition.unclean_epoch > partition.epoch;
+    if (leader.log_end < partition.committed ||
+        (unclean && replica.last_epoch < partition.committed_epoch)) {
+        std::string const election =
+            fmt::format("became leader at {} with log end {}; the high watermark had reached {}",
+                        to_string(now_), leader.log_end.value, partition.committed.value);
+        // KIP-966 counts the election of the last known leader as unclean, too.
+        if (replica.loss && (!unclean || replica.loss->to >= partition.committed))
+            add_loss(id, disk_loss_cause(),
+                     fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
+                     partition.isr_at_election > 1 ? bugs_after_disk_loss : "");
+        else if (unclean)
+            add_loss(id, unclean_election_cause(),
+                     fmt::format("broker-{} was outside the ISR of {} and {}", leader.broker.value,
+                                 names_.partition(id), election),
+                     "unclean-leader-cuts-to-stable");
+        else
+            add_loss(id, std::nullopt, {});
+    } else if (replica.loss && leader.leader_epoch == partition.epoch) {
+        // Followers keep the uncommitted tail, and cannot tell it from the new records.
+        Incident divergence = evidence_.incidents.back();
+        divergence.invariants = broken_by_log_loss;
+        evidence_.incidents.push_back(std::move(divergence));
+    }
+    if (partition.leader != no_broker)
+        on_tail_dropped(id, partition.leader, leader.log_end);
+    partition.committed = std::min(partition.committed, leader.log_end);
+    partition.committed_epoch = std::min(partition.committed_epoch, replica.last_epoch);
+    partition.leader = leader.broker;
+    partition.epoch = leader.leader_epoch;
+}
+
+// A log that is shorter than its appends and truncations imply has lost data on the disk.
+void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
+{
+    Replica& replica = partitions_[id].replicas[broker];
+    if (end < replica.end) {
+        on_tail_dropped(id, broker, end);
+        if (replica.loss)
+            evidence_.incidents[replica.loss->incident].until = now_;
+        replica.loss = DiskLoss{now_, end, replica.loss ? replica.loss->to : replica.end,
+                                evidence_.incidents.size()};
+        evidence_.incidents.push_back(
+            {.cause = disk_loss_cause(),
+             .evidence = describe(id, broker, *replica.loss),
+             .time = now_,
+             .invariants = contains(partitions_[id].state.isr, broker) ||
+                                   contains(partitions_[id].state.elr, broker)
+                               ? "isr-has-committed elr-holds-committed"
+                               : "",
+             .partition = id,
+             .suspects = bugs_after_disk_loss});
+    }
+    replica.end = end;
+}
+
+// The records of that replica from `from` on do not survive.
+void LogIncidents::on_tail_dropped(TopicPartition id, BrokerId broker, Offset from)
+{
+    Partition& partition = partitions_[id];
+    Replica& replica = partition.replicas[broker];
+    if (from < replica.end && names_.topic(id.topic) == transaction_state_topic_name)
+        evidence_.transaction_state_dropped = true;
+    // The high watermark of a later leader says nothing about this replica's records.
+    Offset const safe =
+        replica.last_epoch < partition.committed_epoch ? from : std::max(from, partition.committed);
+    for (auto& [client, end] : replica.led_to) {
+        std::int16_t const acks = partition.writers[client].acks;
+        if (acks != -1 && end > safe)
+            evidence_.incidents.push_back(
+                {.cause = weak_acks_cause(acks),
+                 .evidence = fmt::format(
+                     "broker-{} appended records of {} to {} up to offset {}, and lost the "
+                     "leadership or its log before they were committed",
+                     broker.value, names_.client(client), names_.partition(id), end.value - 1),
+                 .time = {},
+                 .invariants = "lost-write unseen inconsistent-offsets lost-processing",
+                 .partition = id});
+        end = std::min(end, from);
+    }
+}
+
+void LogIncidents::reload_producers(TopicPartition id, BrokerId broker)
+{
+    Replica& replica = partitions_[id].replicas[broker];
+    for (auto& [producer, count] : replica.batches) {
+        replica.reloaded.insert(producer);
+        count = 0;
+    }
+}
+
+void LogIncidents::on_refusal(BatchRefused const& refusal)
+{
+    // With the snapshot's batch, this many more refill the five that a partition remembers.
+    constexpr std::int64_t refill = 4;
+    Replica& replica = partitions_[refusal.partition].replicas[refusal.broker];
+    if (refusal.error != Error::out_of_order_sequence_number ||
+        replica.reloaded.erase(refusal.producer_id) == 0 ||
+        replica.batches[refusal.producer_id] >= refill)
+        return;
+    evidence_.incidents.push_back(
+        {.cause = Cause{Cause::Kind::known_bug, "clean-restart-forgets-sequences",
+                        "A producer snapshot holds only the last batch of each producer. A broker "
+                        "that loads it rejects the retry of an earlier batch, and the producer "
+                        "writes it again in a new epoch."},
+         .evidence = fmt::format("broker-{} reloaded the producer state of {} and returned "
+                                 "OUT_OF_ORDER_SEQUENCE_NUMBER to producer {} at {}",
+                                 refusal.broker.value, names_.partition(refusal.partition),
+                                 refusal.producer_id.value, to_string(now_)),
+         .time = now_,
+         .invariants = "duplicate nonmonotonic-send",
+         .partition = refusal.partition,
+         .suspects = "bump-waits-for-earlier producer-begins-at-zero"});
+}
+
+// A loss in an internal topic also affects the groups or transactions that are stored there.
+void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause,
+                            std::string const& evidence, std::string_view suspects)
+{
+    Incident incident{.cause = cause,
+                      .evidence = evidence,
+                      .time = now_,
+                      .invariants = std::string{broken_by_log_loss},
+                      .partition = id,
+                      .suspects = suspects};
+    evidence_.incidents.push_back(incident);
+    incident.partition.reset();
+    if (names_.topic(id.topic) == transaction_state_topic_name)
+        incident.invariants =
+            fmt::format("{} fenced-for-a-reason fenced-is-told zombie-never-commits "
+                        "epochs-not-wasted coordinator-agrees-with-log",
+                        broken_by_wrong_marker);
+    else if (names_.topic(id.topic) == consumer_offsets_topic_name)
+        incident.invariants =
+            fmt::format("{} txn-atomic group-single-owner", broken_by_stale_offset);
+    else
+        return;
+    evidence_.incidents.push_back(std::move(incident));
+}
+
+std::string LogIncidents::describe(TopicPartition id, BrokerId broker, DiskLoss const& loss) const
+{
+    return fmt::format("broker-{} restarted at {} without {} of {}", broker.value,
+                       to_string(loss.time), check::offsets_text(loss.from.value, loss.to.value),
+                       names_.partition(id));
+}
+
+void LogIncidents::finish(check::ClusterEnd const& end)
+{
+    for (check::PartitionEnd const& last : end.partitions) {
+        TopicPartition const id = last.partition;
+        Partition const& partition = partitions_[id];
+        auto const add = [&](Cause cause, std::string evidence, std::string invariants) {
+            evidence_.incidents.push_back(
+                {std::move(cause), std::move(evidence), {}, std::move(invariants), id});
+        };
+        for (auto const& [client, writer] : partition.writers)
+            if (writer.acks == 0 && writer.acknowledged > writer.appended)
+                add(weak_acks_cause(0),
+                    fmt::format("{} sent {} records to {}, and leaders appended {}",
+                                names_.client(client), writer.acknowledged, names_.partition(id),
+                                writer.appended),
+                    "lost-write unseen lost-processing");
+        if (last.leader != no_broker || partition.leader == no_broker)
+            continue;
+        check::ReplicaEnd const* const replica = end.replica(id, partition.leader);
+        bool const runs =
+            std::any_of(end.nodes.begin(), end.nodes.end(), [&](check::NodeEnd const& node) {
+                return node.broker == partition.leader && node.running;
+            });
+        if (contains(last.replicas, partition.leader)) {
+            if (runs && (replica == nullptr || replica->log_end < partition.committed))
+                add(disk_loss_cause(),
+                    fmt::format("broker-{}, the last leader of {}, no longer has the committed "
+                                "records, and no other replica was elected",
+                                partition.leader.value, names_.partition(id)),
+                    "lost-write unseen led-when-possible");
+        } else if (end.znodes != nullptr && !last.isr.empty() &&
+                   !contains(last.isr, partition.leader)) {
+            add({Cause::Kind::known_bug, "leader-moved-away",
+                 "With ZooKeeper, changing a running reassignment can remove the leader, and no "
+                 "new one is elected.",
+                 "KAFKA-14808"},
+                fmt::format("broker-{}, the last leader of {}, was removed from its replicas",
+                            partition.leader.value, names_.partition(id)),
+                "led-when-possible unseen replicas-identical-after-settle");
+        }
+    }
+}
+
+}  // namespace odradek::kafka::explain
