@@ -6,6 +6,7 @@
 import json
 import os
 import re
+import runpy
 import shlex
 import sys
 import tempfile
@@ -171,6 +172,24 @@ class FoundInKafka(Case):
             if exhibit["ticket"] == "open" or exhibit["mendedIn"] == "open":
                 self.assertIn(f"`{exhibit['name']}`" if f"### {exhibit['name']}\n" not in page
                               else f"`odradek museum run {exhibit['name']}", page)
+
+    def test_the_published_counts_follow_from_the_index_and_the_museum(self):
+        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/museum/claims.py"))
+        exhibits = {exhibit["name"]: exhibit for exhibit in
+                    self.loads(0, "museum", "list", "--format", "json")["exhibits"]}
+        for path, text in claims["current_pages"](len(exhibits)).items():
+            self.assertEqual(path.read_text(encoding="utf-8"), text, "run tools/museum/claims.py")
+        index = {bug.exhibit: bug for bug in claims["read_index"]()}
+        self.assertLessEqual(index.keys(), exhibits.keys())
+        for name, exhibit in exhibits.items():
+            if (exhibit["mendedIn"] or exhibit["ticket"]) == "open":
+                self.assertIn(name, index)
+            if name in index and exhibit["ticket"] != "open":
+                self.assertEqual(index[name].known_from, exhibit["ticket"])
+        for entry in claims["PAGE"].read_text(encoding="utf-8").split("\n### ")[1:]:
+            bug = index[entry.split()[0]]
+            self.assertEqual("| ticket | no ticket found" in entry, not bug.known_from, bug)
+            self.assertEqual("| versions | seen on" in entry, bool(bug.real_version), bug)
 
     def test_what_real_brokers_cannot_show_is_refused_with_the_reason(self):
         for exhibit, reason in (
