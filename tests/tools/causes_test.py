@@ -39,6 +39,7 @@ def scenario(parts):
             "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1}},
         "topics": {"t": {"assignment": {"0": [1, 2, 3]}}},
         "workloads": {"p": {"type": "producer", "topic": "t", "rate": "5/s"}},
+        "timeline": [],
         "expect": {},
     }
     return ["first-failure", *(word for key, value in {**base, **parts}.items()
