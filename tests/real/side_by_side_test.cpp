@@ -9,8 +9,10 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "model/scenario/reader.h"
 #include "tools/real/compared_figures.h"
 #include "tools/real/real_json.h"
+#include "tools/real/without_leader.h"
 #include "tools/run/load.h"
 
 namespace odradek::tests::side_by_side_test {
@@ -195,6 +197,7 @@ TEST_CASE("as JSON each figure has its value on both sides and the range of the 
                                      {"highest", 22 * second},
                                      {"seeds", 3},
                                      {"real", 21 * second},
+                                     {"judged", true},
                                      {"outside", false}});
 }
 
@@ -214,6 +217,60 @@ TEST_CASE("seeds are simulated with how long their partitions had no leader")
         CHECK(gap > 7 * second);
         CHECK(gap < 10 * second);
     }
+}
+
+TEST_CASE("a single violation on one side only is marked")
+{
+    Sides sides = sides_of_a_shop();
+    lose(sides.real.record, 1);
+    CHECK(marked(sides) == Names{"violated: lost-write"});
+
+    sides = sides_of_a_shop();
+    for (SimulatedRun& run : sides.simulated)
+        lose(run.record, 1);
+    CHECK(marked(sides) == Names{"violated: lost-write"});
+}
+
+TEST_CASE("an invariant that real runs cannot check has no real value and no mark")
+{
+    Sides sides = sides_of_a_shop();
+    for (SimulatedRun& run : sides.simulated) {
+        lose(run.record, 190);
+        run.record.result.violations.back().name = "committed-prefix-agree";
+        run.record.violation_partitions = {"orders-0"};
+    }
+    CHECK(marked(sides) == Names{});
+    CHECK(cli::sides_text(sides, false, {}).find("190  not judged\n") != std::string::npos);
+    auto const figure = nlohmann::json::parse(cli::sides_json(sides))["figures"][0];
+    CHECK(figure["name"] == "committed-prefix-agree");
+    CHECK(figure["real"].is_null());
+    CHECK(figure["judged"] == false);
+}
+
+TEST_CASE("a paused leader is absent for as long in the comparison as in the run's own result")
+{
+    auto const read = kafka::read_scenario(R"({"version": 1, "name": "t",
+        "run": {"kafka": "4.4", "duration": "15s", "settle": "1s"},
+        "cluster": {"brokers": {"count": 1}}, "topics": {"orders": {}}, "timeline": [
+        {"at": "5s", "do": "pause", "target": "broker:1", "for": "3s"},
+        {"at": "10s", "do": "pause", "target": "broker:1", "for": "2s"}]})", "t.json");
+    REQUIRE(!read.has_errors());
+    auto const scenario = std::make_shared<kafka::Scenario const>(read.variants.front());
+    SimulatedRun const run = cli::simulate_seeds(scenario, 1, 1, [](std::size_t) {}).front();
+    CHECK(run.without_leader.at("orders-0").ns == 3 * second);
+    CHECK(run.record.result.availability.without_leader.ns == 3 * second);
+}
+
+TEST_CASE("the real time without a leader is the longest outage between start-up and healing")
+{
+    cli::WithoutLeader outages;
+    std::int64_t now = 0;
+    for (char const state : std::string(".....L...LL..LH......L")) {
+        if (state == 'H')
+            outages.heal();
+        outages.sample({++now * second}, "orders-0", state != '.');
+    }
+    CHECK(outages.times().at("orders-0").ns == 3 * second);
 }
 
 }  // namespace odradek::tests::side_by_side_test

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "model/scenario/scenario.h"
+#include "tools/real/judged_laws.h"
 
 namespace odradek::cli {
 
@@ -81,10 +82,12 @@ Slack slack_of(ComparedFigure const& compared, Machine const& machine)
     case Is::records: {
         // Clients begin and end with their clocks: a record more or less in each hundred. But
         // where no seed has any, the first one is news.
-        std::int64_t share = 1 + *compared.highest / 100;
-        if (*compared.highest != 0)
-            share += records_sent_in(of_the_machine + sim::Duration{machine.longest_start},
-                                     machine.scenario, compared.figure.about);
+        if (*compared.highest == 0)
+            return {};
+        std::int64_t const share =
+            1 + *compared.highest / 100 +
+            records_sent_in(of_the_machine + sim::Duration{machine.longest_start}, machine.scenario,
+                            compared.figure.about);
         return {share, share};
     }
     case Is::time:
@@ -101,6 +104,9 @@ bool is_outside(ComparedFigure const& compared, Machine const& machine)
         return false;
     if (!compared.lowest)
         return true;
+    // No tolerance covers the difference between a violation and none.
+    if (compared.figure.about == about_violations && compared.figure.value == 0)
+        return *compared.lowest != 0;
     Slack const slack = slack_of(compared, machine);
     // The next seed would often lie a little beyond those before it: of twenty, one in ten times.
     std::int64_t const chance = (*compared.highest - *compared.lowest) / 4;
@@ -108,12 +114,13 @@ bool is_outside(ComparedFigure const& compared, Machine const& machine)
            compared.figure.value > *compared.highest + chance + slack.above;
 }
 
-// A law that was not violated has no figure: that is 0, not nothing.
+// A law that was not violated has no figure: that is 0, provided that it was checked.
 void fill_in_violation(ComparedFigure& compared, std::size_t seeds)
 {
     if (!compared.is_real)
         compared.figure.value = 0;
-    compared.is_real = true;
+    compared.judged = compared.is_real || is_judged_for_real(compared.figure.name);
+    compared.is_real = compared.judged;
     compared.simulated = compared.simulated.value_or(0);
     compared.highest = compared.highest.value_or(0);
     if (compared.seeds < seeds)

@@ -23,6 +23,7 @@ struct ComparedFigure {
     std::size_t seeds{0};                   // How many have it.
     std::optional<std::int64_t> lowest;     // Of these; nothing: there are none.
     std::optional<std::int64_t> highest;
+    bool judged{true};    // False for an invariant that real runs cannot check.
     bool outside{false};  // The real one is further from them than chance and the machine explain.
 };
 

@@ -18,9 +18,12 @@ void ControllerGaps::look(sim::Instant now, std::optional<std::string> const& co
 sim::Duration ControllerGaps::all(sim::Instant end, Ready const& ready) const
 {
     sim::Duration sum{};
-    for (Gap const& gap : gaps_) {
+    for (std::size_t i = 0; i < gaps_.size(); ++i) {
+        Gap const& gap = gaps_[i];
         sim::Instant to = gap.to.value_or(end);
-        if (auto const decides = ready(gap.next, gap.from); gap.to && decides)
+        // A controller that resumes does not load again: a later load ends a later gap.
+        sim::Instant const next = i + 1 < gaps_.size() ? gaps_[i + 1].from : sim::Instant::never();
+        if (auto const decides = ready(gap.next, gap.from); gap.to && decides && *decides <= next)
             to = std::max(to, std::min(*decides, end));
         sum = sum + (to - gap.from);
     }

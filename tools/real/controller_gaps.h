@@ -12,7 +12,7 @@ namespace odradek::cli {
 
 class ControllerGaps {
 public:
-    // Its process, if it runs; nothing before the first one counts.
+    // Its process, unless it is dead, paused or starting; nothing before the first one counts.
     void look(sim::Instant now, std::optional<std::string> const& controller);
     // A broker that ZooKeeper has made the controller decides once it has read everything:
     // `ready` says when it was ready first, from a moment on; nothing: it does at once.

@@ -52,6 +52,7 @@ Json figures_json(Sides const& sides)
             {"highest", number_or_null(compared.highest)},
             {"seeds", compared.seeds},
             {"real", compared.is_real ? Json(compared.figure.value) : Json(nullptr)},
+            {"judged", compared.judged},
             {"outside", compared.outside},
         });
     return list;

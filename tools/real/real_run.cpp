@@ -152,6 +152,7 @@ private:
         healed_ = clock_.now();
         happened("the end of the scenario's duration: all is healed");
         stage_->heal(healed_);
+        without_leader_.heal();
         settling_ = true;
         sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
         sim::Instant deadline = healed_ + scenario_->run.settle;
@@ -230,7 +231,7 @@ private:
             journal_.look(now());
             without_leader_.look(now(), tail_.image(), [this](kafka::BrokerId broker) {
                 auto const node = cast_.roster().broker_node(broker);
-                return node && servers_.is_running(cast_.name(*node));
+                return node && servers_.is_serving(cast_.name(*node));
             });
         });
         for (nlohmann::json const& fact : processes_->heard())
@@ -247,11 +248,16 @@ private:
                 traffic_.see(now(), fact, cast_.roster().plans()[*client].workload);
         }
         stage_->go_on(now());
-        auto const controller = cast_.controller(tail_.active_controller());
-        controller_gaps_.look(now(), controller && servers_.is_running(cast_.name(*controller))
-                                         ? std::optional(cast_.name(*controller))
-                                         : std::nullopt);
+        controller_gaps_.look(now(), serving_controller());
         look_for_the_dead();
+    }
+
+    std::optional<std::string> serving_controller()
+    {
+        auto const node = cast_.controller(tail_.active_controller());
+        if (node && servers_.is_serving(cast_.name(*node)))
+            return cast_.name(*node);
+        return std::nullopt;
     }
 
     // A client whose configuration Kafka does not take has tried nothing.

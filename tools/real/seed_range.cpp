@@ -9,7 +9,6 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/cluster/process.h"
-#include "tools/real/without_leader.h"
 #include "tools/run/jobs.h"
 #include "tools/terminal/signals.h"
 
@@ -70,22 +69,24 @@ static SimulatedRun simulate(std::shared_ptr<kafka::Scenario const> const& scena
     run.record.result.seed = seed;
     keep_failure(run.record, [&] {
         kafka::Cluster cluster(scenario, seed);
-        WithoutLeader without_leader;
         if (scenario->cluster.zookeeper && kafka::controllers_to_come(*scenario) > 0)
             cluster.listen([&](sim::StoryEvent const& event) {
                 see_migration(run.migration, cluster, event);
             });
         while (!cluster.over() && !interrupted) {
-            cluster.run_until(std::min(cluster.end(), cluster.now() + WithoutLeader::interval));
-            without_leader.look(cluster.now(), cluster.image(), [&](kafka::BrokerId broker) {
-                std::optional<kafka::NodeId> const node = cluster.broker_node(broker);
-                return node && cluster.engine().running(*node);
-            });
+            constexpr sim::Duration step{50'000'000};
+            cluster.run_until(std::min(cluster.end(), cluster.now() + step));
+            // Every topic gets a row, even one that has no outage or is deleted later.
+            for (kafka::TopicView const& topic : cluster.image().topics())
+                run.without_leader.try_emplace(topic.name() + "-0");
         }
         conclude(cluster, "Ctrl-C", run.record);
         if (interrupted)
             run.record.outcome = Outcome::interrupted;
-        run.without_leader = without_leader.times();
+        for (auto const& partition : run.record.result.availability.partitions)
+            run.without_leader[partition.name] = partition.outages.leaderless.longest;
+        std::erase_if(run.without_leader,
+                      [](auto const& entry) { return entry.first.starts_with("__"); });
     });
     return run;
 }

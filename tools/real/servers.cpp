@@ -105,6 +105,7 @@ struct Servers::Server {
     MetadataFrom metadata{MetadataFrom::log};
     std::optional<Child> process;
     AwaitedText ready;
+    bool paused{false};
 };
 
 Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::string const& folder,
@@ -252,6 +253,11 @@ bool Servers::is_ready(std::string const& server)
            one.ready.is_in(one.plan.log_file(), one.plan.serves(one.metadata));
 }
 
+bool Servers::is_serving(std::string const& server)
+{
+    return !find(server).paused && is_ready(server);
+}
+
 void Servers::crash(std::string const& server)
 {
     Server& one = find(server);
@@ -289,6 +295,7 @@ void Servers::start(std::string const& server, KafkaHome const* other)
           std::string(one.plan.is_zookeeper ? zookeeper_main : "kafka.Kafka"),
           one.plan.properties_file()})
         command.push_back(word);
+    one.paused = false;
     one.ready.begin_at_end_of(one.plan.log_file());
     relays_.let_back(server);
     one.process.emplace(Child::Plan{
@@ -313,12 +320,14 @@ void Servers::migrate(std::string const& server, MetadataFrom from)
 
 void Servers::pause(std::string const& server)
 {
+    find(server).paused = true;
     if (is_running(server))
         find(server).process->signal(SIGSTOP);
 }
 
 void Servers::resume(std::string const& server)
 {
+    find(server).paused = false;
     if (is_running(server))
         find(server).process->signal(SIGCONT);
 }

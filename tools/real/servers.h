@@ -44,6 +44,7 @@ public:
     // It runs, and its log says that it serves since it was started last: a broker is registered
     // and unfenced then.
     bool is_ready(std::string const& server);
+    bool is_serving(std::string const& server);  // Ready, and not paused.
 
     void crash(std::string const& server);      // SIGKILL; returns when it is gone.
     void shut_down(std::string const& server);  // SIGTERM; returns at once.

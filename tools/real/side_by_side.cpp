@@ -83,10 +83,11 @@ std::string table(std::vector<ComparedFigure> const& figures, std::string const&
         if (figure.about != about)
             text += fmt::format("  {}\n", sim::one_line(figure.about));
         about = figure.about;
+        char const* const missing = compared.judged ? "-" : "not judged";
         std::string const line = fmt::format(
             fmt::runtime(row), "  " + figure.name,
             compared.simulated ? value_text(figure.is, *compared.simulated) : "-",
-            range_text(compared), compared.is_real ? value_text(figure.is, figure.value) : "-");
+            range_text(compared), compared.is_real ? value_text(figure.is, figure.value) : missing);
         text += "  " + (compared.outside ? paint.warning(line + "  *") : line) + "\n";
     }
     return text + "\n";
