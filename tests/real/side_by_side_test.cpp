@@ -12,6 +12,7 @@
 #include "model/scenario/reader.h"
 #include "tools/real/compared_figures.h"
 #include "tools/real/real_json.h"
+#include "tools/real/wellness.h"
 #include "tools/real/without_leader.h"
 #include "tools/run/load.h"
 
@@ -271,6 +272,20 @@ TEST_CASE("the real time without a leader is the longest outage between start-up
         outages.sample({++now * second}, "orders-0", state != '.');
     }
     CHECK(outages.times().at("orders-0").ns == 3 * second);
+}
+
+TEST_CASE("a real run that does not recover is inconclusive, unless it is violated")
+{
+    Sides sides = sides_of_a_shop();
+    cli::mark_not_recovered(sides.real.record, "broker-1 is not back");
+    CHECK(cli::code_of(sides) == cli::ExitCode::inconclusive);
+    CHECK(cli::sides_json(sides).find("broker-1 is not back") != std::string::npos);
+
+    sides = sides_of_a_shop();
+    lose(sides.real.record, 1);
+    sides.real.record.result.verdict = kafka::RunResult::Verdict::violated;
+    cli::mark_not_recovered(sides.real.record, "broker-1 is not back");
+    CHECK(cli::code_of(sides) == cli::ExitCode::violated);
 }
 
 }  // namespace odradek::tests::side_by_side_test

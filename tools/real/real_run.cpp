@@ -156,19 +156,34 @@ private:
         settling_ = true;
         sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
         sim::Instant deadline = healed_ + scenario_->run.settle;
-        std::string amiss;
         while (!interrupted_flag() && clock_.now() < std::min(deadline, latest)) {
             look(sim::Instant::never());
-            amiss = what_is_amiss(tail_.image(), scenario_->cluster);
             if (!processes_->all_serve())
                 deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
             else if (traffic_.moves(clock_.now()))
                 deadline = std::max(deadline, clock_.now() + 2_s);
-            else if (amiss.empty() && rests())
+            else if (recovery_problem().empty() && rests())
                 break;
         }
-        if (!amiss.empty())
-            happened(amiss + " when the run ended");
+        unrecovered_ = recovery_problem();
+        if (!unrecovered_.empty())
+            happened(unrecovered_ + " when the run ended");
+    }
+
+    // Empty if the cluster is healthy. The metadata alone cannot tell: without a controller they
+    // stay as they were.
+    std::string recovery_problem()
+    {
+        for (kafka::NodeId const server : cast_.roster().servers()) {
+            std::string const& name = cast_.name(server);
+            if (stage_->gave_up(server))
+                return name + " has stopped by itself";
+            if (servers_.is_running(name) && !servers_.is_ready(name))
+                return name + " has not finished starting";
+        }
+        if (!serving_controller())
+            return "there is no active controller";
+        return what_is_amiss(tail_.image(), scenario_->cluster);
     }
 
     bool rests()
@@ -308,6 +323,8 @@ private:
             std::vector<kafka::Notice> const of_steps = stage_->notices();
             notices_.insert(notices_.end(), of_steps.begin(), of_steps.end());
             add_notices(judged.record, std::move(notices_), scenario_->expect);
+            if (!unrecovered_.empty())
+                mark_not_recovered(judged.record, unrecovered_);
         }
         if (!out.empty())
             leave_folder(out, judged, disks);
@@ -373,6 +390,7 @@ private:
     std::vector<kafka::Notice> notices_;
     std::set<kafka::NodeId> dead_;
     sim::Instant healed_;
+    std::string unrecovered_;  // The recovery_problem() at the end.
     bool begun_{false};
     bool settling_{false};
     RealRun run_;

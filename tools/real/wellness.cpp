@@ -28,6 +28,18 @@ std::string what_is_amiss(kafka::MetadataImage const& image, kafka::ClusterSpec 
     return amiss;
 }
 
+void mark_not_recovered(RunRecord& record, std::string const& problem)
+{
+    kafka::RunResult& result = record.result;
+    std::string const what = "the cluster did not recover after the faults were healed: " + problem;
+    result.notices.push_back({"not-recovered", "", what, true});
+    if (result.verdict != kafka::RunResult::Verdict::held)
+        return;
+    result.verdict = kafka::RunResult::Verdict::inconclusive;
+    result.inconclusive_because = what;
+    record.outcome = Outcome::inconclusive;
+}
+
 Traffic::Traffic(kafka::Scenario const& scenario)
     : anybody_reads_(std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
                                  [](kafka::Workload const& workload) {

@@ -11,11 +11,16 @@
 #include "model/observations/any.h"
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
+#include "tools/run/one_run.h"
 
 namespace odradek::cli {
 
 // Of the brokers and their partitions: "broker-2 is not in sync with orders-0"; empty: all is well.
 std::string what_is_amiss(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster);
+
+// Records that the cluster still had this problem at the end. Such a run is never ok: without an
+// unexpected violation it is inconclusive, because a slow machine may be the cause.
+void mark_not_recovered(RunRecord& record, std::string const& problem);
 
 // Whether records are still on their way: from producers, or to consumers.
 class Traffic {
