@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/temporary_directory.h"
+#include "tools/real/client_program.h"
 #include "tools/text/user_error.h"
 #include "tools/text/whole_file.h"
 
@@ -54,6 +55,12 @@ std::string kafka_of(test::TemporaryDirectory const& folder, std::string const& 
     for (std::string const& jar : jars)
         write_file(home + "/libs/" + jar + release + ".jar", "");
     return home;
+}
+
+void write_script(std::string const& path, std::string const& body)
+{
+    write_file(path, "#!/bin/sh\n" + body + "\n");
+    std::filesystem::permissions(path, std::filesystem::perms::owner_all);
 }
 
 std::string complaint(std::string const& given)
@@ -117,6 +124,36 @@ TEST_CASE("a release that nobody has fetched takes Maven")
     Variable const cache("XDG_CACHE_HOME", folder.path());
     Variable const path("PATH", folder.path());
     CHECK(complaint("4.4.0") == "Kafka 4.4.0 is not here, and there is no Maven to fetch it");
+}
+
+TEST_CASE("an unpublished release is reported alike whether or not Maven has cached the miss")
+{
+    test::TemporaryDirectory const folder;
+    Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
+    Variable const kafka("KAFKA_HOME", "");
+    Variable const cache("XDG_CACHE_HOME", folder.path());
+    Variable const path("PATH", folder.path());
+    auto const reported = [&](std::string const& error) {
+        write_script(folder / "mvn", "echo '[ERROR] " + error + "'; exit 1");
+        return complaint("4.4.9");
+    };
+    std::string const jar = "org.apache.kafka:kafka_2.13:jar:4.4.9";
+    for (std::string const& error :
+         {"Could not find artifact " + jar, "Failure to find " + jar + " in central was cached",
+          "Failed to execute goal\n[ERROR] " + jar + " was not found in central during a previous attempt"})
+        CHECK(reported(error) == "there is no release 4.4.9 of Kafka");
+    CHECK(reported(jar + " failed to transfer from central during a previous attempt").starts_with("Maven could not fetch"));
+}
+
+TEST_CASE("a newer JDK compiles the cached clients for Java 17")
+{
+    test::TemporaryDirectory const folder;
+    std::string const jdk = java_of(folder, "21.0.2");
+    Variable const java("JAVA_HOME", jdk);
+    Variable const cache("XDG_CACHE_HOME", folder.path());
+    write_script(jdk + "/bin/javac", "echo \"$@\" >classes/arguments");
+    std::string const classes = client_program(find_kafka(kafka_of(folder, "4.4.0")));
+    CHECK(read_file(classes + "/arguments").starts_with("--release=17 "));
 }
 
 }  // namespace odradek::tests::kafka_home_test

@@ -19,6 +19,9 @@ namespace {
 
 using namespace sim::literals;
 
+// The oldest Java that real runs accept: cached classes must load after a change of JDK.
+constexpr char const* class_file_release = "--release=17";
+
 // Other sources and another Kafka make other classes.
 std::string folder_of_classes(KafkaHome const& home)
 {
@@ -27,6 +30,7 @@ std::string folder_of_classes(KafkaHome const& home)
         for (char const c : text)
             hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
     };
+    add(class_file_release);
     add(home.class_path);
     for (JavaFile const& file : client_sources()) {
         add(file.name);
@@ -41,7 +45,8 @@ void compile(KafkaHome const& home, std::string const& folder)
     if (access(javac.c_str(), X_OK) != 0)
         throw UserError{ExitCode::io, javac, "Kafka's clients cannot be compiled without it",
                         "install a JDK: `default-jdk-headless` on Debian and Ubuntu"};
-    std::vector<std::string> command{javac, "-cp", home.class_path, "-d", "classes"};
+    std::vector<std::string> command{javac, class_file_release, "-cp", home.class_path,
+                                     "-d",  "classes"};
     for (JavaFile const& file : client_sources()) {
         write_file(fmt::format("{}/{}", folder, file.name), std::string(file.text));
         command.emplace_back(file.name);

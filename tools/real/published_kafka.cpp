@@ -45,19 +45,28 @@ std::string project_of(std::string const& release)
            needs("org.slf4j", "slf4j-simple", "1.7.36") + "</dependencies>\n</project>\n";
 }
 
+// Maven words a missing artifact in three ways: the first time, and from its cache before and since
+// version 3.8.
+bool is_unpublished(std::string const& release, std::string const& log)
+{
+    auto const says = [&](std::string const& text) { return log.find(text) != std::string::npos; };
+    return says("Could not find artifact org.apache.kafka:") ||
+           says("Failure to find org.apache.kafka:") || says(":" + release + " was not found in ");
+}
+
 UserError not_fetched(std::string const& release, std::string const& log)
 {
+    if (is_unpublished(release, log))
+        return {ExitCode::usage,
+                {},
+                fmt::format("there is no release {} of Kafka", release),
+                "such as 4.4.0, or a folder with Kafka in it"};
     std::istringstream lines(log);
     constexpr std::string_view mark = "[ERROR] ";
     for (std::string line; std::getline(lines, line);) {
         std::size_t const at = line.find(mark);
         if (at == std::string::npos)
             continue;
-        if (line.find("Could not find artifact org.apache.kafka:") != std::string::npos)
-            return {ExitCode::usage,
-                    {},
-                    fmt::format("there is no release {} of Kafka", release),
-                    "such as 4.4.0, or a folder with Kafka in it"};
         return {ExitCode::io,
                 {},
                 fmt::format("Maven could not fetch Kafka {}: {}", release,
@@ -80,7 +89,8 @@ void fetch(std::string const& release, std::string const& folder)
     std::filesystem::remove_all(work);  // Of a fetcher that was killed.
     std::filesystem::create_directories(work);
     write_file(work + "/pom.xml", project_of(release));
-    Child maven({.command = {"mvn", "-B", "-q", "dependency:copy-dependencies",
+    // -U: a cached failure must not hide a release that has been published since.
+    Child maven({.command = {"mvn", "-B", "-q", "-U", "dependency:copy-dependencies",
                              "-DoutputDirectory=" + work + "/libs"},
                  .log = work + "/maven.log",
                  .folder = work});
