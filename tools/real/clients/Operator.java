@@ -1,6 +1,7 @@
 package odradek;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
 // Who asks the cluster for what a scenario's steps want: one thing after the other, each until it
@@ -21,6 +23,8 @@ final class Operator {
     private static final long PATIENCE_MS = 500;
     private static final int REQUEST_TIMEOUT_MS = 10_000;
     private static final int API_TIMEOUT_MS = 60_000;
+    private static final long RETRY_BACKOFF_MS = 100;
+    private static final long RETRY_BACKOFF_MAX_MS = 1_000;
     // What says that it is done already, when an attempt of ours went without an answer.
     private static final Map<String, Errors> DONE =
         Map.of("create-topic", Errors.TOPIC_ALREADY_EXISTS, "delete-topic",
@@ -33,6 +37,9 @@ final class Operator {
     }
 
     private record Attempt(Fact answer, Errors error) {}
+
+    // `inDoubt`: a request without a response may have been carried out.
+    private record Round(Attempt last, boolean inDoubt) {}
 
     private final List<Admin> admins = new ArrayList<>();
     private final ExecutorService turns = Executors.newSingleThreadExecutor(Operator::thread);
@@ -67,7 +74,40 @@ final class Operator {
             .execute(() -> Output.say(perform(step, order)));
     }
 
+    // Retries on the same errors as the simulated operator (model/client/admin.cpp). Kafka's Admin
+    // does so for most requests, but not for all: electLeaders gives up on NOT_CONTROLLER.
     private Fact perform(Step step, JsonNode order) {
+        long deadline = System.nanoTime() + API_TIMEOUT_MS * 1_000_000L;
+        boolean inDoubt = false;
+        try {
+            for (long wait = RETRY_BACKOFF_MS;; wait = Math.min(2 * wait, RETRY_BACKOFF_MAX_MS)) {
+                Round round = round(step, order, inDoubt);
+                if (!isRetriable(order, round.last().error()) || System.nanoTime() - deadline >= 0)
+                    return round.last().answer();
+                inDoubt = round.inDoubt();
+                closeAdmins();
+                Thread.sleep(wait);
+            }
+        } catch (InterruptedException over) {
+            return answerTo(order).with("error", Errors.REQUEST_TIMED_OUT.name());
+        }
+    }
+
+    private static boolean isRetriable(JsonNode order, Errors error) {
+        return error == Errors.NOT_CONTROLLER || error == Errors.NOT_LEADER_OR_FOLLOWER ||
+               (order.get("do").asText().equals("create-topic") &&
+                error.exception() instanceof RetriableException);
+    }
+
+    // They would go on asking the former controller; new ones fetch the metadata first.
+    private void closeAdmins() {
+        synchronized (admins) {
+            admins.forEach(admin -> admin.close(Duration.ofMillis(1)));
+            admins.clear();
+        }
+    }
+
+    private Round round(Step step, JsonNode order, boolean inDoubt) throws InterruptedException {
         BlockingQueue<Attempt> answers = new LinkedBlockingQueue<>();
         long begun = Clock.now();
         int asked = 0;
@@ -78,24 +118,19 @@ final class Operator {
                 attempts.execute(() -> answers.add(attempt(step, order, admin(number))));
                 ++open;
             }
-            try {
-                Attempt answer = asked < ADMINS ? answers.poll(PATIENCE_MS, TimeUnit.MILLISECONDS)
-                                                : answers.take();
-                if (answer == null)
-                    continue;
-                --open;
-                boolean again = asked > 1 ||
-                                Clock.now() - begun > REQUEST_TIMEOUT_MS * 1_000_000L;
-                if (again && answer.error() == DONE.get(order.get("do").asText()))
-                    return answerTo(order);
-                last = answer;
-                if (answer.error() == Errors.NONE || answer.error() != Errors.REQUEST_TIMED_OUT)
-                    break;
-            } catch (InterruptedException over) {
+            Attempt answer = asked < ADMINS ? answers.poll(PATIENCE_MS, TimeUnit.MILLISECONDS)
+                                            : answers.take();
+            if (answer == null)
+                continue;
+            --open;
+            inDoubt |= asked > 1 || Clock.now() - begun > REQUEST_TIMEOUT_MS * 1_000_000L;
+            if (inDoubt && answer.error() == DONE.get(order.get("do").asText()))
+                return new Round(new Attempt(answerTo(order), Errors.NONE), true);
+            last = answer;
+            if (answer.error() != Errors.REQUEST_TIMED_OUT)
                 break;
-            }
         }
-        return last == null ? answerTo(order) : last.answer();
+        return new Round(last, inDoubt);
     }
 
     private static Fact answerTo(JsonNode order) {
