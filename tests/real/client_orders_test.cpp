@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/reader.h"
+#include "tools/real/quota_identities.h"
 
 namespace odradek::tests::client_orders_test {
 
@@ -143,6 +144,22 @@ TEST_CASE("what Java's consumer cannot commit is named before a real run begins"
     CHECK(found.front().what.starts_with("billing commits its last record by the clock"));
     CHECK(found.front().where.pointer == "/workloads/billing");
     CHECK(not_for_real_clients(scenario_with(group + R"("sync"}})")).empty());
+}
+
+TEST_CASE("clients get their scenario's id and user only if it sets a quota")
+{
+    std::string const workloads = R"({"shop": {"type": "producer", "topic": "orders", "count": 2,
+        "user": "alice", "config": {"client.id": "bulk"}}})";
+    CHECK(quota_client_ids(scenario_with(workloads)).empty());
+    CHECK(sasl_users(scenario_with(workloads)).empty());
+    kafka::Scenario const scenario = scenario_with(workloads, R"([{"at": "1s", "do": "config",
+        "with": {"user": "alice", "clientId": "<default>", "set": {"producer_byte_rate": 9}}}])");
+    CHECK(quota_client_ids(scenario).at("shop[1]").produce == "bulk");
+    CHECK(sasl_users(scenario) == std::set<std::string>{"ANONYMOUS", "alice"});
+    CHECK(start_order(scenario, scenario.workloads.front(), 0)["user"] == "alice");
+    json const order = admin_order(scenario.timeline.front().action).value();
+    CHECK(order["quota"] == json{{"user", "alice"}, {"client-id", "<default>"}});
+    CHECK(order["set"] == json{{"producer_byte_rate", "9"}});
 }
 
 }  // namespace odradek::tests::client_orders_test

@@ -140,9 +140,11 @@ TEST_CASE("an unpublished release is reported alike whether or not Maven has cac
     std::string const jar = "org.apache.kafka:kafka_2.13:jar:4.4.9";
     for (std::string const& error :
          {"Could not find artifact " + jar, "Failure to find " + jar + " in central was cached",
-          "Failed to execute goal\n[ERROR] " + jar + " was not found in central during a previous attempt"})
+          "Failed to execute goal\n[ERROR] " + jar +
+              " was not found in central during a previous attempt"})
         CHECK(reported(error) == "there is no release 4.4.9 of Kafka");
-    CHECK(reported(jar + " failed to transfer from central during a previous attempt").starts_with("Maven could not fetch"));
+    CHECK(reported(jar + " failed to transfer from central during a previous attempt")
+              .starts_with("Maven could not fetch"));
 }
 
 TEST_CASE("a newer JDK compiles the cached clients for Java 17")

@@ -85,4 +85,16 @@ TEST_CASE("what is not judged of a real run is said, so that its verdict is not 
 {"metric": "produce.records.failed", "total": {"max": 0}}]})") == "");
 }
 
+TEST_CASE("quotas run for real, unless a user's name cannot be a login")
+{
+    auto const refusals_for = [](std::string const& user) {
+        return refusals_of(
+            R"("quotas": [{"user": "<default>", "config": {"producer_byte_rate": 9}}],
+"workloads": {"shop": {"type": "producer", "topic": "orders", "user": ")" +
+            user + "\"}}");
+    };
+    CHECK(refusals_for("CN=shop, O=x") == "");
+    CHECK(refusals_for("a\\\"b").find("/workloads/shop/user") != std::string::npos);
+}
+
 }  // namespace odradek::tests::refused_test

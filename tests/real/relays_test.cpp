@@ -177,4 +177,37 @@ TEST_CASE("no child inherits a relay's connections")
         CHECK((fcntl(socket->file(), F_GETFD) & FD_CLOEXEC) != 0);
 }
 
+TEST_CASE("a server sees the scenario's client id, while faults still hit a single client")
+{
+    Cluster cluster;
+    cluster.relays.rewrite_client_ids({{"shop[0]", {"backfill", "backfill"}}});
+    RelaySocket const caller = Cluster::call(cluster.to_1, "shop[0]");
+    RelaySocket const server = cluster.broker_1.next_caller();
+    std::string const expected = request_of("backfill", "hello");
+    CHECK(hear(server, expected.size()) == expected);
+    cluster.relays.set("shop[0]", "broker-1", {.held = true});
+    caller.write(request_of("shop[0]", "hello"));
+    let_pass(cluster.connect_to_1("audit[0]"));
+    CHECK(is_silent(server));
+    cluster.relays.set("shop[0]", "broker-1", {});
+    CHECK(hear(server, expected.size()) == expected);
+}
+
+TEST_CASE("client ids are rewritten by request type, however the stream is split")
+{
+    auto const stream = [](std::string_view producer, std::string_view other) {
+        std::string produce = request_of(producer, std::string(300, 'x'));
+        produce[5] = 0;  // The API key.
+        return request_of(other, "") + produce + request_of(other, "fetch");
+    };
+    std::string const sent = stream("shop[0]", "shop[0]");
+    for (std::size_t size = 1; size <= sent.size(); ++size) {
+        ClientIdRewriter rewriter({"p", "a-longer-id"});
+        std::string received;
+        for (std::size_t at = 0; at < sent.size(); at += size)
+            received += rewriter.rewrite(sent.substr(at, size));
+        REQUIRE(received == stream("p", "a-longer-id"));
+    }
+}
+
 }  // namespace odradek::tests::relays_test

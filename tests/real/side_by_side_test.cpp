@@ -254,7 +254,8 @@ TEST_CASE("a paused leader is absent for as long in the comparison as in the run
         "run": {"kafka": "4.4", "duration": "15s", "settle": "1s"},
         "cluster": {"brokers": {"count": 1}}, "topics": {"orders": {}}, "timeline": [
         {"at": "5s", "do": "pause", "target": "broker:1", "for": "3s"},
-        {"at": "10s", "do": "pause", "target": "broker:1", "for": "2s"}]})", "t.json");
+        {"at": "10s", "do": "pause", "target": "broker:1", "for": "2s"}]})",
+                                           "t.json");
     REQUIRE(!read.has_errors());
     auto const scenario = std::make_shared<kafka::Scenario const>(read.variants.front());
     SimulatedRun const run = cli::simulate_seeds(scenario, 1, 1, [](std::size_t) {}).front();

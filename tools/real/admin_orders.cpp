@@ -106,6 +106,10 @@ json create_order(kafka::Topic const& topic)
 json config_order(kafka::ConfigDetails const& details)
 {
     json order = order_by(kafka::Verb::config);
+    if (!details.user.empty())
+        order["quota"]["user"] = details.user;
+    if (!details.client_id.empty())
+        order["quota"]["client-id"] = details.client_id;
     if (!details.topic.empty())
         order["topic"] = details.topic;
     else if (!details.group.empty())

@@ -276,6 +276,7 @@ json start_order(kafka::Scenario const& scenario, kafka::Workload const& workloa
                  std::int32_t index)
 {
     json order = order_to(client_name(workload, index), "start");
+    order["user"] = workload.user;
     order["from"] = workload.start.ns;
     if (workload.stop)
         order["until"] = workload.stop->ns;

@@ -202,7 +202,18 @@ private:
         look(sim::Instant{});
     }
 
-    // The topics of the scenario and the configurations of its groups are there before time 0.
+    void configure(kafka::ConfigDetails const& details, std::string const& subject,
+                   sim::Duration timeout)
+    {
+        nlohmann::json const response = clients_->ask(config_order(details), timeout);
+        if (std::string const error = response.value("error", ""); !error.empty())
+            notices_.push_back({"step-refused", "",
+                                fmt::format("{} was refused: {} ({})", subject, error,
+                                            response.value("message", "")),
+                                true});
+    }
+
+    // The scenario's topics, group configurations and quotas are there before time 0.
     void make_topics()
     {
         constexpr sim::Duration patience = 60_s;
@@ -219,7 +230,14 @@ private:
             details.group = name;
             details.set = config;
             if (!config.empty())
-                clients_->ask(config_order(details), patience);
+                configure(details, "the configuration of group " + name, patience);
+        }
+        for (std::size_t i = 0; i < scenario_->quotas.size(); ++i) {
+            kafka::ConfigDetails details;
+            details.user = scenario_->quotas[i].user;
+            details.client_id = scenario_->quotas[i].client_id;
+            details.set = scenario_->quotas[i].config;
+            configure(details, fmt::format("the quota /quotas/{}", i), patience);
         }
         RealClock const since;
         while (!interrupted_flag() && since.now() - sim::Instant{} < patience &&

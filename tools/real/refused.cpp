@@ -9,6 +9,7 @@
 #include "model/scenario/json.h"
 #include "model/switches/switches.h"
 #include "tools/real/client_orders.h"
+#include "tools/real/quota_identities.h"
 #include "tools/real/real_metrics.h"
 
 namespace odradek::cli {
@@ -99,8 +100,12 @@ bool only_flushes_stand_still(kafka::Action const& action)
            *details == wanted;
 }
 
-// Their relays tell them apart by it.
-constexpr char const* no_quotas = "real clients have a client.id each, not that of a quota";
+// A user's name goes into a JAAS entry of server.properties.
+bool is_login_name(std::string const& user)
+{
+    return std::all_of(user.begin(), user.end(),
+                       [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
+}
 
 class Refusing {
 public:
@@ -132,8 +137,11 @@ public:
                        fmt::format("a real Kafka {} has its own rules",
                                    to_string(scenario_.run.kafka)),
                        "leave it out, or run a release that has this one");
-        if (!scenario_.quotas.empty())
-            refuse("/quotas", no_quotas, "leave them out");
+        for (kafka::Workload const& workload : scenario_.workloads)
+            if (!is_login_name(workload.user) && !sasl_users(scenario_).empty())
+                refuse(workload.source.pointer + "/user",
+                       "a real client cannot log in by this name",
+                       "use printable ASCII without double quotes and backslashes");
         if (scenario_.storage.by_default.capacity_bytes)
             refuse("/storage/default/capacity", "the disk is this machine's", "");
         for (NotForRealClients const& one : not_for_real_clients(scenario_))
@@ -157,9 +165,6 @@ private:
                        fmt::format("{} cannot be done for real: {}", to_string(action.verb),
                                    refused.why),
                        refused.instead);
-        auto const* const config = std::get_if<kafka::ConfigDetails>(&action.with);
-        if (config != nullptr && !(config->user.empty() && config->client_id.empty()))
-            refuse(pointer + "/with", no_quotas, "leave it out");
         if (scenario_.cluster.zookeeper && parts_ensemble(action))
             refuse(pointer + "/do", "the network between real servers of ZooKeeper is not cut",
                    "brokers and controllers can be cut off from them, and pause makes one stand "

@@ -5,8 +5,6 @@
 
 namespace odradek::cli {
 
-namespace {
-
 std::uint32_t big_endian(std::string_view bytes)
 {
     std::uint32_t number = 0;
@@ -14,6 +12,8 @@ std::uint32_t big_endian(std::string_view bytes)
         number = number << 8 | static_cast<unsigned char>(byte);
     return number;
 }
+
+namespace {
 
 // All of `text`; signs and what else is no digit make it none.
 std::optional<std::int32_t> node_number(std::string_view text)

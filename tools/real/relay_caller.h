@@ -8,6 +8,9 @@
 
 namespace odradek::cli {
 
+// An unsigned number of up to four bytes in a request header.
+std::uint32_t big_endian(std::string_view bytes);
+
 // The client id in the header of the request that `bytes` begin with; nothing: not all of it is
 // there yet. One that is no request of Kafka's has none: "".
 std::optional<std::string> client_id_of(std::string_view bytes);

@@ -119,6 +119,11 @@ void RelayConnection::hand_on(End from, std::string_view bytes, sim::Instant now
 {
     RelayLane& lane = lane_from(from);
     Side& to = side(opposite(from));
+    std::string rewritten;
+    if (rewriter_ && from == End::caller) {
+        rewritten = rewriter_->rewrite(bytes);
+        bytes = rewritten;
+    }
     if (bytes.empty())
         return;
     // As a rule nothing is in the way.

@@ -15,6 +15,7 @@
 
 #include "sim/chance.h"
 #include "sim/time.h"
+#include "tools/real/client_id_rewriter.h"
 #include "tools/real/relay_lane.h"
 #include "tools/real/relay_path.h"
 #include "tools/real/relay_socket.h"
@@ -34,6 +35,8 @@ public:
     // What the caller has said before anybody knew who it is.
     std::string const& first_words() const { return first_words_; }
     bool has_caller() const { return lanes_.has_value(); }
+    // Before calls().
+    void rewrite_client_id(QuotaClientIds const& ids) { rewriter_.emplace(ids); }
     void calls(std::string caller, RelayPath& to_server, RelayPath& to_caller, sim::Chance& chance,
                sim::Instant now);
 
@@ -82,6 +85,7 @@ private:
     std::uint16_t behind_;
     std::string caller_name_;
     std::string first_words_;
+    std::optional<ClientIdRewriter> rewriter_;
     std::optional<Lanes> lanes_;
     RelayPath* to_server_{nullptr};
     RelayPath* to_caller_{nullptr};

@@ -72,6 +72,7 @@ struct Relays::Running {
     std::map<std::pair<std::string, std::string>, RelayPath> paths;
     std::map<std::int32_t, std::string> servers;  // By node.id.
     std::set<std::string> dead;
+    std::map<std::string, QuotaClientIds> client_ids;
     sim::Chance chance{0};
     std::vector<char> room = std::vector<char>(read_at_once);
     std::uint64_t next_name{0};
@@ -186,6 +187,8 @@ void Relays::Running::ask_who_calls(Connection& from, sim::Instant now)
         connection.reset();
         return;
     }
+    if (auto const ids = client_ids.find(caller); ids != client_ids.end())
+        connection.rewrite_client_id(ids->second);
     RelayPath& to_server = path(caller, connection.server());
     RelayPath& to_caller = path(connection.server(), caller);
     connection.calls(std::move(caller), to_server, to_caller, chance, now);
@@ -266,6 +269,11 @@ void Relays::set(std::map<std::pair<std::string, std::string>, Way> const& pairs
             running_->path(pair.first, pair.second).set(way);
         running_->look_at_all();
     });
+}
+
+void Relays::rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids)
+{
+    running_->order([&] { running_->client_ids = ids; });
 }
 
 void Relays::hang_up(std::string const& process)

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "model/scenario/terms.h"
+#include "tools/real/client_id_rewriter.h"
 
 namespace odradek::cli {
 
@@ -49,6 +50,9 @@ public:
     {
         set({{{from, to}, way}});
     }
+
+    // Servers see these client ids on later connections; by client name.
+    void rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids);
 
     // The process was killed: its connections end, none of its begins, and nothing is heard of it.
     void hang_up(std::string const& process);

@@ -7,6 +7,7 @@
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/config/keys.h"
 #include "model/config/server_config.h"
+#include "tools/real/quota_identities.h"
 
 namespace odradek::cli {
 
@@ -68,6 +69,22 @@ std::string endpoints(std::uint16_t broker, std::uint16_t controller)
     return fmt::format("{}", fmt::join(list, ","));
 }
 
+// Servers keep using the plain listener: their SASL handshake has no client id, so a relay could
+// not identify them. The login only names the user; clients/Main.java has the same password.
+void add_sasl_listener(kafka::ConfigMap& config, PlannedServer const& server, Doors const& doors)
+{
+    config["listeners"] += fmt::format(",SASL_PLAINTEXT://127.0.0.1:{}", doors.sasl);
+    config["advertised.listeners"] +=
+        fmt::format(",SASL_PLAINTEXT://127.0.0.1:{}", doors.before_sasl);
+    if (auto const map = config.find("listener.security.protocol.map"); map != config.end())
+        map->second += ",SASL_PLAINTEXT:SASL_PLAINTEXT";
+    config["sasl.enabled.mechanisms"] = "PLAIN";
+    std::string logins = "org.apache.kafka.common.security.plain.PlainLoginModule required";
+    for (std::string const& user : server.sasl_users)
+        logins += fmt::format(R"( "user_{}"="odradek")", user);
+    config["listener.name.sasl_plaintext.plain.sasl.jaas.config"] = logins + ";";
+}
+
 }  // namespace
 
 std::string PlannedServer::serves(MetadataFrom from) const
@@ -108,6 +125,7 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
         PlannedServer& server = servers.emplace_back(plan_server(
             scenario, folder, fmt::format("broker-{}", id), id, cluster.config_of_broker(id)));
         server.is_broker = true;
+        server.sasl_users = sasl_users(scenario);
         server.is_controller = cluster.controllers.combined && i < controllers;
         server.votes = server.is_controller && i < voters;
         server.rack = cluster.rack_of_broker(id);
@@ -162,6 +180,8 @@ std::string server_properties(PlannedServer const& server, Doors const& doors,
         all["zookeeper.metadata.migration.enable"] = "true";
         all["inter.broker.listener.name"] = "PLAINTEXT";
     }
+    if (!server.sasl_users.empty())
+        add_sasl_listener(all, server, doors);
     if (!server.rack.empty())
         all["broker.rack"] = server.rack;
     std::string text;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,7 +33,8 @@ struct PlannedServer {
     std::vector<std::string> log_dirs;
     std::string metadata_log_dir;
     std::string rack;
-    kafka::ConfigMap config;  // The scenario's, with what it says of this node alone.
+    kafka::ConfigMap config;           // The scenario's, with what it says of this node alone.
+    std::set<std::string> sasl_users;  // If there are any, clients use a SASL listener.
 
     std::string properties_file() const { return folder + "/server.properties"; }
     std::string log_file() const { return folder + "/server.log"; }
@@ -52,6 +54,8 @@ struct Doors {
     std::uint16_t before_broker{0};
     std::uint16_t controller{0};
     std::uint16_t before_controller{0};
+    std::uint16_t sasl{0};
+    std::uint16_t before_sasl{0};
     std::string zookeeper{};  // The ensemble, as this server finds it: zookeeper.connect.
 };
 

@@ -22,6 +22,7 @@
 #include "tools/real/free_port.h"
 #include "tools/real/java.h"
 #include "tools/real/log_folders.h"
+#include "tools/real/quota_identities.h"
 #include "tools/real/real_clock.h"
 #include "tools/real/relays.h"
 #include "tools/real/server_files.h"
@@ -44,6 +45,10 @@ Doors open_doors(PlannedServer const& server, Relays& relays)
     if (server.is_broker) {
         doors.broker = free_port();
         doors.before_broker = relays.open(server.name, server.node_id, doors.broker);
+    }
+    if (!server.sasl_users.empty()) {
+        doors.sasl = free_port();
+        doors.before_sasl = relays.open(server.name, server.node_id, doors.sasl);
     }
     if (server.is_controller) {
         doors.controller = free_port();
@@ -112,6 +117,7 @@ Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::s
                  Relays& relays)
     : jvm_(small_jvm(folder)), relays_(relays)
 {
+    relays.rewrite_client_ids(quota_client_ids(scenario));
     std::vector<PlannedServer> const planned = planned_servers(scenario, folder);
     std::vector<EnsemblePorts> const ensemble = plan_ensemble(scenario, planned);
     std::vector<Doors> doors;
@@ -181,7 +187,10 @@ std::string Servers::bootstrap() const
 {
     std::vector<std::string> brokers;
     for (auto const& server : servers_)
-        if (server->plan.is_broker)
+        if (server->doors.sasl != 0)
+            brokers.push_back(
+                fmt::format("SASL_PLAINTEXT://127.0.0.1:{}", server->doors.before_sasl));
+        else if (server->plan.is_broker)
             brokers.push_back(fmt::format("127.0.0.1:{}", server->doors.before_broker));
     return fmt::format("{}", fmt::join(brokers, ","));
 }

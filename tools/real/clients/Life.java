@@ -79,7 +79,7 @@ abstract class Life {
     // Kafka's own keys as the scenario has them, and what makes this client this one.
     protected Map<String, Object> config(String field) {
         var config = new HashMap<String, Object>(Json.texts(order.path(field)));
-        config.put("bootstrap.servers", Main.bootstrap());
+        config.putAll(Main.connection(order.path("user").asText()));
         config.put("client.id", name);
         config.put("metric.reporters", "");
         return config;

@@ -21,8 +21,14 @@ public final class Main {
 
     private Main() {}
 
-    static String bootstrap() {
-        return bootstrap;
+    // The configuration with which a client reaches the brokers. It logs in if they ask for that.
+    static Map<String, Object> connection(String user) {
+        if (!bootstrap.startsWith("SASL_PLAINTEXT://"))
+            return Map.of("bootstrap.servers", bootstrap);
+        return Map.of("bootstrap.servers", bootstrap, "security.protocol", "SASL_PLAINTEXT",
+                      "sasl.mechanism", "PLAIN", "sasl.jaas.config",
+                      "org.apache.kafka.common.security.plain.PlainLoginModule required "
+                          + "username=\"" + user + "\" password=\"odradek\";");
     }
 
     static Life client(String name) {

@@ -3,6 +3,7 @@ package odradek;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -47,14 +48,15 @@ final class Operator {
 
     // Made when it is needed.
     private Admin admin(int number) {
+        var config = new HashMap<String, Object>(Main.connection("ANONYMOUS"));
+        config.putAll(Map.of("client.id", "admin", "metric.reporters", "", "retry.backoff.ms", 50,
+                             "request.timeout.ms", REQUEST_TIMEOUT_MS,
+                             "default.api.timeout.ms", API_TIMEOUT_MS,
+                             // While no broker can be reached it would try that without a pause.
+                             "metadata.recovery.strategy", "none"));
         synchronized (admins) {
             while (admins.size() <= number)
-                admins.add(Admin.create(Map.of(
-                    "bootstrap.servers", Main.bootstrap(), "client.id", "admin", "metric.reporters",
-                    "", "retry.backoff.ms", 50, "request.timeout.ms", REQUEST_TIMEOUT_MS,
-                    "default.api.timeout.ms", API_TIMEOUT_MS,
-                    // While no broker can be reached it would try that without a pause.
-                    "metadata.recovery.strategy", "none")));
+                admins.add(Admin.create(config));
             return admins.get(number);
         }
     }

@@ -29,6 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 // What a step of a timeline asks the cluster for, by its verb.
 final class Steps {
@@ -118,7 +120,23 @@ final class Steps {
         return all;
     }
 
+    private static void alterQuota(Admin admin, JsonNode order) throws Exception {
+        var entity = new HashMap<String, String>(Json.texts(order.get("quota")));
+        entity.replaceAll((type, name) -> name.equals("<default>") ? null : name);
+        var changes = new ArrayList<ClientQuotaAlteration.Op>();
+        Json.texts(order.path("set")).forEach(
+            (key, value) -> changes.add(new ClientQuotaAlteration.Op(key, Double.valueOf(value))));
+        for (JsonNode key : order.path("delete"))
+            changes.add(new ClientQuotaAlteration.Op(key.asText(), null));
+        var alteration = new ClientQuotaAlteration(new ClientQuotaEntity(entity), changes);
+        admin.alterClientQuotas(List.of(alteration)).all().get();
+    }
+
     private static void config(Admin admin, JsonNode order, Fact answer) throws Exception {
+        if (order.has("quota")) {
+            alterQuota(admin, order);
+            return;
+        }
         var resource =
             order.has("topic")
                 ? new ConfigResource(ConfigResource.Type.TOPIC, order.get("topic").asText())
