@@ -289,4 +289,24 @@ TEST_CASE("a real run that does not recover is inconclusive, unless it is violat
     CHECK(cli::code_of(sides) == cli::ExitCode::violated);
 }
 
+TEST_CASE("a producer is stalled until it gets an acknowledgement after healing, or is killed")
+{
+    auto const record = [](std::uint64_t number) {
+        kafka::BatchRef batch;
+        sim::own(batch).first_number = number;
+        return batch;
+    };
+    sim::Instant const healed{30 * second};
+    cli::Traffic traffic(kafka::Scenario{});
+    traffic.see({10 * second}, kafka::RecordsSent{7, {}, record(0)}, 0);
+    traffic.see({11 * second}, kafka::RecordsAcknowledged{7, {}, record(0)}, 0);
+    CHECK(!traffic.stalled_producer(healed, {}));
+    traffic.see({20 * second}, kafka::RecordsSent{7, {}, record(1)}, 0);
+    traffic.see({21 * second}, kafka::RecordsSent{7, {}, record(2)}, 0);
+    CHECK(traffic.stalled_producer(healed, {{sim::Instant{5 * second}, 7}}) == 7U);
+    CHECK(!traffic.stalled_producer(healed, {{sim::Instant{25 * second}, 7}}));
+    traffic.see({31 * second}, kafka::RecordsAcknowledged{7, {}, record(1)}, 0);
+    CHECK(!traffic.stalled_producer(healed, {}));
+}
+
 }  // namespace odradek::tests::side_by_side_test

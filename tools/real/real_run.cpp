@@ -15,6 +15,7 @@
 #include "tools/real/cluster_folder.h"
 #include "tools/real/cluster_on_disk.h"
 #include "tools/real/controller_gaps.h"
+#include "tools/real/journal_facts.h"
 #include "tools/real/judged.h"
 #include "tools/real/metadata_tail.h"
 #include "tools/real/migration_log.h"
@@ -183,7 +184,11 @@ private:
         }
         if (!serving_controller())
             return "there is no active controller";
-        return what_is_amiss(tail_.image(), scenario_->cluster);
+        if (std::string amiss = what_is_amiss(tail_.image(), scenario_->cluster); !amiss.empty())
+            return amiss;
+        if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().gone))
+            return journal_.names().client(*client) + " still gets no acknowledgement";
+        return {};
     }
 
     bool rests()

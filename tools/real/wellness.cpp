@@ -52,6 +52,7 @@ Traffic::Traffic(kafka::Scenario const& scenario)
 void Traffic::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload)
 {
     last_ = std::max(last_, at);
+    track_producers(at, fact);
     if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
         std::int64_t& end = written_[written->partition];
         if (written->base_offset != kafka::no_offset)
@@ -60,6 +61,38 @@ void Traffic::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t
         std::int64_t& end = read_[{workload, read->partition}];
         end = std::max(end, read->to.value);
     }
+}
+
+void Traffic::track_producers(sim::Instant at, kafka::Observation const& fact)
+{
+    auto const complete = [this](auto const& outcome) {
+        if (producers_[outcome.client].pending == outcome.batch->first_number)
+            producers_[outcome.client].pending.reset();
+    };
+    if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
+        producers_[sent->client].pending = sent->batch->first_number;
+        producers_[sent->client].sent_at = at;
+    } else if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+        complete(*written);
+        producers_[written->client].acknowledged_at = at;
+    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&fact))
+        complete(*failed);
+    else if (auto const* finished = get_if<kafka::ClientFinished>(&fact))
+        producers_.erase(finished->client);
+}
+
+std::optional<std::uint32_t> Traffic::stalled_producer(sim::Instant healed,
+                                                       Kills const& kills) const
+{
+    for (auto const& [client, producer] : producers_) {
+        bool stalled = producer.pending && producer.acknowledged_at < healed;
+        // A client's last facts may arrive a moment after it was killed.
+        for (auto const& [at, killed] : kills)
+            stalled = stalled && !(killed == client && at + a_moment >= producer.sent_at);
+        if (stalled)
+            return client;
+    }
+    return std::nullopt;
 }
 
 bool Traffic::rests(sim::Instant now) const

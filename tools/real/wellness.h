@@ -4,8 +4,10 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "model/metadata/image.h"
 #include "model/observations/any.h"
@@ -34,13 +36,25 @@ public:
     bool rests(sim::Instant now) const;
     // Something was written or read a moment ago.
     bool moves(sim::Instant now) const { return now - last_ < a_moment; }
+    // A producer that still waits for its last record, and has had no acknowledgement since the
+    // faults were healed. `kills`: when which client was killed.
+    using Kills = std::vector<std::pair<sim::Instant, std::uint32_t>>;
+    std::optional<std::uint32_t> stalled_producer(sim::Instant healed, Kills const& kills) const;
 
 private:
+    struct Producer {
+        std::optional<std::uint64_t> pending;  // The last record, until it has an outcome.
+        sim::Instant sent_at;
+        sim::Instant acknowledged_at;
+    };
+    void track_producers(sim::Instant at, kafka::Observation const& fact);
+
     // Longer than a consumer that is alive keeps silent between two polls.
     static constexpr sim::Duration a_moment{2'000'000'000};
 
     std::map<kafka::TopicPartition, std::int64_t> written_;  // Up to there, exclusive.
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> read_;  // By workload.
+    std::map<std::uint32_t, Producer> producers_;
     sim::Instant last_;
     bool anybody_reads_;
 };

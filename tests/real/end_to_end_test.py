@@ -1,0 +1,101 @@
+"""Parts of `--real` that only Kafka's own code can show. A full `tools/test real` runs this.
+
+    end_to_end_test.py PROGRAM [unittest's arguments]
+"""
+
+import json
+import os
+import pathlib
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+
+PROGRAM = "odradek"
+RELEASE = "4.4.0"
+CLIENTS = pathlib.Path(__file__).resolve().parents[2] / "tools" / "real" / "clients"
+# Prints how often the operator asks if the first two responses have an error.
+RETRIES = """package odradek;
+import com.fasterxml.jackson.databind.*;
+import org.apache.kafka.common.protocol.Errors;
+class Retries {
+    public static void main(String[] arguments) throws Exception {
+        var bootstrap = Main.class.getDeclaredField("bootstrap");
+        bootstrap.setAccessible(true);
+        bootstrap.set(null, arguments[0]);
+        var perform = Operator.class.getDeclaredMethod("perform", Operator.Step.class,
+                                                       JsonNode.class);
+        perform.setAccessible(true);
+        var order = new ObjectMapper().createObjectNode().put("do", "elect-leaders");
+        // The first one warms up: an Admin that starts slowly is joined by a second one.
+        for (Errors error : new Errors[] {Errors.NONE, Errors.NOT_CONTROLLER,
+                                          Errors.PREFERRED_LEADER_NOT_AVAILABLE}) {
+            var asked = new java.util.concurrent.atomic.AtomicInteger();
+            Operator.Step step = (admin, given, answer) -> {
+                if (asked.incrementAndGet() <= 2)
+                    error.maybeThrow();
+            };
+            perform.invoke(new Operator(), step, order);
+            System.out.println(error + " " + asked);
+        }
+    }
+}
+"""
+
+
+def run(**parts):
+    """The report of one broker with the topic t, and its real times in seconds."""
+    scenario = {"version": 1, "name": "t", "cluster": {"brokers": {"count": 1}},
+                "topics": {"t": {}}, **parts}
+    done = subprocess.run(
+        [PROGRAM, "run", "-", "--real", RELEASE, "--seeds", "2", "--format", "json"],
+        input=json.dumps(scenario), stdout=subprocess.PIPE, text=True, check=False)
+    report = json.loads(done.stdout)
+    return report, {(one["about"], one["name"]): one["real"] / 1e9
+                    for one in report["figures"] if one["unit"] == "ns"}
+
+
+class EndToEnd(unittest.TestCase):
+    def test_paused_servers_are_absent_and_a_broker_that_is_not_back_is_not_ok(self):
+        report, times = run(
+            run={"duration": "15s", "settle": "1s"}, cluster={"brokers": {"count": 2}},
+            topics={"t": {"assignment": {"0": [1]}}}, timeline=[
+                {"at": "2s", "do": "pause", "target": "broker:1", "for": "4s"},
+                {"at": "9s", "do": "pause", "target": "controller:0", "for": "3s"},
+                {"at": "13s", "do": "unregister-broker", "with": {"broker": 2}}])
+        self.assertAlmostEqual(times["topic t", "without a leader"], 4, delta=1)
+        self.assertAlmostEqual(times["cluster", "without a controller"], 3, delta=1)
+        self.assertIn("not-recovered", [notice["name"] for notice in report["real"]["notices"]])
+        self.assertEqual(report["exitCode"], 2)
+
+    def test_quotas_throttle_their_user_and_their_client_id_only(self):
+        producer = {"type": "producer", "topic": "t", "rate": "50/s", "start": "3s",
+                    "value": {"size": 1000}}
+        quota = {"producer_byte_rate": 20000}
+        report, times = run(
+            run={"duration": "15s", "settle": "40s"}, quotas=[{"user": "alice", "config": quota}],
+            workloads={"named": {**producer, "user": "alice"}, "bulk": producer, "free": producer},
+            timeline=[{"at": "1s", "do": "config", "with": {"clientId": "bulk", "set": quota}}])
+        self.assertEqual(report["exitCode"], 0)
+        self.assertGreater(times["named", "latency max"], 6)
+        self.assertGreater(times["bulk", "latency max"], 6)
+        self.assertLess(times["free", "latency max"], 4)
+
+    def test_the_operator_retries_when_the_controller_has_moved(self):
+        cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
+        jars = f"{cache}/odradek/kafka/{RELEASE}/*:{os.environ.get('KAFKA_HOME', '.')}/libs/*"
+        with tempfile.TemporaryDirectory() as out, socket.create_server(("127.0.0.1", 0)) as silent:
+            source = pathlib.Path(out, "Retries.java")
+            source.write_text(RETRIES)
+            subprocess.run(["javac", "-cp", jars, "-d", out, source, *CLIENTS.glob("*.java")],
+                           check=True)
+            counts = subprocess.check_output(["java", "-cp", f"{out}:{jars}", "odradek.Retries",
+                                              f"127.0.0.1:{silent.getsockname()[1]}"], text=True)
+        self.assertEqual(counts.splitlines()[1:],
+                         ["NOT_CONTROLLER 3", "PREFERRED_LEADER_NOT_AVAILABLE 1"])
+
+
+if __name__ == "__main__":
+    PROGRAM = os.path.abspath(sys.argv.pop(1))
+    unittest.main()
