@@ -15,6 +15,7 @@ import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 PRETENDS = """#!/bin/sh
+[ "$1" != --version ] || exec cat "$(dirname "$0")/version"
 echo "$*" >>"$(dirname "$0")/calls"
 cat "$(dirname "$0")/report.json"
 """
@@ -39,13 +40,15 @@ class Agreement(unittest.TestCase):
         self.folder = pathlib.Path(folder.name)
         self.agreement = load()
         self.agreement.RESULTS = self.folder / "results"
+        self.agreement.RECORD = self.folder / "attempts.ndjson"
+        (self.folder / "version").write_text("odradek 0.1.0 (aaaaaaaa)")
         self.program = self.folder / "odradek"
         self.program.write_text(PRETENDS)
         self.program.chmod(0o755)
         self.report("held", figure("latency max", 2_500_000_000, False))
 
-    def report(self, outcome, *figures):
-        report = {"seeds": {"held": 100}, "real": {"outcome": outcome}, "figures": list(figures)}
+    def report(self, outcome, *figures, simulated="held"):
+        report = {"seeds": {simulated: 100}, "real": {"outcome": outcome}, "figures": list(figures)}
         (self.folder / "report.json").write_text(json.dumps(report))
 
     def run_suite(self, *arguments):
@@ -56,8 +59,7 @@ class Agreement(unittest.TestCase):
 
     def calls(self):
         with contextlib.suppress(FileNotFoundError):
-            calls = (self.folder / "calls").read_text().splitlines()
-            return [call for call in calls if "--help" not in call]
+            return (self.folder / "calls").read_text().splitlines()
         return []
 
     def test_a_scenario_passes_if_some_seed_comes_to_the_real_verdict(self):
@@ -73,15 +75,34 @@ class Agreement(unittest.TestCase):
         self.assertEqual([line.split("--real ")[1].split()[0] for line in self.calls()],
                          ["4.4.0", "4.1.2"])
 
-    def test_a_run_without_a_report_is_no_disagreement_and_says_its_reason(self):
-        self.program.write_text("#!/bin/sh\n"
-                                "[ $4 = --help ] || { echo no Java here >&2; exit 74; }\n")
-        code, said = self.run_suite("leader-crash", "--release", "4.4.0")
-        self.assertEqual(code, 69)
-        self.assertIn("exit code 74: no Java here", said)
+    def test_a_verdict_of_another_build_does_not_pass_this_one(self):
+        self.run_suite("leader-crash")
+        (self.folder / "version").write_text("odradek 0.1.0 (bbbbbbbb)")
+        self.report("violated")
+        self.assertEqual(self.run_suite("leader-crash")[0], 1)
+
+    def test_every_error_fails_without_a_retry(self):
+        for script in (PRETENDS + "exit 70", PRETENDS + "exit 69", PRETENDS + "echo garbage",
+                       "#!/bin/sh\nexit 70", "#!/bin/sh\nexit 0"):
+            self.program.write_text(script)
+            code, said = self.run_suite("--short", "--retry")
+            self.assertEqual(code, 1, script)
+            self.assertNotIn("RETRY", said)
+        self.assertFalse(self.agreement.RECORD.exists())
+
+    def recorded(self):
+        return [one.verdict for one in self.agreement.Record(self.agreement.RECORD).attempts]
+
+    def test_a_retry_is_printed_and_both_attempts_are_recorded(self):
+        self.report("violated")
+        self.program.write_text(PRETENDS + 'sed -i s/violated/held/ "$(dirname "$0")/report.json"')
+        code, said = self.run_suite("leader-crash", "--release", "4.4.0", "--retry")
+        self.assertEqual(code, 0)
+        self.assertIn("RETRY leader-crash  on 4.4.0  violated", said)
+        self.assertEqual(self.recorded(), ["violated", "held"])
 
     def pages(self, page):
-        self.agreement.SCENARIOS = ["replication/leader-crash"]
+        self.agreement.SCENARIOS = {"leader-crash": "scenarios/replication/leader-crash.json"}
         self.agreement.PAGES = [page]
         said = io.StringIO()
         with contextlib.redirect_stderr(said):
@@ -98,17 +119,29 @@ class Agreement(unittest.TestCase):
         self.assertEqual(self.pages(page), (0, ""))
         text = page.read_text()
         self.assertIn("[leader-crash](../../scenarios/replication/leader-crash.json) | "
-                      "**violated** | held | shop: latency | 2.5 s |", text)
-        self.assertIn("Of 1 scenarios, 0 on Kafka 4.4.0 and 1 on Kafka 4.1.2 came to", text)
+                      "**violated** | held |  | shop: latency | 2.5 s | aaaaaaaa |", text)
         self.assertNotIn("old", text)
+
+    def test_the_summary_counts_errors_repeats_and_retired_scenarios(self):
+        page = self.folder / "page.md"
+        page.write_text("<!-- agreement in short -->\n<!-- end -->\n")
+        self.run_suite("majority-lost", "--release", "4.4.0")
+        for verdict, ending in (("held", "exit 70"), ("held", ""), ("violated", "")):
+            self.report(verdict, figure("latency max", 5_000_000_000, True), simulated="violated")
+            self.program.write_text(PRETENDS + ending)
+            self.run_suite("leader-crash", "--release", "4.4.0", "--again")
+        self.assertEqual(self.pages(page), (0, ""))
+        for part in ("1 end in a violation", "in 1 of their 3 attempts", "all 4 recorded attempts",
+                     "2 reached the simulator's verdict, 1 another one, and 1 have no",
+                     "In 1 of the 4 every other figure", "another 1 s", "1 with retired"):
+            self.assertIn(part, page.read_text().replace("\n", " "))
 
     def test_a_page_keeps_its_table_until_every_scenario_was_run(self):
         page = self.folder / "page.md"
         page.write_text("<!-- agreement -->\nold\n<!-- end -->\n")
-        self.run_suite("leader-crash", "--release", "4.4.0")
         code, said = self.pages(page)
         self.assertEqual(code, 1)
-        self.assertIn("1 runs are missing, such as replication/leader-crash on 4.1.2", said)
+        self.assertIn("run: tools/test real leader-crash", said)
         self.assertIn("old", page.read_text())
 
     def test_an_interrupted_suite_ends_its_runs_and_keeps_what_was_done(self):
@@ -118,7 +151,8 @@ import pathlib, signal, sys, time
 def end(*_):
     pathlib.Path(__file__).with_name("ended").touch()
     sys.exit(130)
-if "--help" in sys.argv:
+if "--version" in sys.argv:
+    print("aaaaaaaa")
     sys.exit()
 signal.signal(signal.SIGINT, end)
 pathlib.Path(__file__).with_name("begun").touch()
@@ -126,6 +160,7 @@ time.sleep(60)
 """)
         code = (f"import sys; sys.path.insert(0, {str(HERE)!r}); import agreement, pathlib; "
                 f"agreement.RESULTS = pathlib.Path({str(self.agreement.RESULTS)!r}); "
+                f"agreement.RECORD = pathlib.Path({str(self.agreement.RECORD)!r}); "
                 "sys.exit(agreement.main(sys.argv[1:]))")
         with subprocess.Popen([sys.executable, "-c", code, "--program", self.program, "--at-once",
                                "1", "leader-crash", "first-failure"], stdout=subprocess.PIPE,
@@ -136,14 +171,13 @@ time.sleep(60)
             said, told = suite.communicate(timeout=50)
         self.assertEqual(suite.returncode, 130, told)
         self.assertIn("interrupted; the same command goes on from here", told)
-        self.assertIn("replication/leader-crash  on 4.4.0  held", said)
+        self.assertIn("leader-crash  on 4.4.0  held", said)
         self.assertTrue((self.folder / "ended").exists())
-        self.assertEqual(len(list(self.agreement.RESULTS.rglob("*.json"))), 1)
+        self.assertEqual(self.recorded(), ["held", None])
 
-    def test_every_scenario_is_in_the_gallery(self):
-        for scenario in self.agreement.SCENARIOS:
-            self.assertTrue(os.path.exists(HERE.parent.parent / f"scenarios/{scenario}.json"),
-                            scenario)
+    def test_every_scenario_exists(self):
+        for path in self.agreement.SCENARIOS.values():
+            self.assertTrue(os.path.exists(self.agreement.ROOT / path), path)
 
 
 if __name__ == "__main__":

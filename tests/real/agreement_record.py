@@ -1,0 +1,134 @@
+"""The committed record of all agreement attempts, and the text that the pages quote from it.
+
+The record has one JSON object per line and is only appended to.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import pathlib
+import textwrap
+from typing import Any
+
+SECOND = 1_000_000_000
+# As implemented in tools/real/compared_figures.cpp.
+TOLERANCE = ("within the range of the seeds, widened by half; times may be off by another 1 s plus "
+             "server restart times (so 2 ms equals 500 ms), and record counts by 1 % plus the "
+             "records sent in that time")
+
+
+@dataclasses.dataclass
+class Attempt:
+    """One run of one scenario on one release."""
+
+    scenario: str  # Its file name without ".json".
+    release: str
+    build: str
+    verdict: str | None = None  # Of the real run; None if there is none, and `error` says why.
+    error: str = ""
+    simulated: list[str] = dataclasses.field(default_factory=list)  # The verdicts of the seeds.
+    violated: list[str] = dataclasses.field(default_factory=list)  # Invariants, in the real run.
+    differs_in: list[str] = dataclasses.field(default_factory=list)
+    apart: float = 0  # Seconds by which the furthest time lies outside the range of the seeds.
+    # `differs_in` and `apart` are known only for both releases together. A line of the record
+    # with `pooled_equal` has the number of such attempts in which all figures were equal.
+    pooled: bool = False
+
+    @property
+    def passed(self) -> bool:
+        return self.verdict in self.simulated
+
+    def read_report(self, report: dict[str, Any]) -> None:
+        """Takes the output of `odradek run --real --format json`."""
+        for figure in report["figures"]:
+            about, name, real = figure["about"], figure["name"], figure["real"]
+            if about == "violated":
+                if real:
+                    self.violated.append(name)
+            elif name.startswith("latency"):
+                name = "latency"
+            elif figure["unit"] == "records":
+                name = "records"
+            if figure["outside"] and f"{about}: {name}" not in self.differs_in:
+                self.differs_in.append(f"{about}: {name}")
+            if figure["unit"] == "ns" and real is not None and figure["seeds"]:
+                beyond = max(figure["lowest"] - real, real - figure["highest"])
+                self.apart = max(self.apart, round(beyond / SECOND, 1))
+        self.simulated = list(report["seeds"])
+        self.verdict = report["real"]["outcome"]
+
+    def describe(self) -> str:
+        text = f"{self.scenario}  on {self.release}  "
+        if self.verdict is None:
+            return text + self.error
+        text += self.verdict
+        if not self.passed:
+            text += f"; simulated: {', '.join(self.simulated)}"
+        if self.differs_in:
+            text += f"; differs in {'; '.join(self.differs_in)}"
+        return f"{text}; times {self.apart:.1f} s apart"
+
+
+class Record:
+    def __init__(self, path: pathlib.Path) -> None:
+        self.path = path
+        text = path.read_text() if path.exists() else ""
+        lines = [json.loads(line) for line in text.splitlines()]
+        self.pooled_equal = sum(line.get("pooled_equal", 0) for line in lines)
+        self.attempts = [Attempt(**line) for line in lines if "pooled_equal" not in line]
+
+    def append(self, attempt: Attempt) -> None:
+        self.attempts.append(attempt)
+        self.path.parent.mkdir(parents=True, exist_ok=True)
+        fields = {name: value for name, value in dataclasses.asdict(attempt).items() if value}
+        with self.path.open("a") as file:
+            file.write(json.dumps(fields) + "\n")
+
+    def of(self, scenario: str) -> list[Attempt]:
+        return [attempt for attempt in self.attempts if attempt.scenario == scenario]
+
+    def releases(self) -> list[str]:
+        return sorted({attempt.release for attempt in self.attempts}, reverse=True)
+
+    def table(self, suite: dict[str, str]) -> str:
+        """`suite` has the path of each current scenario by name."""
+        head = ["scenario", *self.releases(), "violated", "differs in", "times apart", "build"]
+        rows = [head, ["---"] * len(head)]
+        for name in dict.fromkeys([*suite, *(attempt.scenario for attempt in self.attempts)]):
+            attempts = self.of(name)
+            rows.append([
+                f"[{name}](../../{suite[name]})" if name in suite else f"{name} (retired)",
+                *(", ".join(cell(one) for one in attempts if one.release == release) or "not run"
+                  for release in self.releases()),
+                ", ".join(dict.fromkeys(each for one in attempts for each in one.violated)),
+                "; ".join(dict.fromkeys(each for one in attempts for each in one.differs_in)),
+                f"{max(one.apart for one in attempts):.1f} s",
+                ", ".join(dict.fromkeys(one.build for one in attempts))])
+        return "\n".join(f"| {' | '.join(row)} |" for row in rows)
+
+    def summary(self, suite: dict[str, str]) -> str:
+        attempts = self.attempts
+        violating = [name for name in suite
+                     if any(one.simulated == ["violated"] for one in self.of(name))]
+        of_violating = [one for one in attempts if one.scenario in violating]
+        same = sum(one.passed for one in attempts)
+        without = sum(one.verdict is None for one in attempts)
+        equal = self.pooled_equal + sum(one.passed and not one.differs_in and not one.pooled
+                                        for one in attempts)
+        older = sum(one.build != attempts[-1].build for one in attempts)
+        retired = sum(one.scenario not in suite for one in attempts)
+        return textwrap.fill(
+            f"Of the {len(suite)} scenarios that are compared, {len(violating)} end in a violation "
+            f"in the simulator; real Kafka did so in {sum(one.passed for one in of_violating)} of "
+            f"their {len(of_violating)} attempts. Of all {len(attempts)} recorded attempts on "
+            f"Kafka {' and '.join(self.releases())}, {same} reached the simulator's verdict, "
+            f"{len(attempts) - same - without} another one, and {without} have no recorded "
+            f"verdict. In {equal} of the {len(attempts)} every other figure was equal too, which "
+            f"means {TOLERANCE}. Times were at most {max(one.apart for one in attempts):.1f} s "
+            f"apart. The totals include {older} attempts with earlier builds and {retired} with "
+            "retired scenarios.", 120)
+
+
+def cell(attempt: Attempt) -> str:
+    return str(attempt.verdict) if attempt.passed else f"**{attempt.verdict or 'no verdict'}**"
