@@ -39,7 +39,7 @@ add_project_arguments(
 
 # With it whole folders are compiled as one file. Who does so wants the program, and g++ warns of
 # names that only then meet. It also spends a twentieth of its time on looking for memory that it
-# could use again.
+# could use again. tools/lint enforces the warnings.
 jumbo = get_option('jumbo')
 jumbo_args = jumbo ? ['-w'] : []
 if jumbo and cxx.get_id() == 'gcc'

@@ -34,11 +34,14 @@ test  py:zstandard               python3-zstandard   python3-zstandard   python-
 test  py:yaml                    python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 test  cmd:parallel               parallel            parallel            parallel        parallel      gnu_parallel           parallel
 lint  cmd:clang-tidy             clang-tidy          clang-tools-extra   clang           clang-extra-tools clang-tools          llvm
+lint  cmd:clang-format           clang-format        clang-tools-extra   clang           clang-extra-tools clang-tools          clang-format
 lint  cmd:shellcheck             shellcheck          ShellCheck          shellcheck      shellcheck    ShellCheck             shellcheck
 lint  cmd:mypy                   mypy                python3-mypy        mypy            py3-mypy      python3-mypy           mypy
 lint  cmd:pip3                   python3-pip         python3-pip         python-pip      py3-pip       python3-pip            -
 java  cmd:javac                  default-jdk-headless java-17-openjdk-devel jdk-openjdk openjdk17     java-17-openjdk-devel  openjdk
 maven cmd:mvn                    maven               maven               maven           maven         maven                  maven
+ci    cmd:fish                   fish                fish                fish            fish          fish                   fish
+ci    system-py:yaml             python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 grid  cmd:sbatch                 slurm-wlm           -                   -               -             -                      -
 page  cmd:node               nodejs              nodejs              nodejs          nodejs        nodejs                 node
 page  cmd:npm                npm                 npm                 npm             npm           npm                    -
@@ -82,6 +85,7 @@ is_there() {
     counts:*)
       echo 'int main() {}' | "${1#counts:}" -fprofile-generate -x c++ - -o /dev/null >/dev/null 2>&1
       ;;
+    system-py:*) /usr/bin/python3 -c "import ${1#system-py:}" >/dev/null 2>&1 ;;
     py:*)
       # Meson runs under the system's Python, which need not be the first on PATH.
       /usr/bin/python3 -c "import ${1#py:}" >/dev/null 2>&1 ||
@@ -207,17 +211,30 @@ need_kafka() {
   if [ -d "$kafka" ]; then need java; else need java maven; fi
 }
 
-# need_page: Node.js, and the packages with which the page of reports is built and tested, as its
-# lock file names them.
+# skip_suite NAME REASON: reports a suite that this machine cannot run. Succeeds only in CI, and only
+# if the skip is declared.
+skip_suite() {
+  echo "SKIP  suite $1  ($2)"
+  [ -n "${CI:-}" ] || return 69
+  grep -qxF "suite $1" "$root/.ci/allowed-skips" && return
+  echo "FAIL  suite $1  is not declared in .ci/allowed-skips"
+  return 1
+}
+
+# has_node: whether Node.js 20.19 or newer is there, after an attempt to install it.
+has_node() {
+  (need page) && is_there cmd:npm &&
+    node -e 'const [a, b] = process.versions.node.split("."); process.exit(+(a * 100 + +b < 2019))'
+}
+
+# need_page: the packages with which the page of reports is built and tested, as its lock file names
+# them.
 need_page() {
-  need page
-  node -e 'const [a, b] = process.versions.node.split("."); process.exit(+(a * 100 + +b < 2019))' ||
-    die "Node.js $(node --version) is too old, 20.19 is needed: https://nodejs.org"
   page=$root/tools/report/page
   mkdir -p "$root/build"
   # npm writes this file last.
   [ -n "$(find "$page/node_modules/.package-lock.json" -newer "$page/package-lock.json" \
-    2>/dev/null)" ] || {
+    -newer "$page/package.json" 2>/dev/null)" ] || {
     say 'installing the packages of tools/report/page with npm'
     (cd "$page" && logged "$root/build/npm.log" npm ci --ignore-scripts --no-audit --no-fund)
   }

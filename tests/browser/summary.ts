@@ -10,6 +10,14 @@ export default class Summary implements Reporter {
       for (const test of module.children.allTests()) {
         if (test.result().state === 'passed') ++passed;
         else if (test.result().state === 'failed') ++failed;
+        else {
+          console.log(`SKIP  browser: ${test.fullName}`);
+          // No browser test has a reason to be skipped in CI.
+          if (process.env.CI) {
+            ++failed;
+            process.exitCode = 1;
+          }
+        }
       }
     }
     console.log(`${String(passed)} passed, ${String(failed)} failed`);

@@ -69,4 +69,4 @@ class Completions(Case):
 
 if __name__ == "__main__":
     cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    unittest.main(verbosity=2)

@@ -70,6 +70,22 @@ class Lint(unittest.TestCase):
         self.assertIn("/same_name.cpp:6:12: error: 'a' used after it was moved", done.stdout)
         self.assertNotIn("redefinition", done.stdout)
 
+    @unittest.skipUnless(shutil.which("clang-tidy"), "clang-tidy is not installed")
+    def test_compiler_warnings_and_layout_are_enforced(self):
+        done = self.look("cast.cpp", "int  f(long a) { return (int)a; }\n")
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        self.assertIn("clang-diagnostic-old-style-cast", done.stdout)
+        self.assertIn("clang-format-violations", done.stdout)
+
+    @unittest.skipUnless(shutil.which("clang-tidy"), "clang-tidy is not installed")
+    def test_a_name_is_shadowed_only_within_its_own_file(self):
+        outer, inner = "int size = 0;\n", "int f(int size) { return size; }\n"
+        done = self.look("a.cpp", outer, self.write("b.cpp", inner),
+                         self.write("c.cpp", (outer + inner).replace("f(", "g(").replace("si", "")))
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        self.assertIn("/c.cpp:2:11: error: declaration shadows", done.stdout)
+        self.assertNotIn("/b.cpp", done.stdout)
+
     @unittest.skipUnless(shutil.which("javac"), "javac is not installed")
     def test_java_is_looked_at_where_no_kafka_was_ever_fetched(self) -> None:
         done = self.look("Clean.java", "class Clean {}\n", XDG_CACHE_HOME=self.folder)
@@ -88,4 +104,4 @@ class Lint(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(verbosity=2)

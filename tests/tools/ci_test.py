@@ -1,0 +1,115 @@
+"""CI fails when a suite is broken or skipped without a declaration. All tools are stubs."""
+
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+PYTHON_CASES = """import unittest
+class Cases(unittest.TestCase):
+    def test_one(self): pass
+    def test_two(self): pass
+    def test_three(self): self.skipTest("no fish")
+unittest.main()
+"""
+
+
+class Ci(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.root = pathlib.Path(folder.name)
+        for name in (".ci", "bin", "tools/report/page", "tests/real"):
+            (self.root / name).mkdir(parents=True)
+        for name in (".ci/run", "tools/test", "tools/lint", "tools/setup.sh",
+                     "tools/test_summary.py", "tests/real/agreement.py",
+                     "tests/real/agreement_record.py"):
+            shutil.copy(ROOT / name, self.root / name)
+        for name in ("node", "npm", "chromium", "javac"):
+            self.stub(f"bin/{name}", "")
+        self.stub("tools/odradek", "")
+        self.declare()
+
+    def stub(self, name, body):
+        (self.root / name).write_text(f"#!/bin/sh\n{body}\n")
+        (self.root / name).chmod(0o755)
+
+    def declare(self, *skips):
+        (self.root / ".ci/allowed-skips").write_text("\n".join(skips))
+
+    def exits(self, code, *command, ci="true"):
+        env = {"PATH": f"{self.root}/bin:{os.environ['PATH']}", "ODRADEK_INSTALL": "no", "CI": ci}
+        done = subprocess.run(command, cwd=self.root, env=env, text=True, check=False,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(done.returncode, code, done.stdout)
+        return done.stdout
+
+    def test_any_error_of_a_step_fails_the_job(self):
+        self.stub("tools/lint", "")
+        for suite in ("real", "browser"):
+            self.stub("tools/test", f'[ "$1" != {suite} ] || exit 69')
+            self.assertIn(f"FAIL  {suite}", self.exits(1, ".ci/run"))
+        self.stub("tools/test", '[ -n "$1" ]')
+        self.exits(1, ".ci/run")
+
+    def test_retries_and_skips_are_repeated_before_the_last_line(self):
+        self.stub("tools/lint", "echo 'SKIP  this'")
+        self.stub("tools/test", '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
+        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-3:],
+                         ["SKIP  this", "RETRY that", "1 passed, 0 failed"])
+
+    def test_a_broken_program_fails_the_real_suite_even_where_it_may_be_skipped(self):
+        self.declare("suite real")
+        self.stub("tools/odradek", '[ "$1" = --version ] || exit 70')
+        self.assertIn("0 passed, 2 failed", self.exits(1, "tools/test", "real", "leader-crash"))
+
+    def test_a_broken_lock_file_fails_even_where_the_suite_may_be_skipped(self):
+        self.declare("suite browser")
+        self.exits(0, "tools/test", "browser")
+        self.stub("bin/npm", '[ "$1" != ci ]')
+        self.assertIn("package-lock.json", self.exits(1, "tools/test", "browser"))
+
+    def test_a_broken_lock_file_fails_the_linter(self):
+        self.declare("suite typescript")
+        self.stub("bin/ruff", "")
+        with (self.root / "tools/setup.sh").open("a") as setup:
+            setup.write("ODRADEK_INSTALL=yes\nneed() { :; }\n")
+        self.exits(0, "tools/lint", "page.ts")
+        self.stub("bin/npm", '[ "$1" != ci ]')
+        self.exits(1, "tools/lint", "page.ts")
+
+    def test_an_unavailable_suite_passes_only_if_it_is_declared(self):
+        self.stub("bin/node", "exit 1")
+        self.exits(69, "tools/test", "browser", ci="")
+        for suite, command in (("suite browser", ("tools/test", "browser")),
+                               ("suite typescript", ("tools/lint", "page.ts"))):
+            self.assertIn("not declared", self.exits(1, *command))
+            self.declare(suite)
+            self.assertIn(f"SKIP  {suite}", self.exits(0, *command))
+
+    def test_skipped_programs_and_cases_are_printed_and_must_be_declared(self):
+        tests = [
+            {"name": "odradek:java / whole", "result": "SKIP"},
+            {"name": "sim - odradek:cpp", "result": "OK",
+             "stdout": "[doctest] test cases:  5 |  5 passed | 0 failed | 2 skipped"},
+            {"name": "odradek:cli / quiet", "result": "OK",
+             "stderr": self.exits(0, sys.executable, "-c", PYTHON_CASES)},
+            {"name": "odradek:cli / verbose", "result": "OK",
+             "stderr": self.exits(0, sys.executable, "-c", PYTHON_CASES, "-v")}]
+        (self.root / "log").write_text("\n".join(map(json.dumps, tests)))
+        summary = (sys.executable, "tools/test_summary.py", "log")
+        skips = ["whole", "cpp: 2 unnamed", "quiet: 1 unnamed", "verbose: test_three"]
+        lines = self.exits(0, *summary, ci="").splitlines()
+        self.assertEqual([line.split("  ")[1] for line in lines[:-1]], skips)
+        self.assertIn("9 passed, 4 failed", self.exits(1, *summary))
+        self.declare(*skips)
+        self.assertIn("9 passed, 0 failed", self.exits(0, *summary))
+
+
+if __name__ == "__main__":
+    unittest.main()
