@@ -150,8 +150,9 @@ Partition::Replicated Partition::on_fetched(ReplicaContext const& at,
     Offset const before = log_.high_watermark();
     take_high_watermark(at, response.high_watermark);
     done.changed = log_.high_watermark() != before;
+    Offset const start = log_.start();
     take_log_start(at, response.log_start_offset);
-    done.changed |= done.records;
+    done.changed |= done.records || log_.start() != start;
     follower_role()->in_sync = response.high_watermark <= log_.end();
     return done;
 }

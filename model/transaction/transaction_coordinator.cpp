@@ -305,7 +305,12 @@ void TransactionCoordinator::work_off_markers(CoordinatorContext const& at)
 {
     while (markers_.any_completed())
         for (TransactionMarkers::Completed const& done : markers_.take_completed()) {
-            Found const found = find_transaction(at, done.transactional_id);
+            // Not through the metadata cache: with ZooKeeper it may still be empty.
+            Found found{nullptr, nullptr, Error::none};
+            for (Entry& entry : shards_.entries())
+                if (auto const known = entry.shard.transactions.find(done.transactional_id);
+                    !entry.loading && known != entry.shard.transactions.end())
+                    found = {&entry, &known->second, Error::none};
             if (found.transaction == nullptr || found.entry->epoch.value != done.coordinator_epoch)
                 continue;
             // KAFKA-10080: the other thread does it, too.
