@@ -63,7 +63,8 @@ inline constexpr Law laws[] = {
     {.name = "elected-leader-alive", .sentence = "no fenced broker is elected leader"},
     {.name = "isr-members-alive", .sentence = "no fenced broker joins an ISR"},
     {.name = "reassignment-keeps-copies",
-     .sentence = "a reassignment is complete only when all its target replicas are in sync"},
+     .sentence = "a reassignment completes only when its added replicas are in sync; before 4.3, "
+                 "or if it lowers the replication factor, all target replicas"},
     {.name = "incarnation-keeps-epoch",
      .sentence = "a broker keeps its broker epoch as long as its process lives"},
     // -- The metadata quorum

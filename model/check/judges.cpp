@@ -42,6 +42,7 @@ namespace odradek::kafka::check {
 struct Judges::Bench {
     explicit Bench(Options const& options)
     {
+        registrations.require_all_targets(options.reassignment_needs_all_targets);
         auto const named = [](std::vector<std::string> const& list, std::string_view name) {
             return std::find(list.begin(), list.end(), name) != list.end();
         };

@@ -17,21 +17,23 @@ void RegistrationLaws::see(Fact const& fact, Ledger& ledger, ReplicationLaws& re
         event_ = fact.event;
         registered_now_.clear();
         minimum_set_now_ = false;
+        from_log_now_ = false;
     }
+    from_log_now_ = from_log_now_ || holds_alternative<MetadataCommitted>(fact.is);
     Moment const now{fact.time, fact.event};
     if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
         on_change(fact, *change, ledger, replication, names, verdicts);
     } else if (auto const* fenced = get_if<BrokerFenced>(&fact.is)) {
-        fenced_[fenced->broker] = fenced_[fenced->broker].value_or(now);
+        fences()[fenced->broker] = fences()[fenced->broker].value_or(now);
     } else if (auto const* unfenced = get_if<BrokerUnfenced>(&fact.is)) {
-        fenced_[unfenced->broker].reset();
+        fences()[unfenced->broker].reset();
         for (TopicPartition const partition : eligible_[unfenced->broker])
             check_holds(fact, partition, unfenced->broker, ledger, replication, names, verdicts);
     } else if (auto const* registered = get_if<BrokerRegistered>(&fact.is)) {
         on_registered(fact, *registered, verdicts);
     } else if (auto const* gone = get_if<BrokerUnregistered>(&fact.is)) {
         registered_now_.insert(gone->broker);
-        fenced_[gone->broker] = now;
+        fences()[gone->broker] = now;
     } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
         minimum_set_now_ = minimum_set_now_ || config->key == "min.insync.replicas";
     } else if (auto const* done = get_if<ReassignmentCompleted>(&fact.is)) {
@@ -72,7 +74,7 @@ void RegistrationLaws::on_registered(Fact const& fact, BrokerRegistered const& b
                                      Verdicts& verdicts)
 {
     registered_now_.insert(broker.broker);
-    fenced_[broker.broker] =
+    fences()[broker.broker] =
         broker.fenced ? std::optional(Moment{fact.time, fact.event}) : std::nullopt;
     verdicts.exercised(law("incarnation-keeps-epoch"));
     auto const [known, is_new] =
@@ -158,11 +160,11 @@ void RegistrationLaws::check_alive(Fact const& fact, PartitionChanged const& cha
                                    Known const& before, Names const& names, Verdicts& verdicts)
 {
     auto const is_fenced = [&](BrokerId broker) {
-        auto const at = fenced_.find(broker);
-        return at != fenced_.end() && at->second.has_value();
+        auto const at = fences().find(broker);
+        return at != fences().end() && at->second.has_value();
     };
     auto const tell_fenced = [&](BrokerId broker) {
-        return Proof{*fenced_[broker], fmt::format("broker-{} is fenced", broker.value)};
+        return Proof{*fences()[broker], fmt::format("broker-{} is fenced", broker.value)};
     };
     if (change.leader_changed && change.leader != no_broker) {
         verdicts.exercised(law("elected-leader-alive"));

@@ -55,7 +55,13 @@ private:
     void on_registered(Fact const& fact, BrokerRegistered const& broker, Verdicts& verdicts);
 
     ByPartition<Known> partitions_;
-    std::map<BrokerId, std::optional<Moment>> fenced_;       // Since when; nothing: it is not.
+    // During a migration ZooKeeper and the metadata log can disagree on which brokers are fenced.
+    // A decision is checked against the view of the controller that made it.
+    using Fences = std::map<BrokerId, std::optional<Moment>>;
+    Fences& fences() { return from_log_now_ ? fenced_in_log_ : fenced_in_zookeeper_; }
+    Fences fenced_in_log_;
+    Fences fenced_in_zookeeper_;
+    bool from_log_now_{false};
     std::map<BrokerId, std::set<TopicPartition>> eligible_;  // Partitions in whose ELR it is.
     std::map<std::pair<BrokerId, std::uint64_t>, BrokerEpoch> lives_;
     // In the event looked at: who registered, and whether some minimum was set.
