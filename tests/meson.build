@@ -170,6 +170,9 @@ client_tests = files(
   'model/under_way_test.cpp',
 )
 machine_tests = files(
+  'cluster/bounded_waits_test.cpp',
+  'cluster/broker_costs_test.cpp',
+  'cluster/dynamic_config_test.cpp',
   'cluster/machine_test.cpp',
   'model/machine/broker_machine_test.cpp',
   'model/machine/collector_test.cpp',
@@ -181,6 +184,7 @@ check_tests = files(
   'model/check/compaction_test.cpp',
   'model/check/deletion_test.cpp',
   'model/check/ensemble_laws_test.cpp',
+  'model/check/key_order_test.cpp',
   'model/check/migration_laws_test.cpp',
   'model/check/disputed_offsets_test.cpp',
   'model/check/fencing_test.cpp',
@@ -212,6 +216,7 @@ check_tests = files(
   'model/check/storage_test.cpp',
   'model/check/transactions_test.cpp',
   'model/check/transformations_test.cpp',
+  'model/check/violation_coverage_test.cpp',
 )
 kraft_tests = files(
   'kraft/quorum_simulation_test.cpp',
@@ -276,6 +281,7 @@ cluster_tests = files(
   'cluster/story_test.cpp',
   'cluster/upgrade_test.cpp',
   'cluster/timeline_test.cpp',
+  'cluster/version_rules_test.cpp',
   'support/model_cluster.cpp',
 )
 shrink_tests = files(
@@ -443,6 +449,7 @@ foreach row : [
   ['found/late-commit-is-fenced.json', 120],
   ['found/log-start-written-at-once.json', 120],
   ['found/proposal-outlives-equal-epoch.json', 120],
+  ['found/reassignment-rollback-hangs.json', 120],
   ['found/recovery-stops-at-a-gap.json', 120],
   ['found/reelected-leader-forgets-followers.json', 120],
   ['found/removed-replica-not-eligible.json', 120],
@@ -754,6 +761,7 @@ test('museum-found', odradek,
     '../scenarios/found/late-commit-is-fenced.json',
     '../scenarios/found/log-start-written-at-once.json',
     '../scenarios/found/proposal-outlives-equal-epoch.json',
+    '../scenarios/found/reassignment-rollback-hangs.json',
     '../scenarios/found/recovery-stops-at-a-gap.json',
     '../scenarios/found/reelected-leader-forgets-followers.json',
     '../scenarios/found/removed-replica-not-eligible.json',
@@ -905,7 +913,7 @@ test('course-translations', import('python').find_installation(),
 foreach name : [
   'check', 'cli', 'completions', 'course', 'explain', 'folder', 'kafka_tools', 'museum', 'new',
   'printed_commands', 'recipes', 'released', 'replay', 'report', 'risk', 'shrink', 'sweep', 'texts',
-  'tune',
+  'tune', 'causes', 'inputs',
 ]
   test('command-line-' + name, import('python').find_installation(),
     args: [files('tools' / name + '_test.py'), odradek],
@@ -918,6 +926,12 @@ endforeach
 test('launcher', import('python').find_installation(),
   args: files('tools/launcher_test.py'),
   suite: 'cli',
+  timeout: 60,
+)
+
+test('ci', import('python').find_installation(),
+  args: files('tools/ci_test.py'),
+  suite: 'tidy',
   timeout: 60,
 )
 
@@ -980,6 +994,8 @@ if python.found()
       executable('print_schema', files('print_schema.cpp'), dependencies: model_dep),
     ],
     suite: 'model', timeout: 120, workdir: meson.project_source_root())
+else
+  test('schema', find_program('sh'), args: ['-c', 'exit 77'], suite: 'model')
 endif
 
 # Kafka's files against a reader that nobody here wrote; skipped where Python has no kafka-python.
@@ -1001,6 +1017,8 @@ if python_kafka.found()
       odradek,
     ],
     suite: 'record_bytes', timeout: 120)
+else
+  test('independent-reader', find_program('sh'), args: ['-c', 'exit 77'], suite: 'record_bytes')
 endif
 
 # What the fuzzer of the readers has kept; tests/fuzz/README.md says how to look for more.

@@ -205,6 +205,7 @@ tools_sources = [
   'run/story_choice.cpp',
   'run/tested_laws.cpp',
   'run/variants_table.cpp',
+  'run/violation_causes.cpp',
   'run/words.cpp',
   'shrink/report.cpp',
   'shrink/shrink.cpp',

@@ -114,7 +114,7 @@ private:
     }
 
     mutable std::mutex turn_;  // Of the runs that share it.
-    std::string path_;  // That it had.
+    std::string path_;         // That it had.
     int descriptor_{-1};
     std::uint64_t written_{0};
     std::string unwritten_;

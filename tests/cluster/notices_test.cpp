@@ -260,13 +260,13 @@ TEST_CASE("each key in order: more partitions break it, and a scenario that asks
 
 TEST_CASE("a key that its producer sends to several partitions is seen to lose its order")
 {
-    RunResult const told = run_with(
-        {R"(/run={ "duration": "20s", "settle": "10s" })",
-         R"(/topics/orders={ "partitions": 4, "replicationFactor": 3 })",
-         R"(/workloads/payments={ "type": "producer", "topic": "orders", "rate": "200/s",
+    RunResult const told =
+        run_with({R"(/run={ "duration": "20s", "settle": "10s" })",
+                  R"(/topics/orders={ "partitions": 4, "replicationFactor": 3 })",
+                  R"(/workloads/payments={ "type": "producer", "topic": "orders", "rate": "200/s",
                "start": "2s", "key": { "gen": "uniform", "cardinality": 20 },
                "config": { "partitioner.ignore.keys": true, "batch.size": 1000 } })",
-         "/workloads/billing={ " + billing + R"(, "members": 2, "processing": "100ms",
+                  "/workloads/billing={ " + billing + R"(, "members": 2, "processing": "100ms",
                "config": { "auto.offset.reset": "earliest", "max.poll.records": 5 } })"});
     says(find_notice(told, "key-order").what, "which was sent earlier with the same key");
 }

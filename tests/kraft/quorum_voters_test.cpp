@@ -57,8 +57,8 @@ TEST_CASE("voters are added one by one, and then count")
             world.until("it has caught up", [&] { return world.all_reached(Offset{10}); });
             change_voters<AddRaftVoterRequest>(world, i);
         }
-        auto const voters = static_cast<std::size_t>(options.voters) +
-                            static_cast<std::size_t>(options.observers);
+        auto const voters =
+            static_cast<std::size_t>(options.voters) + static_cast<std::size_t>(options.observers);
         world.until("all know all voters", [&] {
             for (int i = 0; i < world.size(); ++i)
                 if (world.node(i).raft.voters().size() != voters)

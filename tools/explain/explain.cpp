@@ -221,6 +221,10 @@ std::set<std::uint32_t> steps_of(std::vector<kafka::Deed> const& deeds)
 void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
                        RerunBudget& budget)
 {
+    if (Complaint const& chosen = report.complaints[report.chosen];
+        !chosen.asked_for && !start.flaw)
+        report.causes =
+            causes_of({start.run.scenario, start.run.seed, start.run.until}, {chosen.name});
     write_out(start, report);
     Complaint const& complaint = report.complaints[report.chosen];
     kafka::explain::Prospect run{

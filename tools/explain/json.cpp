@@ -184,6 +184,7 @@ std::string explain_json(ExplainReport const& report)
         return dump(json);
     json["explained"] = report.chosen;
     json["steps"] = steps_json(report);
+    json["undecided"] = report.undecided;
     json["waits"] = Json::array();
     for (kafka::explain::Wait const& wait : report.waits)
         json["waits"].push_back({{"who", wait.who}, {"for", wait.whom}, {"why", wait.why}});

@@ -114,12 +114,11 @@ std::string lost_by_readers(kafka::RunResult const& result)
     for (kafka::ReceiptResult const& receipt : result.receipts)
         if (auto const deleted = receipt.missed.find(kafka::ReceiptResult::Why::deleted);
             deleted != receipt.missed.end())
-            return fmt::format("{} deleted before {}{} could read {}.",
-                               deleted->second == 1
-                                   ? "1 record was"
-                                   : fmt::format("{} records were", deleted->second),
-                               receipt.group ? "group " : "", receipt.name,
-                               deleted->second == 1 ? "it" : "them");
+            return fmt::format(
+                "{} deleted before {}{} could read {}.",
+                deleted->second == 1 ? "1 record was"
+                                     : fmt::format("{} records were", deleted->second),
+                receipt.group ? "group " : "", receipt.name, deleted->second == 1 ? "it" : "them");
     return {};
 }
 

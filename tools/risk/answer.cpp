@@ -117,10 +117,9 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound)
     }
     ++runs;
     auto const has = [&](std::string_view law) {
-        return std::any_of(run.result.violations.begin(), run.result.violations.end(),
-                           [&](kafka::check::Violation const& violation) {
-                               return violation.name == law;
-                           });
+        return std::any_of(
+            run.result.violations.begin(), run.result.violations.end(),
+            [&](kafka::check::Violation const& violation) { return violation.name == law; });
     };
     loss.add(has("lost-write") || has("unseen"), run.seed);
     duplicates.add(has("duplicate"), run.seed);

@@ -26,10 +26,9 @@ public:
         // The quota for which it waited longest.
         std::string const& most() const
         {
-            return std::max_element(by_quota.begin(), by_quota.end(),
-                                    [](auto const& a, auto const& b) {
-                                        return a.second < b.second;
-                                    })
+            return std::max_element(
+                       by_quota.begin(), by_quota.end(),
+                       [](auto const& a, auto const& b) { return a.second < b.second; })
                 ->first;
         }
     };
