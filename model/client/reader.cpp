@@ -333,7 +333,9 @@ void Reader::finish(Out& out)
 void Reader::arm_wake(Env const& env, Out& out)
 {
     Instant next = active_.until > env.now ? active_.until : Instant::never();
-    next = std::min(next, work_.next_done());
+    // Work that finishes during commitSync() is collected when that call returns.
+    if (stage_ == Stage::polling || work_.next_done() > env.now)
+        next = std::min(next, work_.next_done());
     if (busy_until_ > env.now) {
         next = std::min(next, busy_until_);
     } else {

@@ -89,6 +89,9 @@ void Reader::poll_group(Env const& env, Out& out)
     }
     if (stopped())
         return;
+    // close() and commitSync() run after poll() has returned, so its timeout no longer applies.
+    if (stage_ != Stage::polling && call_.waits)
+        call_ = {};
     if (stage_ == Stage::polling && !call_.waits) {
         if (!positions_.all_known()) {
             positions_.send_epochs(turn);

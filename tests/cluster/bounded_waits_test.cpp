@@ -77,4 +77,47 @@ TEST_CASE("a transaction completes when its topic is deleted while a marker wait
     CHECK(cluster.story().find("CompleteAbort") != std::string::npos);
 }
 
+TEST_CASE("a consumer closes while poll() waits for a coordinator")
+{
+    ModelCluster cluster(
+        {"/run/duration=50s", "/run/maxEvents=50000", R"(/workloads={"g": {
+        "type": "consumer-group", "group": "g", "topics": ["orders"], "start": "5s",
+        "stop": "14s", "commit": "auto"}})",
+         R"(/cluster/config={"offsets.topic.num.partitions": 1})",
+         R"(/timeline=[{"at": "12s", "do": "crash", "target": "brokers", "for": "35s"}])"});
+    cluster.run_until(43);  // The last commit is retried for 30 s.
+    CHECK_FALSE(cluster.reader("g[0]").finished());
+    cluster.run_until(45);
+    CHECK(cluster.reader("g[0]").finished());
+    CHECK(cluster.finish().inconclusive_because.empty());
+}
+
+// 180 records arrive three times as fast as the consumer's worker thread processes them.
+static RunResult run_slow_worker(std::string const& commit, std::string const& timeline)
+{
+    return ModelCluster({"/run/duration=40s", "/run/maxEvents=50000",
+                         R"(/cluster/brokers={"count": 1})",
+                         R"(/topics/orders={"assignment": {"0": [1]}})",
+                         R"(/cluster/config={"offsets.topic.num.partitions": 1,
+            "offsets.topic.replication.factor": 1, "group.initial.rebalance.delay.ms": 0})",
+                         R"(/workloads={
+            "p": {"type": "producer", "topic": "orders", "rate": "20/s", "start": "3s",
+                "stop": "12s"},
+            "g": {"type": "consumer-group", "group": "g", "topics": ["orders"], "start": "3s",
+                "work": "handed-over", "processingPerRecord": "150ms",
+                "config": {"auto.offset.reset": "earliest", "auto.commit.interval.ms": 1000,
+                    "session.timeout.ms": 6000}}})",
+                         "/workloads/g/commit=" + commit, "/timeline=" + timeline},
+                        1)
+        .finish();
+}
+
+TEST_CASE("a worker thread finishes a record while commitSync() waits")
+{
+    RunResult const result = run_slow_worker(
+        "sync", R"([{"at": "14s", "do": "pause", "target": "broker:1", "for": "2s"}])");
+    CHECK(result.inconclusive_because.empty());
+    CHECK(result.groups.at(0).delivery.once == 180);
+}
+
 }  // namespace odradek::tests::bounded_waits_test
