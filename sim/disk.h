@@ -242,6 +242,7 @@ public:
     // Without it the page cache has room for all, and its writing back costs nothing.
     void set_page_cache(PageCacheRules const& rules) { cache_.emplace(rules); }
     bool has_page_cache() const { return cache_.has_value(); }
+    bool is_stalled() const { return conditions_.stalled; }
     // How long its device has been at work so far: moving bytes, or committing the journal,
     // whichever was longer.
     Duration busy() const

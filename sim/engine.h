@@ -173,6 +173,7 @@ public:
     void introduce(std::shared_ptr<Who const> who) { out_.introduce(std::move(who)); }
     Who const& who() const { return out_.who(); }
     Happening const& last() const { return last_; }
+    std::string& exit_reason() { return out_.exit_reason(); }
     std::vector<Note> const& notes() { return out_.notes(); }
     std::vector<Observation> const& observations() const { return out_.observations(); }
 

@@ -326,7 +326,15 @@ public:
         if (listening())
             notes_.push_back(note_of(fact, *who_));
     }
-    // The same for routine that happens all the time: told only to those who want everything.
+    // A note that says why the process exits. Its line is kept even if nobody listens.
+    template <HasWords Fact>
+    void note_exit_reason(Fact const& fact)
+    {
+        note(fact);
+        exit_reason_ = note_of(fact, *who_).line;
+    }
+    // The same as note() for routine that happens all the time: told only to those who want
+    // everything.
     template <HasWords Fact>
     void detail(Fact const& fact)
     {
@@ -349,6 +357,7 @@ public:
     std::vector<Note>& notes() { return notes_; }
     std::vector<Observation>& observations() { return observations_; }
     std::vector<Observation> const& observations() const { return observations_; }
+    std::string& exit_reason() { return exit_reason_; }  // clear() leaves it to its reader.
     void listen(Telling telling) { telling_ = telling; }
     void introduce(std::shared_ptr<Who const> who) { who_ = std::move(who); }
     Who const& who() const { return *who_; }
@@ -381,6 +390,7 @@ private:
     std::vector<Observation> observations_;
     Telling telling_{Telling::nothing};
     std::shared_ptr<Who const> who_{nobody_known()};
+    std::string exit_reason_;
 };
 
 }  // namespace odradek::sim

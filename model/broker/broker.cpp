@@ -35,8 +35,8 @@ bool Broker::start(Env const& env, std::optional<DirectoryId> metadata_directory
         metadata_offline |= dirs.holds_metadata(i) && !dirs[i].online;
     if (dirs.any_online() && !metadata_offline)
         return true;
-    out.note(metadata_offline ? words::BrokerStep::metadata_directory_unreadable
-                              : words::BrokerStep::no_directory_readable);
+    out.note_exit_reason(metadata_offline ? words::BrokerStep::metadata_directory_unreadable
+                                          : words::BrokerStep::no_directory_readable);
     out.exit();
     return false;
 }
@@ -76,8 +76,8 @@ void Broker::look_at_directories(Out& out)
     LogDirs const& dirs = replicas_.directories();
     for (std::uint32_t const place : replicas_.take_failed_directories()) {
         if (dirs.holds_metadata(place) || !dirs.any_online()) {
-            out.note(dirs.any_online() ? words::BrokerStep::metadata_directory_failed
-                                       : words::BrokerStep::no_directory_left);
+            out.note_exit_reason(dirs.any_online() ? words::BrokerStep::metadata_directory_failed
+                                                   : words::BrokerStep::no_directory_left);
             out.exit();
             return;
         }
@@ -200,7 +200,7 @@ void Broker::on_disk_error(Env const& env, sim::FileId file, sim::DiskError erro
         replicas_.on_disk_error(env, *directory, file, error, out);
         look_at_directories(out);
     } else {
-        out.note(words::BrokerStep::metadata_directory_failed);
+        out.note_exit_reason(words::BrokerStep::metadata_directory_failed);
         out.exit();
     }
 }

@@ -5,6 +5,7 @@
 
 #include "model/client/coordinator_request_manager.h"
 #include "model/client/group_membership.h"
+#include "model/observations/clients.h"
 #include "model/observations/groups.h"
 
 namespace odradek::kafka {
@@ -73,6 +74,7 @@ void CommitRequestManager::go_on_with_sync(GroupTurn const& at)
         return;
     if (at.env.now >= sync_.deadline) {
         at.out.note(words::ConsumerRemark::commit_timed_out);
+        at.out.observe(ClientError{at.plan.client, "commit", "TimeoutException"});
         ++at.statistics.commits_failed;
         sync_.state = Sync::failed;
         return;
@@ -241,6 +243,7 @@ void CommitRequestManager::commit_failed(GroupTurn const& at, Commit const& comm
         sync_.state = Sync::failed;
     }
     ++at.statistics.commits_failed;
+    at.out.observe(ClientError{at.plan.client, "commit", to_string(error)});
     if (commit.before_join) {
         before_join_.under_way = false;
         if (again)

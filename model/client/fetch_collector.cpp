@@ -56,6 +56,7 @@ FetchRequestManager::poll(ReaderTurn const& at, std::vector<GivenOut>* given, bo
             if (room == most && fetched.batches.front() != stuck_at_) {
                 stuck_at_ = fetched.batches.front();
                 ++at.statistics.errors;
+                at.out.observe(ClientError{at.client, "poll", "CORRUPT_MESSAGE"});
                 at.out.note(words::BatchCorrupt{at.named(fetched.partition), stuck_at_->base_offset,
                                                 fetched.broker});
             }

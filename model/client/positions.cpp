@@ -205,6 +205,13 @@ bool Positions::await_reset(ReaderTurn const& at, AssignedPartition& partition,
     if (at.config.auto_offset_reset == AutoOffsetReset::none) {
         ++at.statistics.errors;
         at.out.note(words::ResetForbidden{at.named(partition.id), reason});
+        using words::ResetReason;
+        at.out.observe(ClientError{at.client, "poll",
+                                   reason == ResetReason::out_of_range ? "OffsetOutOfRangeException"
+                                   : reason == ResetReason::log_truncated
+                                       ? "LogTruncationException"
+                                       : "NoOffsetForPartitionException",
+                                   true});
         return false;
     }
     partition.await_reset(reset_timestamp(at), reason);

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "model/client/producer.h"
+#include "model/observations/clients.h"
 #include "model/observations/transactions.h"
 
 namespace odradek::kafka {
@@ -113,6 +114,9 @@ void Producer::end_transaction(bool commit, Out& out)
     out.note(
         TransactionStep{commit ? TransactionStep::Kind::commits : TransactionStep::Kind::aborts,
                         config_.transactional_id, open.number, open.records});
+    if (must_abort())
+        out.observe(
+            ClientError{client_, "transaction", to_string(sender_.transactions()->last_error())});
     out.observe(TransactionEnding{client_, open.number, commit});
     sender_.transactions()->end(commit, sender_.metadata().transaction_version());
 }

@@ -302,6 +302,8 @@ void Reader::stop(Env const& env, words::StopReason why, Out& out)
         stage_ == Stage::closing ? close_until_ - config_.request_timeout : env.now;
     close_until_ = std::min(begun + default_close_timeout, env.now + config_.request_timeout);
     stage_ = Stage::ending_sessions;
+    if (why == words::StopReason::no_member)
+        out.observe(ClientError{client_, "poll", to_string(*group_->failed()), true});
     out.note(words::ConsumerStops{why, statistics_.records});
     if (group_)
         group_->close_connections(out);

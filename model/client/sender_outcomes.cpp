@@ -225,6 +225,7 @@ void Sender::fail_all(Turn const& at, Error error)
 {
     failed_ = true;
     at.out.note(words::ProducerFailed{error});
+    at.out.observe(ClientError{at.client, "producer", to_string(error), true});
     at.application.on_fatal(error, at.out);
     while (std::optional<BatchId> const id = accumulator_.oldest()) {
         if (!accumulator_.withdraw(*id))

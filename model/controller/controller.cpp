@@ -76,7 +76,8 @@ bool lacks_a_feature(KafkaVersion version, MetadataImage const& committed, Out& 
         std::int16_t const level = committed.feature(supported.name);
         if (level == 0 || (supported.min <= level && level <= supported.max))
             continue;
-        out.note(words::FeatureTooNew{supported.name, level, supported.min, supported.max});
+        out.note_exit_reason(
+            words::FeatureTooNew{supported.name, level, supported.min, supported.max});
         return true;
     }
     return false;

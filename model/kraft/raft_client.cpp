@@ -55,7 +55,7 @@ void RaftClient::start(Env const& env, Out& out)
     quorum_state_file_ = env.open(config_.directory + "__cluster_metadata-0/quorum-state");
     std::string const error = log_.recover(env, out);
     if (!error.empty()) {
-        out.note(words::MetadataLogUnusable{error});
+        out.note_exit_reason(words::MetadataLogUnusable{error});
         out.observe(MetadataLogCleaned{stated(), log_.start_offset(), no_offset, false});
         halt(out);
         return;
@@ -177,7 +177,7 @@ void RaftClient::on_disk_error(Env const&, sim::FileId file, sim::DiskError erro
         snapshots_.over();
         return;
     }
-    out.note(words::MetadataDiskFailed{sim::to_string(error)});
+    out.note_exit_reason(words::MetadataDiskFailed{sim::to_string(error)});
     halt(out);
 }
 

@@ -217,7 +217,8 @@ bool RaftClient::maybe_transition(Env const& env, LeaderClaim const& claim, Out&
             : claim.epoch != quorum_.epoch() || !names_leader || leader() == no_broker ||
                   claim.leader == leader();
     if (!consistent) {
-        out.note(words::LeadersContradict{claim.leader, claim.epoch, leader(), quorum_.epoch()});
+        out.note_exit_reason(
+            words::LeadersContradict{claim.leader, claim.epoch, leader(), quorum_.epoch()});
         halt(out);
         return false;
     }

@@ -103,7 +103,7 @@ bool RaftClient::truncate(Env const& env, EpochAndOffset diverging, Out& out)
 {
     Offset const to = log_.truncation_for(diverging);
     if (high_watermark_ && std::min(to, diverging.end_offset) < *high_watermark_) {
-        out.note(words::CommittedContradicted{diverging.end_offset, *high_watermark_});
+        out.note_exit_reason(words::CommittedContradicted{diverging.end_offset, *high_watermark_});
         out.observe(MetadataTruncated{stated(), log_.end_offset(), to,
                                       high_watermark_.value_or(no_offset)});
         halt(out);
@@ -127,7 +127,7 @@ void RaftClient::follower_high_watermark(Offset offered, Out& out)
     out.observe(MetadataHighWatermarkAdvanced{
         stated(), false, quorum_.epoch(), high_watermark(), next, {}});
     if (high_watermark_ && next < *high_watermark_) {
-        out.note(words::CommittedContradicted{next, *high_watermark_});
+        out.note_exit_reason(words::CommittedContradicted{next, *high_watermark_});
         halt(out);
         return;
     }

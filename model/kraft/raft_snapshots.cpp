@@ -85,9 +85,9 @@ void RaftClient::begin_behind(Env const& env, SnapshotRef const& snapshot, Out& 
 {
     Offset const before = log_.end_offset();
     if (!log_.truncate_to_latest_snapshot(env, out)) {
-        out.note(words::SnapshotStep{.step = words::SnapshotStep::Step::useless,
-                                     .snapshot = snapshot->id,
-                                     .log_end = before});
+        out.note_exit_reason(words::SnapshotStep{.step = words::SnapshotStep::Step::useless,
+                                                 .snapshot = snapshot->id,
+                                                 .log_end = before});
         halt(out);
         return;
     }

@@ -174,7 +174,7 @@ void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why why, Out& 
     using Then = words::MigrationInterrupted::Then;
     errand_ = {};
     if (state_ == State::zk_migration) {
-        out.note(words::MigrationInterrupted{why, Then::halts});
+        out.note_exit_reason(words::MigrationInterrupted{why, Then::halts});
         queue_.clear();
         return out.exit();
     }

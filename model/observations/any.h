@@ -33,7 +33,7 @@ using AllObservations = sim::Kinds<
     OffsetDeleted, OffsetExpired, PositionMoved, TargetAssigned, GroupMemberRemoved,
     MembershipChanged, RecordsTransformed, OffsetsInTransaction, EnsembleLeaderEstablished,
     EnsembleLeaderLost, ZnodesCommitted, ZnodesRead, ZooKeeperSessionBegan, ZooKeeperSessionExpired,
-    ClientQuotaUsed, ClientThrottled>;
+    ClientQuotaUsed, ClientThrottled, ClientError>;
 
 // Calls `f` with the fact as what it is.
 template <class F>

@@ -52,6 +52,15 @@ struct ProduceError {
 };
 DESCRIBE(ProduceError, client, partition, error)
 
+// A call of the application threw, or a commit failed. Failed sends are RecordsFailed.
+struct ClientError {
+    std::uint32_t client{0};
+    std::string call;   // "poll", "commit", "transaction", "producer"
+    std::string name;   // Kafka's error code or exception.
+    bool fatal{false};  // The application has to close this client.
+};
+DESCRIBE(ClientError, client, call, name, fatal)
+
 // A poll returned these batches of one partition; of them, records from `from` on and before `to`
 // were given out (max.poll.records may cut a batch in two).
 struct RecordsConsumed {

@@ -247,7 +247,7 @@ bool Partition::on_leader_end(ReplicaContext const& at, Offset leader_end)
     if (leader_end >= log_.end())
         return false;
     if (!at.switches.follower_ahead_not_fatal && !topic().unclean_leader_election_enable) {
-        at.out.note(words::AheadOfLeader{
+        at.out.note_exit_reason(words::AheadOfLeader{
             .partition = name(), .log_end = log_.end(), .leaders = leader_end});
         at.out.exit();
         return true;

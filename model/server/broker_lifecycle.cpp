@@ -98,7 +98,7 @@ BrokerLifecycle::Progress BrokerLifecycle::on_log_dir_timeout(std::uint32_t plac
     Progress progress;
     for (FailedDir const& failed : failed_dirs_)
         if (failed.place == place && !failed.told) {
-            out.note(words::DirectoryFailureUntold{config_.log_dir_failure_timeout});
+            out.note_exit_reason(words::DirectoryFailureUntold{config_.log_dir_failure_timeout});
             progress.must_stop = true;
         }
     return progress;
@@ -214,11 +214,11 @@ BrokerLifecycle::Progress BrokerLifecycle::on_timer(Env const& env, Timer which,
     else if (which == give_up)
         pump(env, metadata_offset, out);
     else if (which == registration_timeout && broker_epoch_ == no_broker_epoch) {
-        out.note(words::NotRegistered{config_.initial_registration_timeout});
+        out.note_exit_reason(words::NotRegistered{config_.initial_registration_timeout});
         state_ = State::shutting_down;
         out.exit();
     } else if (which == approval_timer && state_ == State::pending_controlled_shutdown) {
-        out.note(words::BrokerStep::shutdown_timed_out);
+        out.note_exit_reason(words::BrokerStep::shutdown_timed_out);
         state_ = State::shutting_down;
         return {.shutdown_granted = true};
     }

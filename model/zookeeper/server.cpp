@@ -26,7 +26,7 @@ void Server::on_start(Env const& env, Out& out)
 {
     std::optional<DataTree> tree = replica_.log.load(env);
     if (!tree) {
-        out.note(kafka::words::TransactionLogUnusable{});
+        out.note_exit_reason(kafka::words::TransactionLogUnusable{});
         return out.exit();
     }
     replica_.tree = std::move(*tree);
@@ -203,7 +203,7 @@ void Server::on_flushed(Env const& env, sim::FileId, Out& out)
 
 void Server::on_disk_error(Env const&, sim::FileId, sim::DiskError error, Out& out)
 {
-    out.note(kafka::words::TransactionLogFailed{to_string(error)});
+    out.note_exit_reason(kafka::words::TransactionLogFailed{to_string(error)});
     out.exit();
 }
 
