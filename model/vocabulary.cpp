@@ -245,7 +245,7 @@ std::vector<Word> const& known_notices()
         {"step-refused",
          "Kafka has refused what a step of the timeline asked for, or not answered"},
         {"step-met-nobody", "a step was about somebody who was not there"},
-        {"step-unfinished", "servers were still to be restarted when the duration was over"},
+        {"step-unfinished", "a restart, shutdown, migration or reassignment did not finish"},
         {"nothing-acknowledged", "no record of a producer was acknowledged"},
         {"nothing-received", "a consumer got none of the records in its topics"},
     };

@@ -197,6 +197,7 @@ tools_sources = [
   'run/outage_numbers.cpp',
   'run/outcome_figures.cpp',
   'run/reckoning.cpp',
+  'run/record_numbers.cpp',
   'run/result_json.cpp',
   'run/result_numbers.cpp',
   'run/result_text.cpp',

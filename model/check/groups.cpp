@@ -196,7 +196,11 @@ void GroupLaws::is_read(ClusterEnd const& end, std::string const& group, TopicPa
     bool const exists =
         std::any_of(end.partitions.begin(), end.partitions.end(),
                     [&](PartitionEnd const& p) { return p.partition == partition; });
-    if (!exists)
+    // A member that closed without reaching its coordinator keeps its partitions for a session.
+    bool const waits = std::any_of(end.groups.begin(), end.groups.end(), [&](GroupsEnd const& one) {
+        return one.awaiting_expiry.contains(group);
+    });
+    if (!exists || waits)
         return;
     verdicts.exercised(law("group-owns-all"));
     State const& state = states_.at(group);

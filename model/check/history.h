@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -85,6 +86,8 @@ struct GroupsEnd {
     std::string disagreement;  // Empty: there is none.
     // Groups whose members have not come together, and that wait for nobody who may be dead.
     std::set<std::string> rebalancing;
+    // Groups with a silent member whose session has yet to expire.
+    std::set<std::string> awaiting_expiry{};
 };
 
 // A server as it is at the end.
@@ -111,6 +114,9 @@ struct ClusterEnd {
     std::vector<GroupsEnd> groups{};
     // Of the ensemble's leader, for as long as nothing happens; null: there is none.
     zookeeper::DataTree const* znodes{nullptr};
+    // For partitions without a leading replica: logs that are on a disk, but that their broker has
+    // not loaded. Their files give only the batches; all of them count as replicated.
+    std::multimap<TopicPartition, ReplicaEnd> unloaded{};
 
     // Those of one partition: the first, and behind the last.
     std::pair<ReplicaEnd const*, ReplicaEnd const*> replicas_of(TopicPartition partition) const

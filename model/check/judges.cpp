@@ -165,6 +165,7 @@ void Judges::see(Fact const& fact, Names const& names)
         return;
     bench_->compaction.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->recovery.see(fact, bench_->ledger, names, bench_->verdicts);
+    bench_->clients.see_removal(fact, bench_->ledger);
     bench_->ledger.see(fact);
     bench_->removals.see(fact);
     bench_->replication.see(fact, bench_->ledger, names, bench_->verdicts);
@@ -227,6 +228,8 @@ void Judges::for_each_written(Written const& visit) const
 {
     bench_->clients.for_each_written(visit);
 }
+
+RecordAccount const& Judges::account() const { return bench_->clients.account(); }
 
 std::map<std::string, Delivery> Judges::deliveries() const
 {

@@ -9,6 +9,7 @@
 
 #include "model/check/delivery.h"
 #include "model/check/history.h"
+#include "model/check/records/record_account.h"
 
 namespace odradek::kafka::history {
 class History;
@@ -45,9 +46,11 @@ public:
     history::History history(ClusterEnd const& end, Names const& names) const;
 
     // What producers were told is written and is to be read, batch by batch; when all is judged.
-    using Written = std::function<void(TopicPartition partition, Offset base, std::int32_t records,
-                                       bool compacted)>;
+    using Written = std::function<void(TopicPartition partition, Offset base,
+                                       RecordBatch const& batch, bool compacted)>;
     void for_each_written(Written const& visit) const;
+    // After finish(); it does not depend on the options.
+    RecordAccount const& account() const;
     // What came of each record that a group has made records of; by group.
     std::map<std::string, Delivery> deliveries() const;
 

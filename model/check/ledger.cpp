@@ -165,6 +165,15 @@ void Ledger::compact(LogCompacted const& compacted)
 void Ledger::see(Fact const& fact)
 {
     Moment const at{fact.time, fact.event};
+    // On an empty disk a replica is created anew, and no recovery reports the loss.
+    auto const see_role = [&](auto const& role) {
+        PartitionLedger const* const known = partitions_.find(role.partition);
+        if (role.log_end == Offset{0} && known != nullptr &&
+            std::any_of(known->mirrors.begin(), known->mirrors.end(), [&](Mirror const& mirror) {
+                return mirror.broker == role.broker && !mirror.log.empty();
+            }))
+            cut(role.partition, role.broker, Offset{0}, at, Loss::not_on_disk);
+    };
     if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
         Mirror& mirror = partitions_[appended->partition].mirror(appended->broker);
         mirror.end = appended->batch->end_offset();
@@ -190,7 +199,10 @@ void Ledger::see(Fact const& fact)
         }
     } else if (auto const* compacted = get_if<LogCompacted>(&fact.is)) {
         compact(*compacted);
+    } else if (auto const* follower = get_if<BecameFollower>(&fact.is)) {
+        see_role(*follower);
     } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
+        see_role(*leader);
         PartitionLedger& ledger = partitions_[leader->partition];
         // Not by one that only now hears of an older epoch.
         bool const unclean = ledger.unclean_pending && leader->leader_epoch >= ledger.unclean_epoch;

@@ -307,6 +307,11 @@ private:
                              [&](When sent, std::size_t number) {
                                  return sent < begins_at(run_.transactions_[number].began);
                              });
+        // One event can abort a transaction, fail its unsent records, and begin the next one.
+        if (later - all->second.begin() >= 2 && send.outcome == ClientHistory::Outcome::failed &&
+            run_.transactions_[*(later - 2)].outcome != history::Outcome::ok &&
+            run_.transactions_[*(later - 2)].ended.event == send.settled.event)
+            return *(later - 2);
         return later != all->second.begin() ? *(later - 1) : run_.transactions_.size();
     }
 

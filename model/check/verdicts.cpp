@@ -64,8 +64,6 @@ void Verdicts::violated(LawId law, Violation violation, std::vector<RecordId> re
     if (violated_again(law, violation.partition, violation.count))
         return;
     seen_[law.value].violated += violation.count;
-    if (seen_[law.value].heard == Heard::nothing)
-        return;
     violation.name = laws[law.value].name;
     violation.unit = laws[law.value].counts;
     violation.records = std::move(records);
@@ -74,6 +72,10 @@ void Verdicts::violated(LawId law, Violation violation, std::vector<RecordId> re
 
 bool Verdicts::violated_again(LawId law, TopicPartition partition, std::uint64_t count)
 {
+    if (seen_[law.value].heard == Heard::nothing) {
+        seen_[law.value].violated += count;
+        return true;
+    }
     std::vector<Violation>& all = heard(law);
     auto const known = std::find_if(all.begin(), all.end(), [&](Violation const& violation) {
         return violation.partition == partition && violation.name == laws[law.value].name;

@@ -123,6 +123,7 @@ std::size_t Cluster::watch(Condition const& condition)
 }
 std::uint64_t Cluster::seen(std::size_t number) const { return parts_->watches.seen(number); }
 
+OutageFigures const& Cluster::outages() const { return parts_->figures.outages(); }
 std::vector<Deed> const& Cluster::deeds() const { return parts_->deeds; }
 std::vector<sim::Note> const& Cluster::deed_notes() const { return parts_->notes; }
 
@@ -161,7 +162,7 @@ void Cluster::begin()
     sim::Instant const zero;
     // Whoever creates the topics waits until the brokers are there, but not for ever.
     schedule(*engine_, zero + sim::Duration{30'000'000'000}, TickKind::start_admin);
-    if (has_group(*scenario_))
+    if (has_group(*scenario_) || scenario_->cluster.has_machines())
         parts_->figures.begin_looks(end_ - zero);
     if (measures_reading(*scenario_))
         parts_->figures.measure_reading();
@@ -273,6 +274,8 @@ void Cluster::on_tick(sim::Event const& event)
     switch (static_cast<TickKind>(event.aux)) {
     case TickKind::start_client:
         engine_->start(clients()[event.payload]);
+        if (parts_->links.any())
+            parts_->figures.outages().disturbed(now());
         break;
     case TickKind::start_admin:
         engine_->start(roster_.admin());
@@ -322,7 +325,7 @@ void Cluster::finish()
     over_ = true;
     Situation const cluster = situation();
     if (parts_->figures.outages().has_news())
-        parts_->figures.outages().look(cluster, parts_->deeds);
+        parts_->figures.outages().look(cluster, parts_->links);
     auto const read = [&](MetricBound const& bound) {
         return reading(bound, cluster, parts_->figures);
     };
@@ -347,6 +350,7 @@ void Cluster::finish()
         result_.clients[client].throttled = waited.all();
         result_.clients[client].quota = waited.most();
     }
+    result_.client_errors = parts_->figures.failures().results(result_.clients);
     result_.partitions = partition_results(end, names_);
     result_.availability = parts_->availability.result(now());
     parts_->figures.outages().sum_up(cluster, parts_->script, parts_->deeds, result_.availability);
@@ -357,10 +361,11 @@ void Cluster::finish()
             result_.availability.requests.push_back(
                 {done.what, parts_->availability.done_at(now(), done) - asked->second.at});
     if (result_.inconclusive_because.empty()) {
+        result_.records = record_account(judges(), result_.clients);
         result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
         result_.notices =
             notices_of({parts_->script, parts_->deeds, parts_->operators, parts_->restarts,
-                        parts_->halts, parts_->figures.failures(), judges()},
+                        parts_->lives, parts_->incidents, parts_->saturation, judges()},
                        result_, cluster);
     }
     judge_expectations(parts_->watches, parts_->measures.judge(read), end, cluster, result_);

@@ -36,6 +36,7 @@ class Storage;
 namespace odradek::kafka {
 
 class Broker;
+class OutageFigures;
 struct MetricSource;
 struct Situation;
 struct WorldEvent;
@@ -108,6 +109,7 @@ public:
     check::ClusterEnd state() const;  // Of every partition and replica now.
     // What the timeline and chaos have done so far, in order; and what came of the last at once.
     std::vector<Deed> const& deeds() const;
+    OutageFigures const& outages() const;
     std::vector<sim::Note> const& deed_notes() const;
 
     // Counts from now on how often a condition becomes the case, as a `sometimes` does. Changes no

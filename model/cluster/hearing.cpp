@@ -54,16 +54,23 @@ void Cluster::look_before_next_event()
     auto const is_due = [&](std::optional<sim::Instant> at) {
         return at && *at <= end_ && !engine_->has_event_until(*at);
     };
-    if (parts_->figures.outages().has_news())
-        parts_->figures.outages().look(situation(), parts_->deeds);
+    OutageFigures& outages = parts_->figures.outages();
+    if (outages.has_news())
+        outages.look(situation(), parts_->links);
+    while (is_due(outages.next_expiry())) {
+        outages.expire();
+        outages.look(situation(), parts_->links);
+    }
     while (is_due(parts_->measures.next_look()))
         parts_->measures.look(*parts_->measures.next_look(), [&](MetricBound const& bound) {
             return reading(bound, situation(), parts_->figures);
         });
     while (is_due(parts_->watches.next_look()))
         parts_->watches.look(*parts_->watches.next_look(), metrics());
-    while (is_due(parts_->figures.next_look()))
+    while (is_due(parts_->figures.next_look())) {
+        parts_->saturation.sample(*parts_->figures.next_look(), situation());
         parts_->figures.look(*parts_->figures.next_look(), situation());
+    }
 }
 
 // Of KRaft every controller may know more, of brokers with ZooKeeper only who is the controller.
@@ -109,7 +116,8 @@ void Cluster::keep_machine(NodeId node)
     tell(engine_->name_of_node(node), "heap",
          {words_of(words::OutOfMemory{exits}, engine_->who())});
     if (!exits)
-        return;
+        return parts_->incidents.ran_out_of_memory(node, situation());
+    parts_->incidents.announce_exit(node, "java.lang.OutOfMemoryError");
     Hands(*this).disturb();
     engine_->crash(node);
     keep_halt(node);
@@ -128,6 +136,10 @@ void Cluster::after_event()
     NodeId const node = last.node;
     if (may_change_metadata(node))
         ++parts_->metadata_turn;
+    if (!engine_->exit_reason().empty())
+        parts_->incidents.announce_exit(node, std::exchange(engine_->exit_reason(), {}));
+    if (!engine_->running(node) && parts_->lives.is_stopping(node))
+        parts_->incidents.stopped(node, situation());
     if (!engine_->running(node) && !parts_->lives.is_stopping(node) && roster_.is_server(node)) {
         keep_halt(node);
         // Who migrates a cluster sees that the copy has failed, and starts the controller again.
@@ -158,14 +170,7 @@ void Cluster::after_event()
 void Cluster::keep_halt(NodeId node)
 {
     ++result_.process_halts;
-    std::vector<Halt>& halts = parts_->halts;
-    if (std::any_of(halts.begin(), halts.end(),
-                    [&](Halt const& halt) { return halt.node == node; }))
-        return;
-    sim::Event const& event = engine_->last().event;
-    bool const disk = static_cast<sim::EventKind>(event.kind) == sim::EventKind::disk_error;
-    halts.push_back(
-        {node, now(), disk ? static_cast<sim::DiskError>(event.aux) : sim::DiskError::none});
+    parts_->incidents.halted(node, situation());
 }
 
 void Cluster::give_observations(NodeId node)
@@ -189,6 +194,11 @@ void Cluster::give_observations(NodeId node)
         }
         if (holds_alternative<BrokerUnfenced>(observation))
             start_admin_when_ready();
+        if (auto const* failed = get_if<LogDirectoryFailed>(&observation);
+            failed != nullptr && engine_->running(node))
+            parts.incidents.lost_directory(node, failed->directory, situation());
+        if (holds_alternative<ClientFinished>(observation) && parts.links.any())
+            parts.figures.outages().disturbed(time);
         parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);
         docket_.add(node, observation, *engine_, names_);
@@ -205,6 +215,8 @@ void Cluster::give_observations(NodeId node)
 void Cluster::happened(WorldEvent const& event)
 {
     parts_->speaker = broker_node(event.broker);
+    if (parts_->speaker)
+        parts_->incidents.forget_exit(*parts_->speaker);
     ++parts_->metadata_turn;
     parts_->figures.outages().disturbed(now());
     if (event.kind != WorldEvent::Kind::process_started) {

@@ -51,7 +51,8 @@ struct Cluster::Parts {
     Measures measures;
     Figures figures;
     Availability availability;
-    std::vector<Halt> halts;
+    ServerIncidents incidents;
+    Saturation saturation;
     std::uint64_t metadata_turn{1};  // Another one whenever the controllers may know more or less.
     std::optional<NodeId> decider;   // The active controller, as it was seen last.
     Offset facts_until{0};   // Of the metadata log: what stands before it was stated already.

@@ -122,7 +122,7 @@ void Cluster::Hands::heal_everything()
         disturb();
     else
         parts_.figures.outages().disturbed(engine_.now());
-    parts_.figures.outages().heal();
+    parts_.figures.outages().heal(engine_.now());
     parts_.script.timeline().close();
     parts_.restarts.stop();
     for (Done const& done : std::exchange(parts_.under_way, {}))

@@ -11,6 +11,7 @@
 
 #include "model/check/delivery.h"
 #include "model/check/history.h"
+#include "model/check/records/record_account.h"
 #include "model/machine/use.h"
 #include "model/scenario/terms.h"
 #include "sim/property.h"
@@ -80,6 +81,17 @@ struct ClientResult {
     std::vector<std::string> perf_lines;  // As kafka-producer-perf-test prints them.
 };
 
+// How often the clients of a workload met one error.
+struct ClientErrorResult {
+    std::string workload;
+    // "send" counts records, and "attempt" the tries of a batch, which a producer may repeat. The
+    // other calls are those of ClientError.
+    std::string call;
+    std::string error;  // By Kafka's name.
+    bool fatal{false};
+    std::uint64_t count{0};
+};
+
 // What a consumer group went through.
 struct GroupResult {
     struct Lag {
@@ -106,13 +118,15 @@ struct GroupResult {
 // written.
 struct ReceiptResult {
     // Why a record was never received.
-    enum class Why : std::uint8_t { reset, passed, deleted, compacted, not_yet };
+    enum class Why : std::uint8_t { reset, passed, deleted, compacted, not_yet, skipped };
 
     std::string name;  // "billing", "audit[0]"
     bool group{false};
     std::uint64_t acknowledged{0};  // In the partitions that it reads.
     std::uint64_t received{0};
     std::map<Why, std::uint64_t> missed;
+    std::uint64_t missed_tombstones{0};  // Among the records that were compacted away.
+    std::uint64_t stale_keys{0};         // It has a value for them, and missed their deletion.
 };
 
 std::string_view to_string(ReceiptResult::Why why);  // "reset", "notYet".
@@ -208,7 +222,9 @@ struct RunResult {
     std::vector<bool> expected;  // By violation: allowed or required.
     std::vector<ExpectationResult> expectations;
     std::vector<sim::Property> properties;
+    std::optional<check::RecordAccount> records;  // Nothing: the run did not reach its end.
     std::vector<ClientResult> clients;
+    std::vector<ClientErrorResult> client_errors;
     std::vector<PartitionResult> partitions;
     std::vector<GroupResult> groups;
     std::vector<ReceiptResult> receipts;

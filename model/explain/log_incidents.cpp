@@ -149,7 +149,8 @@ void LogIncidents::on_leader(BecameLeader const& leader)
                  fmt::format("{} and led again in epoch {}",
                              describe(id, leader.broker, *replica.loss), leader.leader_epoch.value),
              .time = now_,
-             .invariants = "offset-epoch-unique poll-skip replicas-identical-after-settle",
+             .invariants = "offset-epoch-unique poll-skip replicas-identical-after-settle "
+                           "leader-epochs-recovered",
              .partition = id,
              .suspects = bugs_after_disk_loss});
     bool const unclean = partition.unclean_epoch > partition.epoch;

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
+#include "model/cluster/situation.h"
 #include "model/explain/each_fact.h"
 #include "model/observations/any.h"
 #include "model/record_bytes/control_record.h"
@@ -300,12 +301,27 @@ std::optional<SlowRecord> slowest_record(Cluster& cluster)
             return;
         Engine& engine = cluster.engine();
         sim::Happening const& last = engine.last();
-        sim::Instant const told = engine.wall(engine.host_of(last.node));
-        sim::Duration const latency = told - acknowledged->batch->base_timestamp;
-        if (!slowest || slowest->latency < latency)
-            slowest = {cluster.names().record(acknowledged->batch->record(0)),
-                       cluster.names().partition(acknowledged->partition), last.event.seq, latency,
-                       acknowledged->batch->record(0)};
+        // The producer's own measurement, which the result reports too.
+        LatencyHistogram const& all =
+            engine.process(last.node).as<Producer>()->statistics().latency;
+        sim::Duration const latency{static_cast<std::int64_t>(all.max_us()) * 1000};
+        RecordId const record = acknowledged->batch->record(0);
+        // One response can acknowledge several batches; the oldest record has waited longest.
+        if (slowest && latency <= slowest->latency &&
+            (slowest->event != last.event.seq || slowest->record.number < record.number))
+            return;
+        Situation const now = cluster.situation();
+        auto const* const workload = std::get_if<ProducerWorkload>(
+            &now.workload(now.roster.plans()[acknowledged->client]).is);
+        sim::Duration const in_batch =
+            (engine.wall(engine.host_of(last.node)) - acknowledged->batch->base_timestamp) -
+            (workload != nullptr ? workload->behind : sim::Duration{});
+        slowest = {cluster.names().record(record),
+                   cluster.names().partition(acknowledged->partition),
+                   last.event.seq,
+                   latency,
+                   record,
+                   std::clamp(latency - in_batch, {}, latency)};
     });
     return slowest;
 }

@@ -52,6 +52,7 @@ struct SlowRecord {
     std::uint64_t event{0};  // In which its producer was told.
     sim::Duration latency{};
     RecordId record{};
+    sim::Duration blocked{};  // The part of its latency before send() had put it into a batch.
 };
 // Runs a cluster to its end. Nothing: none was acknowledged.
 std::optional<SlowRecord> slowest_record(Cluster& cluster);

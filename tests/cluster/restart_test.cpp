@@ -92,7 +92,7 @@ TEST_CASE("a rolling restart that is not over in time says who was left")
     CHECK(result.verdict == RunResult::Verdict::inconclusive);
     REQUIRE_FALSE(result.notices.empty());
     CHECK(result.notices.front().name == "step-unfinished");
-    CHECK(result.notices.front().what.find("broker-2 was still to be restarted") !=
+    CHECK(result.notices.front().what.find("waiting for broker-1 to register") !=
           std::string::npos);
 }
 

@@ -283,7 +283,7 @@ class Forms(Explanation):
     def test_a_full_disk_is_told_with_what_came_of_it(self):
         self.in_order(
             self.explains("disk-full"),
-            'its disk said "no space left"',
+            'the disk is full: "no space left"',
             "the disk of broker-1 is full, for 30 s",
             "broker-1: halts: the last of its log directories has failed",
             "is elected leader of orders-0",

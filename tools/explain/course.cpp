@@ -134,6 +134,8 @@ std::optional<SlowestRecord> find_slowest(RunThatWentWell const& run, RecordedRu
     std::string const client = slow->name.substr(0, slow->name.rfind('#'));
     SlowestRecord slowest{slow->name, {slow->latency.ns / 1000 * 1000}, {}};
     SlowestRecord::Part leaderless{{}, "nobody led " + slow->partition};
+    if (slow->blocked * 2 > slow->latency)
+        leaderless.where += ", while send() was blocked for metadata or buffer memory";
     struct Stage {
         std::optional<sim::Instant> until;
         std::string where;
@@ -142,7 +144,9 @@ std::optional<SlowestRecord> find_slowest(RunThatWentWell const& run, RecordedRu
     constexpr sim::Duration longest_way{500'000'000};
     sim::Instant from = told - slowest.latency;
     for (Stage const& stage :
-         {Stage{life.sent, "it waited in the accumulator of " + client},
+         {Stage{std::min(from + slow->blocked, life.sent.value_or(told)),
+                "send() was blocked, waiting for metadata, buffer memory or earlier calls"},
+          Stage{life.sent, "it waited in the accumulator of " + client},
           Stage{life.arrived, "it was on its way to " + life.leader,
                 "it was sent again, or had to wait, until it reached " + life.leader +
                     " and could be written"},

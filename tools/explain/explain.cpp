@@ -147,6 +147,7 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
             report.end = record.result.end;
             if (i == 0) {
                 report.notices = record.result.notices;
+                report.account = record.result.records;
                 start.known = record;
             }
             std::optional<std::size_t> const chosen =
@@ -154,6 +155,8 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
             if (!chosen)
                 continue;
             report.chosen = *chosen;
+            report.notices = record.result.notices;
+            report.account = record.result.records;
             start.known = record;
             start.run.seed = request.seed;
             if (i > 0 && !arguments.quiet)

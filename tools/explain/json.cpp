@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/explain/report.h"
+#include "tools/run/record_numbers.h"
 #include "tools/run/violation_causes.h"
 #include "tools/text/json_text.h"
 
@@ -171,6 +172,11 @@ std::string explain_json(ExplainReport const& report)
         json["records"] = lives_json(report);
         return dump(json);
     }
+    if (report.account)
+        json["account"] = account_json(*report.account);
+    json["notices"] = Json::array();
+    for (kafka::Notice const& one : report.notices)
+        json["notices"].push_back({{"name", one.name}, {"about", one.about}, {"what", one.what}});
     json["complaints"] = Json::array();
     for (Complaint const& complaint : report.complaints) {
         json["complaints"].push_back(complaint_json(complaint));

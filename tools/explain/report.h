@@ -50,8 +50,9 @@ struct ExplainReport {
     std::uint32_t futures{0};             // That were tried at each of these:
     std::vector<ProbableMoment> moments;  // Empty: nobody asked.
 
-    // Of the first run, when nothing went wrong: what was not tried, and what somebody never got.
+    // Of the run that is explained; of the first one when nothing went wrong.
     std::vector<kafka::Notice> notices;
+    std::optional<kafka::check::RecordAccount> account;
     // What happened when nothing went wrong, or only a bound of a latency.
     std::optional<Course> course;
 

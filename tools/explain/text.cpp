@@ -124,6 +124,17 @@ private:
         return text + (report_.flaw ? flaw(*report_.flaw) : "") + "\n";
     }
 
+    std::string server_incidents() const
+    {
+        constexpr std::size_t most = 3;
+        std::string text;
+        std::size_t count = 0;
+        for (kafka::Notice const& notice : report_.notices)
+            if (notice.name.starts_with("server-") && (count++ < most || full_))
+                text += paragraph("incident:", 2, notice.what);
+        return text;
+    }
+
     static std::string flaw(FlawWords const& is)
     {
         std::string text = paragraph("  the flaw:", 4, is.name);
@@ -229,7 +240,9 @@ private:
             text += "* needed: without any one of these it would not have happened\n";
         if (report_.undecided)
             text += "what of this was needed would take too many runs to find out\n";
-        if (report_.by_itself)
+        std::string const incidents = server_incidents();
+        text += incidents;
+        if (report_.by_itself && incidents.empty())
             text += "it happens without anything being done to the cluster\n";
         if (report_.other)
             text += "! the flaw at work: with the fix it goes another way here\n";
@@ -355,10 +368,17 @@ std::string well_text(ExplainReport const& report, std::size_t most, Paint const
     bool const untried =
         std::any_of(report.notices.begin(), report.notices.end(),
                     [](kafka::Notice const& one) { return one.untried && !one.expected; });
+    bool const has_incidents =
+        (report.account && report.account->lost + report.account->unreadable != 0) ||
+        std::any_of(report.notices.begin(), report.notices.end(), [](kafka::Notice const& one) {
+            return one.name.starts_with("server-") || one.name == "client-errors" ||
+                   one.name == "lost-work";
+        });
     std::string text = fmt::format(
         "{}\n\n  {}\n", paint.strong(report.title),
         untried ? "No law, bound or end state was broken, but not all that was set up has happened:"
-                : "Nothing went wrong: every law, bound and end state held.");
+        : has_incidents ? "No checked invariant was violated, but there were incidents:"
+                        : "Nothing went wrong: every law, bound and end state held.");
     if (report.course)
         text += course_text(*report.course, most);
     return text +

@@ -65,6 +65,8 @@ Run told(kafka::Cluster const& cluster, kafka::RunResult const& result)
     for (kafka::Notice const& notice : result.notices)
         run.notices.push_back(
             {notice.name, notice.about, notice.what, notice.untried, notice.expected});
+    if (result.records)
+        run.records_lost = result.records->lost;
     run.elections = result.elections;
     run.unclean_elections = result.unclean_elections;
     run.events = result.events;

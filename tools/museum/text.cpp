@@ -10,6 +10,7 @@
 #include "sim/time.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
+#include "tools/text/values.h"
 
 namespace odradek::cli {
 
@@ -254,7 +255,7 @@ std::string exhibit_text(FoundExhibit const& found)
         text += "\n" + paragraph("  ", 2, found.description);
     return text + fmt::format("\n  {} --seed {} --story\n  odradek museum run {}\n",
                               found.command(), found.first_seed,
-                              found.in_gallery ? exhibit.name : found.file);
+                              found.in_gallery ? exhibit.name : shell_word(found.file));
 }
 
 std::string visit_text(Visit const& visit, bool verbose, Paint const& paint)

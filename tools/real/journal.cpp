@@ -71,15 +71,19 @@ void Journal::Facts::state(sim::Instant at, sim::Instant since, kafka::Observati
     stated.push_back({at, since, std::move(is), change});
 }
 
-// What is not there any more may have been compacted away: of such a topic nothing is missed.
+// What is not there any more may have been compacted away.
 void Journal::Facts::compacts(sim::Instant at, kafka::Observation const& fact)
 {
     auto const* const config = get_if<kafka::ConfigChanged>(&fact);
+    if (config != nullptr && config->key == "log.cleanup.policy")
+        brokers_compact |= config->value.find("compact") != std::string::npos;
     if (config == nullptr || config->key != "cleanup.policy" ||
         config->value.find("compact") == std::string::npos ||
         !config->resource.starts_with("topic "))
         return;
     auto const topic = clients.topic(config->resource.substr(6));
+    if (topic)
+        compacted_topics.insert(*topic);
     for (auto const& [partition, leader] : leaders)
         if (partition.topic == topic)
             state(at, at, kafka::LogCompacted{leader, partition, {}, {}, {}, {}, {}, {}});

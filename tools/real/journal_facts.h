@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -46,6 +47,8 @@ struct Journal::Facts {
     Listener listener;
     std::uint64_t changes{0};  // Of the metadata.
     std::uint64_t crashes{0};  // Of servers.
+    std::set<kafka::TopicId> compacted_topics;
+    bool brokers_compact{false};  // A step has altered log.cleanup.policy.
     std::uint64_t halts{0};
     std::vector<std::pair<sim::Instant, std::uint32_t>> gone;  // Clients that were killed.
 

@@ -12,6 +12,9 @@
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
 #include "model/laws.h"
+#include "model/observations/clients.h"
+#include "model/observations/controller.h"
+#include "model/observations/replicas.h"
 #include "tools/real/client_results.h"
 #include "tools/real/facts_in_order.h"
 #include "tools/real/judged_laws.h"
@@ -66,6 +69,8 @@ public:
 
 private:
     void describe_end();
+    void announce_compaction();
+    void raise_log_starts();
     void see(OrderedFact const& fact);
     std::vector<kafka::StartedClient> started_clients() const;
 
@@ -116,6 +121,40 @@ void Judging::describe_end()
             replica.running |= node.running && node.broker == replica.broker;
 }
 
+// Brokers write their log start offsets to disk only once a minute. One that has not restarted
+// since a confirmed deletion has the new start in memory.
+void Judging::raise_log_starts()
+{
+    std::map<kafka::BrokerId, sim::Instant> registered;
+    for (Journal::Facts::Stated const& one : facts_.stated)
+        if (auto const* broker = get_if<kafka::BrokerRegistered>(&one.is))
+            registered[broker->broker] = one.at;
+    for (Journal::Facts::Stated const& one : facts_.stated)
+        if (auto const* deleted = get_if<kafka::RecordsDeleted>(&one.is))
+            for (kafka::check::ReplicaEnd& log : end_.replicas)
+                if (log.partition == deleted->partition && registered[log.broker] < one.at &&
+                    deleted->low_watermark <= log.high_watermark)
+                    log.log_start = std::max(log.log_start, deleted->low_watermark);
+}
+
+// A broker does not report that it compacts, and the policy may come from any level of its
+// configuration. A compacted log has fewer records than offsets.
+void Judging::announce_compaction()
+{
+    for (kafka::check::ReplicaEnd const& log : end_.replicas) {
+        auto const policy = scenario_.cluster.config.find("log.cleanup.policy");
+        bool const by_default = policy != scenario_.cluster.config.end() &&
+                                policy->second.find("compact") != std::string::npos;
+        if ((by_default || facts_.compacted_topics.contains(log.partition.topic) ||
+             facts_.brokers_compact) &&
+            static_cast<std::int64_t>(log.batches.size()) < log.log_end - log.log_start) {
+            kafka::Observation const fact{
+                kafka::LogCompacted{log.broker, log.partition, {}, {}, {}, {}, {}, {}}};
+            judges_.see({how_.at, 0, nullptr, fact}, names_);
+        }
+    }
+}
+
 void Judging::see(OrderedFact const& fact)
 {
     metrics_.see(fact.at, fact.is);
@@ -143,6 +182,7 @@ Judged Judging::judge()
 {
     judges_.keep_history();
     describe_end();
+    raise_log_starts();
     auto gone = facts_.gone.begin();
     for (OrderedFact const& fact :
          facts_in_order(std::exchange(facts_.stated, {}), facts_.reigns, facts_.records, how_.at)) {
@@ -152,6 +192,7 @@ Judged Judging::judge()
         }
         see(fact);
     }
+    announce_compaction();
     bool const ended = how_.interrupted.empty();
     if (ended)
         judges_.finish(end_, names_);
@@ -171,12 +212,14 @@ Judged Judging::judge()
             if (group.name == name)
                 group.delivery = delivery;
     result_.clients = clients_.results();
+    result_.client_errors = figures_.failures().results(result_.clients);
     result_.partitions = kafka::partition_results(end_, names_);
     if (ended) {
+        result_.records = kafka::record_account(judges_, result_.clients);
         result_.receipts = kafka::receipt_results(figures_.receipts(), judges_, end_,
                                                   started_clients(), disks_.image());
-        result_.notices = kafka::notices_of_records(
-            {scenario_, names_, disks_.image(), figures_.failures(), judges_}, result_);
+        result_.notices =
+            kafka::notices_of_records({scenario_, names_, disks_.image(), judges_}, result_);
         kafka::weigh(result_.notices, scenario_.expect);
     }
     result_.process_crashes = facts_.crashes;

@@ -9,6 +9,7 @@
 #include "model/version.h"
 #include "sim/one_line.h"
 #include "tools/real/compared_figures.h"
+#include "tools/report/headline.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/words.h"
@@ -172,8 +173,10 @@ std::string sides_text(Sides const& sides, bool verbose, Paint const& paint)
     std::string text = title(sides, paint);
     if (!sides.simulated.empty())
         text += verdict_line("simulated", sides.simulated.front().record, paint);
-    text += seeds_line(sides.simulated, paint) + verdict_line("real", real, paint) + "\n";
-    text += notices_text({&real}, "", paint) + explanation(real, "", paint);
+    text += seeds_line(sides.simulated, paint) + verdict_line("real", real, paint);
+    if (std::string const headline = report::headline_of(real); !headline.empty())
+        text += paragraph("  ", 2, "Real run: " + headline);
+    text += "\n" + notices_text({&real}, "", paint) + explanation(real, "", paint);
     std::vector<ComparedFigure> figures = compare_figures(sides);
     // A part of a run is not held against whole ones.
     if (real.outcome == Outcome::interrupted)

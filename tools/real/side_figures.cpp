@@ -107,6 +107,10 @@ std::vector<SideFigure> side_figures(RunRecord const& run,
         figures.about(about_violations);
         figures.add(law.name, Is::records, law.count);
     }
+    if (run.result.records) {
+        figures.about("records");
+        figures.add("lost", Is::records, run.result.records->lost);
+    }
     add_cluster(figures, run.result);
     add_topics(figures, without_leader);
     add_workloads(figures, run.result);

@@ -191,11 +191,8 @@ std::vector<kafka::Notice> Stage::notices() const
     };
     for (kafka::Asked const& asked : unanswered_)
         add("step-refused", of(asked) + " was not answered by the end", true);
-    for (auto const& [asked, node] : restarts_.unfinished())
-        add("step-unfinished",
-            fmt::format("{} was not over in time: {} was still to be restarted", of(asked),
-                        cast_.name(node)),
-            true);
+    for (kafka::Restarts::Unfinished const& one : restarts_.unfinished())
+        add("step-unfinished", of(one.by) + one.text(cast_.name(one.node)), one.skips_work);
     script_.for_each_step([&](std::uint32_t number, kafka::Step const& step) {
         bool const waits = std::holds_alternative<kafka::When>(step.trigger) ||
                            std::holds_alternative<kafka::After>(step.trigger);

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "tools/run/client_sum.h"
+#include "tools/run/record_numbers.h"
 #include "tools/text/counted.h"
 
 namespace odradek::report {
@@ -34,9 +35,9 @@ struct Harm {
 };
 constexpr Harm harms[] = {
     {"lost-write", "acknowledged record is lost", "acknowledged records are lost"},
-    {"lost-processing", "record was committed and never processed",
-     "records were committed and never processed"},
-    {"unseen", "acknowledged record was never read", "acknowledged records were never read"},
+    {"unseen", "acknowledged record cannot be read", "acknowledged records cannot be read"},
+    {"lost-processing", "record was committed without being processed first",
+     "records were committed without being processed first"},
     {"G1a", "record of an aborted transaction was read",
      "records of aborted transactions were read"},
     {"precommitted-read", "record was read before its transaction was to be committed",
@@ -62,12 +63,40 @@ std::string sentence(std::string text)
     return text.ends_with('.') ? text : text + ".";
 }
 
-std::string harm_done(std::vector<cli::Complaint> const& complaints)
+// From the account, so it does not depend on the invariants that the scenario checks.
+std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
 {
+    if (!result.records || result.records->lost + result.records->unreadable == 0)
+        return {};
+    auto const records_are = [](std::uint64_t count) {
+        return cli::counted(count, "acknowledged record") + (count == 1 ? " is" : " are");
+    };
+    std::string text;
+    if (result.records->lost != 0)
+        text = records_are(result.records->lost) + " lost.";
+    if (result.records->unreadable != 0)
+        text += (text.empty() ? "" : " ") + records_are(result.records->unreadable) +
+                " in a log but cannot be read.";
+    bool const reported = std::any_of(complaints.begin(), complaints.end(), [](auto const& one) {
+        return one.name == "lost-write" || one.name == "unseen";
+    });
+    return reported ? text : text + " The scenario's invariants leave this out.";
+}
+
+std::string harm_done(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
+{
+    // Some of the records that were committed too early are still processed afterwards.
+    std::uint64_t unprocessed = 0;
+    for (kafka::GroupResult const& group : result.groups)
+        unprocessed += group.delivery.lost;
     for (Harm const& harm : harms) {
         std::uint64_t count = 0;
         for (cli::Complaint const& complaint : complaints)
             count += complaint.name == harm.law ? complaint.count : 0;
+        if (count != 0 && harm.law == "lost-processing" && unprocessed != 0)
+            return fmt::format("{} {} committed and never processed.",
+                               cli::counted(unprocessed, "record"),
+                               unprocessed == 1 ? "was" : "were");
         if (count != 0)
             return fmt::format("{} {}.", count, count == 1 ? harm.of_one : harm.of_many);
     }
@@ -122,12 +151,31 @@ std::string lost_by_readers(kafka::RunResult const& result)
     return {};
 }
 
+// Timeouts, backoffs, quotas and queues make a producer wait longer than any outage lasts.
+std::string longer_wait(kafka::RunResult const& result)
+{
+    constexpr sim::Duration margin{2'000'000'000};
+    auto const slowest = std::max_element(
+        result.clients.begin(), result.clients.end(),
+        [](auto const& a, auto const& b) { return a.latency_max_us < b.latency_max_us; });
+    if (slowest == result.clients.end())
+        return {};
+    sim::Duration const wait{slowest->latency_max_us * 1000};
+    return wait < result.availability.outages.unwritable.longest + margin
+               ? std::string{}
+               : fmt::format("the slowest write of {} took {}", slowest->workload, about(wait));
+}
+
 std::string how_it_went(cli::RunRecord const& record)
 {
     if (std::string lost = lost_by_readers(record.result); !lost.empty())
         return lost;
-    std::string const outage = longest_outage(record);
-    return "Nothing was lost" + (outage.empty() ? "" : "; " + outage) + ".";
+    if (!record.result.records)
+        return "Records were not checked for loss.";
+    std::string text = "Nothing was lost";
+    for (std::string const& more : {longest_outage(record), longer_wait(record.result)})
+        text += more.empty() ? "" : "; " + more;
+    return text + ".";
 }
 
 }  // namespace
@@ -148,8 +196,10 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
 {
     kafka::RunResult const& result = record.result;
     std::vector<std::string> lines;
-    std::string const harm = harm_done(complaints);
-    if (!harm.empty())
+    std::string const harm = harm_done(result, complaints);
+    if (std::string const loss = loss_of(result, complaints); !loss.empty())
+        lines.push_back(loss);
+    else if (!harm.empty())
         lines.push_back(harm);
     else if (!complaints.empty())
         lines.push_back(broken_promise(record, complaints.front()));
@@ -161,6 +211,8 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
         lines.push_back(how_it_went(record));
     for (kafka::Notice const& notice : result.notices)
         lines.push_back(sentence(notice.what));
+    if (result.records && result.records->sent() != 0)
+        lines.push_back("Records: " + cli::account_text(*result.records) + ".");
     cli::ClientSum sum;
     for (kafka::ClientResult const& client : result.clients)
         sum.add(client);
@@ -169,7 +221,7 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
         lines.push_back(fmt::format(
             "{} written, the slowest in {}{}; {} read.", cli::counted(sum.acknowledged, "record"),
             about(sim::Duration{sum.max_us * 1000}),
-            failed == 0 ? "" : fmt::format("; {} not written", failed), sum.consumed));
+            failed == 0 ? "" : fmt::format("; {} not acknowledged", failed), sum.consumed));
     if (result.elections != 0 && result.unclean_elections == result.elections)
         lines.push_back(cli::counted(result.elections, "unclean leader election") + ".");
     else if (result.elections != 0)
@@ -184,6 +236,18 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
                                         cli::counted(group.rebalances, "time"),
                                         about(group.longest_rebalance)));
     return lines;
+}
+
+std::string headline_of(cli::RunRecord const& record)
+{
+    std::vector<cli::Complaint> complaints = cli::complaints_of(record);
+    bool const has_verdict = record.outcome == cli::Outcome::held ||
+                             record.outcome == cli::Outcome::expected ||
+                             record.outcome == cli::Outcome::violated;
+    if (!has_verdict)
+        return loss_of(record.result, complaints);
+    sort_by_harm(complaints);
+    return summary_of(record, complaints).front();
 }
 
 }  // namespace odradek::report

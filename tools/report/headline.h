@@ -13,6 +13,9 @@ namespace odradek::report {
 std::vector<std::string> summary_of(cli::RunRecord const& record,
                                     std::vector<cli::Complaint> const& complaints);
 
+// For a terminal. Empty if the run has no verdict and lost nothing.
+std::string headline_of(cli::RunRecord const& record);
+
 // The one that the headline speaks of comes first: what users lose by it, the worst first.
 void sort_by_harm(std::vector<cli::Complaint>& complaints);
 

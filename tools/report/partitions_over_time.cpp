@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/cluster/figures/outage_figures.h"
 #include "model/cluster/process.h"
 #include "model/observations/any.h"
 
@@ -31,17 +32,8 @@ Place PartitionsOverTime::place_of(kafka::Cluster const& cluster, kafka::TopicPa
     return place->second;
 }
 
-void PartitionsOverTime::look(kafka::Cluster const& cluster, bool disturbed)
-{
-    if (disturbed)
-        outages_.disturbed(cluster.now());
-    if (outages_.has_news())
-        outages_.look(cluster.situation(), cluster.deeds());
-}
-
 void PartitionsOverTime::see(kafka::Cluster const& cluster, kafka::Observation const& fact)
 {
-    outages_.see(cluster.now(), fact);
     auto const* const changed = get_if<kafka::PartitionChanged>(&fact);
     if (changed == nullptr)
         return;
@@ -56,8 +48,8 @@ void PartitionsOverTime::add_outages(kafka::Cluster const& cluster, RecordedRun&
 {
     using Kind = kafka::OutageFigures::Kind;
     constexpr std::size_t most = 200;  // The longest.
-    outages_.for_each(cluster.now(), [&](kafka::TopicPartition partition, Kind kind,
-                                         sim::Instant from, sim::Instant to) {
+    cluster.outages().for_each(cluster.now(), [&](kafka::TopicPartition partition, Kind kind,
+                                                  sim::Instant from, sim::Instant to) {
         run.outages.push_back({place_of(cluster, partition), from, to,
                                kind == Kind::leaderless      ? "leaderless"
                                : kind == Kind::under_min_isr ? "under-min-isr"

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "model/cluster/cluster.h"
-#include "model/cluster/figures/outage_figures.h"
 #include "model/observations/observation.h"
 #include "model/types.h"
 #include "tools/report/recorded_run.h"
@@ -15,9 +14,6 @@ namespace odradek::report {
 class PartitionsOverTime {
 public:
     void see(kafka::Cluster const& cluster, kafka::Observation const& fact);
-    // Behind each event, when all its facts were seen. `disturbed`: somebody is gone, or something
-    // was done to the cluster.
-    void look(kafka::Cluster const& cluster, bool disturbed);
     // Where a partition stands in the report; it gets a place when it is asked for.
     Place place_of(kafka::Cluster const& cluster, kafka::TopicPartition partition);
     void finish(kafka::Cluster const& cluster,
@@ -31,7 +27,6 @@ private:
     std::vector<RecordedPartition> partitions_;
     std::map<kafka::TopicId, Place> topic_places_;
     std::map<kafka::TopicPartition, Place> places_;
-    kafka::OutageFigures outages_;
 };
 
 }  // namespace odradek::report

@@ -65,7 +65,6 @@ public:
                     changed->leader_epoch.value > 0)
                     elections_.insert(cluster_.engine().last().event.seq);
             }
-        partitions_.look(cluster_, !to_process || !all_gone.empty());
         messages_.see(cluster_, processes_, chronicle.last_was_sent(), importance);
         charts_.see(cluster_);
     }

@@ -115,14 +115,13 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound)
         ++broken;
         return;
     }
+    if (!run.result.records) {
+        ++unfinished;
+        return;
+    }
     ++runs;
-    auto const has = [&](std::string_view law) {
-        return std::any_of(
-            run.result.violations.begin(), run.result.violations.end(),
-            [&](kafka::check::Violation const& violation) { return violation.name == law; });
-    };
-    loss.add(has("lost-write") || has("unseen"), run.seed);
-    duplicates.add(has("duplicate"), run.seed);
+    loss.add(run.result.records->lost != 0, run.seed);
+    duplicates.add(run.result.records->duplicated != 0, run.seed);
     outage.add(run.result.availability.outages.unwritable.longest > bound, run.seed);
 }
 
@@ -174,6 +173,8 @@ std::string risks_json(Risks const& risks)
               {"configurations", Json::array()}};
     for (RiskRow const& row : risks.rows) {
         Json one{{"settings", Json::object()}, {"runs", row.runs}};
+        if (row.unfinished != 0)
+            one["unfinished"] = row.unfinished;
         for (std::size_t i = 0; i < risks.grid.keys.size(); ++i)
             if (!row.trial.values[i].empty())
                 one["settings"][risks.grid.keys[i]] = row.trial.values[i];

@@ -35,6 +35,8 @@ struct RiskRow {
     Hits loss;                // Acknowledged records are gone.
     Hits duplicates;          // Records are in the log twice.
     Hits outage;              // A partition took no write for longer than the bound.
+    std::uint64_t unfinished{
+        0};                   // Stopped before their records were checked; not among the others.
     std::uint64_t broken{0};  // Runs that a bug of ours has ended; they are not among the others.
 
     void add(RunRecord const& run, sim::Duration bound);

@@ -157,7 +157,14 @@ static ExitCode risk(RiskArguments const& typed)
         return ExitCode::interrupted;
     bool const broken = std::any_of(risks.rows.begin(), risks.rows.end(),
                                     [](RiskRow const& row) { return row.broken != 0; });
-    return broken ? ExitCode::internal : ExitCode::held;
+    std::uint64_t unfinished = 0;
+    for (RiskRow const& row : risks.rows)
+        unfinished += row.unfinished;
+    if (unfinished != 0)
+        fmt::print(stderr,
+                   "runs that used up run.maxEvents are not counted: {}; raise that limit\n",
+                   unfinished);
+    return broken ? ExitCode::internal : unfinished != 0 ? ExitCode::inconclusive : ExitCode::held;
 }
 
 static void risk_options(Options& options, RiskArguments& a)

@@ -22,6 +22,8 @@ struct ClientSum {
     std::int64_t p50_us{0};  // Of the slowest of them, like the others.
     std::int64_t p99_us{0};
     std::int64_t max_us{0};
+    std::int64_t end_to_end_p99_us{0};  // Of consumers; 0: not measured.
+    std::int64_t end_to_end_max_us{0};
     sim::Duration throttled{};
     std::string quota{};  // Of those who waited, the last one's.
 
@@ -39,6 +41,10 @@ struct ClientSum {
         p50_us = std::max(p50_us, client.latency_p50_us);
         p99_us = std::max(p99_us, client.latency_p99_us);
         max_us = std::max(max_us, client.latency_max_us);
+        if (client.reading) {
+            end_to_end_p99_us = std::max(end_to_end_p99_us, client.reading->latency_p99_us);
+            end_to_end_max_us = std::max(end_to_end_max_us, client.reading->latency_max_us);
+        }
         throttled += client.throttled;
         if (!client.quota.empty())
             quota = client.quota;

@@ -11,6 +11,7 @@
 
 #include "tools/run/client_sum.h"
 #include "tools/run/counts.h"
+#include "tools/run/record_numbers.h"
 #include "tools/run/result_json.h"
 
 namespace odradek::cli {
@@ -179,6 +180,10 @@ void write_times(Json& json, RunRecord const& record)
         json["groups"] = {{"rebalances", record.groups->rebalances},
                           {"repeated", record.groups->repeated},
                           {"withoutOwnerNs", record.groups->without_owner.ns}};
+    if (record.groups && record.groups->has_pipelines) {
+        json["groups"]["resultsLost"] = record.groups->results_lost;
+        json["groups"]["resultsDoubled"] = record.groups->results_doubled;
+    }
 }
 
 void read_times(Json const& json, RunRecord& record)
@@ -187,8 +192,12 @@ void read_times(Json const& json, RunRecord& record)
         (record.result.availability.outages.*each.field).longest =
             sim::Duration{json.value(each.name, std::int64_t{0})};
     if (json.contains("groups"))
-        record.groups = GroupTotals{json["groups"].at("rebalances"), json["groups"].at("repeated"),
-                                    sim::Duration{json["groups"].at("withoutOwnerNs")}};
+        record.groups = GroupTotals{json["groups"].at("rebalances"),
+                                    json["groups"].at("repeated"),
+                                    sim::Duration{json["groups"].at("withoutOwnerNs")},
+                                    json["groups"].contains("resultsLost"),
+                                    json["groups"].value("resultsLost", std::uint64_t{0}),
+                                    json["groups"].value("resultsDoubled", std::uint64_t{0})};
 }
 
 void read_notices(Json const& json, RunRecord& record)
@@ -213,6 +222,28 @@ void read_violations(Json const& json, RunRecord& record)
         record.result.expected.push_back(each.at("expected"));
         record.violation_partitions.push_back(each.at("partition"));
     }
+}
+
+// Earlier releases stored no account: their violations give the losses, and the rest is unknown.
+void read_records(Json const& json, RunRecord& record)
+{
+    kafka::RunResult& result = record.result;
+    if (json.contains("records"))
+        result.records = read_account(json["records"]);
+    if (result.records || !result.inconclusive_because.empty() || !record.error.empty() ||
+        record.outcome == Outcome::interrupted)
+        return;
+    kafka::check::RecordAccount& account = result.records.emplace();
+    for (kafka::check::Violation const& violation : result.violations)
+        if (violation.name == "lost-write" || violation.name == "unseen")
+            account.lost += violation.count;
+        else if (violation.name == "duplicate")
+            account.duplicated += violation.count;
+    for (ClientResult const& client : result.clients) {
+        account.failed += client.records_failed;
+        account.unknown += client.records_sent - client.records_failed;
+    }
+    account.unknown -= std::min(account.unknown, account.lost);
 }
 
 }  // namespace
@@ -244,6 +275,8 @@ std::string write_run_line(RunLine const& line, Cost cost)
     for (RunCount const& count : run_counts)
         if (record.result.*count.field != 0)
             json[count.name] = record.result.*count.field;
+    if (record.result.records)
+        json["records"] = account_json(*record.result.records);
     write_workloads(json, record);
     write_times(json, record);
     if (!line.laws.tested.empty())
@@ -281,6 +314,7 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     for (RunCount const& count : run_counts)
         record.result.*count.field = json.value(count.name, std::uint64_t{0});
     read_workloads(json, record);
+    read_records(json, record);
     read_times(json, record);
     line.laws.tested = json.value("tested", std::vector<std::string>{});
     line.laws.untested = json.value("untested", std::vector<std::string>{});
@@ -303,6 +337,7 @@ void keep_little(RunRecord& record)
     record.result.clients.clear();
     for (WorkloadSum const& workload : workloads)
         record.result.clients.push_back(client_of(workload));
+    record.result.client_errors.clear();
     record.result.properties.clear();
     record.result.partitions.clear();
     record.groups = group_totals(record);

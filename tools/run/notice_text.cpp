@@ -40,7 +40,7 @@ std::string notices_text(std::vector<RunRecord const*> const& runs, std::string 
 {
     std::string text;
     for (NoticeKind const& kind : notice_kinds(runs)) {
-        if (deciding && !kind.decides())
+        if (deciding && !kind.decides() && kind.first.name != "protocol-differs")
             continue;
         std::string const said = sim::one_line(kind.first.what);
         std::string const what = kind.decides() ? paint.warning(said) : said;

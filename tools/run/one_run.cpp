@@ -182,6 +182,11 @@ std::optional<GroupTotals> group_totals(RunRecord const& run)
         totals.rebalances += group.rebalances;
         totals.repeated += group.repeated;
         totals.without_owner = totals.without_owner + group.idle;
+        if (group.delivery.by_results) {
+            totals.has_pipelines = true;
+            totals.results_lost += group.delivery.lost;
+            totals.results_doubled += group.delivery.repeated;
+        }
     }
     return totals;
 }

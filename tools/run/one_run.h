@@ -56,6 +56,10 @@ struct GroupTotals {
     std::uint64_t rebalances{0};
     std::uint64_t repeated{0};      // Records that were worked on again.
     sim::Duration without_owner{};  // Of partitions, added up over all of them.
+    // Input records of pipelines with no result, and with more than one.
+    bool has_pipelines{false};
+    std::uint64_t results_lost{0};
+    std::uint64_t results_doubled{0};
 };
 
 // The same run with nothing reckoned, where it came to the same.

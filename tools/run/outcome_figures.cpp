@@ -26,6 +26,8 @@ std::vector<Figure> counts_of(RunResult const& result)
     auto const add = [&](std::string name, std::uint64_t value) {
         figures.push_back({std::move(name), std::to_string(value)});
     };
+    if (result.records)
+        add("records lost", result.records->lost);
     add("elections", result.elections);
     add("unclean elections", result.unclean_elections);
     add("ISR shrinks", result.isr_shrinks);

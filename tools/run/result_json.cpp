@@ -8,6 +8,7 @@
 #include "tools/build_version.h"
 #include "tools/run/counts.h"
 #include "tools/run/outage_numbers.h"
+#include "tools/run/record_numbers.h"
 #include "tools/run/violation_causes.h"
 #include "tools/text/json_text.h"
 #include "tools/text/values.h"
@@ -63,6 +64,10 @@ Json clients_json(RunResult const& result)
             };
             json["perfLines"] = client.perf_lines;
         }
+        if (client.reading)
+            json["endToEndUs"] = {{"p50", client.reading->latency_p50_us},
+                                  {"p99", client.reading->latency_p99_us},
+                                  {"max", client.reading->latency_max_us}};
         if (client.throttled != sim::Duration{})
             json["throttled"] = {{"ns", client.throttled.ns}, {"quota", client.quota}};
         list.push_back(std::move(json));
@@ -110,6 +115,10 @@ Json receipts_json(RunResult const& result)
                         {"acknowledged", receipt.acknowledged},
                         {"received", receipt.received},
                         {"missed", std::move(missed)}});
+        if (receipt.missed_tombstones + receipt.stale_keys != 0) {
+            list.back()["missedTombstones"] = receipt.missed_tombstones;
+            list.back()["staleKeys"] = receipt.stale_keys;
+        }
     }
     return list;
 }
@@ -286,7 +295,16 @@ Json run_json(RunRecord const& run, std::string const& command)
                                 {"exercised", property.exercised},
                                 {"violated", property.violated}});
     json["counts"] = counts_json(result);
+    if (result.records)
+        json["records"] = account_json(*result.records);
     json["clients"] = clients_json(result);
+    json["clientErrors"] = Json::array();
+    for (kafka::ClientErrorResult const& one : result.client_errors)
+        json["clientErrors"].push_back({{"workload", one.workload},
+                                        {"call", one.call},
+                                        {"error", one.error},
+                                        {"fatal", one.fatal},
+                                        {"count", one.count}});
     json["partitions"] = partitions_json(result);
     json["outages"] = outages_json(result.availability);
     if (!result.groups.empty())

@@ -9,6 +9,7 @@
 #include "tools/run/client_sum.h"
 #include "tools/run/group_numbers.h"
 #include "tools/run/outage_numbers.h"
+#include "tools/run/record_numbers.h"
 
 namespace odradek::cli {
 
@@ -25,6 +26,9 @@ std::string line_of(WorkloadSum const& workload, bool many_seeds)
     std::string text;
     if (workload.consumer)
         text = fmt::format("    {}: {} records consumed\n", workload.name, sum.consumed);
+    if (sum.end_to_end_max_us != 0)
+        text += fmt::format("    {}: end-to-end delay p99 {}, max {}\n", workload.name,
+                            latency(sum.end_to_end_p99_us), latency(sum.end_to_end_max_us));
     if (sum.throttled != sim::Duration{})
         text += fmt::format("    {}: {} throttled, by the {}\n", workload.name,
                             sim::to_string(sum.throttled), sim::one_line(sum.quota));
@@ -43,6 +47,23 @@ std::string line_of(WorkloadSum const& workload, bool many_seeds)
                                          : " of the slowest client",
                         latency(sum.max_us));
     return text;
+}
+
+std::string records_line(std::vector<RunRecord const*> const& runs)
+{
+    kafka::check::RecordAccount sum;
+    std::size_t finished = 0;
+    for (RunRecord const* run : runs)
+        if (run->result.records) {
+            sum += *run->result.records;
+            ++finished;
+        }
+    if (sum.sent() == 0)
+        return {};
+    return fmt::format("    records: {}{}\n", account_text(sum),
+                       finished == runs.size() ? ""
+                                               : fmt::format(" (only {} of {} runs were checked)",
+                                                             finished, runs.size()));
 }
 
 std::string clients_text(std::vector<RunRecord const*> const& runs)
@@ -199,9 +220,9 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
         text += fmt::format("; {} random faults left out to stay within the limits",
                             sum(&RunResult::faults_skipped));
     text += "\n";
-    return text + clients_text(runs) + perf_text(runs, verbose) + groups_text(runs, verbose) +
-           sometimes_text(runs) + vacuous_text(runs, verbose) + digest_text(runs) +
-           outcome_digest_text(runs) + "\n";
+    return text + records_line(runs) + clients_text(runs) + perf_text(runs, verbose) +
+           groups_text(runs, verbose) + sometimes_text(runs) + vacuous_text(runs, verbose) +
+           digest_text(runs) + outcome_digest_text(runs) + "\n";
 }
 
 }  // namespace odradek::cli

@@ -7,7 +7,6 @@
 #include "model/version.h"
 #include "sim/one_line.h"
 #include "sim/time.h"
-#include "tools/explain/complaint.h"
 #include "tools/report/headline.h"
 #include "tools/run/group_numbers.h"
 #include "tools/run/machines_table.h"
@@ -31,10 +30,14 @@ std::string header(Report const& report, Paint const& paint)
 {
     Sweep const& sweep = *report.sweep;
     kafka::Scenario const& scenario = *sweep.variants.front().scenario;
+    bool const is_modified =
+        std::all_of(sweep.variants.begin(), sweep.variants.end(), [](Variant const& one) {
+            return one.scenario->protocol != kafka::default_switches(one.scenario->run.kafka);
+        });
     auto const& zookeeper = scenario.cluster.zookeeper;
     std::string text =
         fmt::format("{}  kafka {}  {}, {}  {}", paint.strong(scenario.name),
-                    kafka::to_string(scenario.run.kafka),
+                    kafka::to_string(scenario.run.kafka) + (is_modified ? " (modified)" : ""),
                     counted(static_cast<std::uint64_t>(scenario.cluster.brokers.count), "broker"),
                     counted(static_cast<std::uint64_t>(
                                 zookeeper ? zookeeper->count : scenario.cluster.controllers.count),
@@ -67,13 +70,8 @@ std::string variant_line(Report const& report, std::size_t v, std::size_t width,
 // What users of the cluster lost or waited for: before all details.
 std::string headline(RunRecord const& run)
 {
-    bool const is_judged = run.outcome == Outcome::held || run.outcome == Outcome::expected ||
-                           run.outcome == Outcome::violated;
-    if (!is_judged)
-        return {};
-    std::vector<Complaint> complaints = complaints_of(run);
-    report::sort_by_harm(complaints);
-    return paragraph("  ", 2, sim::one_line(report::summary_of(run, complaints).front()));
+    std::string const text = report::headline_of(run);
+    return text.empty() ? text : paragraph("  ", 2, sim::one_line(text));
 }
 
 std::string every_seed(Report const& report, Paint const& paint)

@@ -19,39 +19,29 @@ using Better = TableColumn::Better;
 // What there is to know of all runs of a variant. Nothing: none of its runs could tell.
 struct VariantSums {
     ClientSum clients;
-    std::int64_t lost{0};
-    std::int64_t doubled{0};
+    bool has_account{false};
+    kafka::check::RecordAccount records;
     sim::Duration leaderless{};
     sim::Duration unwritable{};
     bool has_groups{false};
     GroupTotals groups;
-    // Input records of pipelines with no result, and with more than one.
-    bool has_pipelines{false};
-    std::uint64_t results_lost{0};
-    std::uint64_t results_doubled{0};
 
     void add(RunRecord const& run)
     {
         for (kafka::ClientResult const& client : run.result.clients)
             clients.add(client);
-        for (kafka::check::Violation const& violation : run.result.violations) {
-            auto const count = static_cast<std::int64_t>(violation.count);
-            if (violation.name == "lost-write" || violation.name == "unseen")
-                lost += count;
-            else if (violation.name == "duplicate")
-                doubled += count;
+        if (run.result.records) {
+            has_account = true;
+            records += *run.result.records;
         }
         kafka::OutageResult const& outages = run.result.availability.outages;
         leaderless = std::max(leaderless, outages.leaderless.longest);
         unwritable = std::max(unwritable, outages.unwritable.longest);
-        for (kafka::GroupResult const& group : run.result.groups)
-            if (group.delivery.by_results) {
-                has_pipelines = true;
-                results_lost += group.delivery.lost;
-                results_doubled += group.delivery.repeated;
-            }
         if (std::optional<GroupTotals> const all = group_totals(run)) {
             has_groups = true;
+            groups.has_pipelines |= all->has_pipelines;
+            groups.results_lost += all->results_lost;
+            groups.results_doubled += all->results_doubled;
             groups.rebalances += all->rebalances;
             groups.repeated += all->repeated;
             groups.without_owner = std::max(groups.without_owner, all->without_owner);
@@ -69,6 +59,11 @@ TableCell count_cell(std::uint64_t value) { return static_cast<std::int64_t>(val
 TableCell latency_cell(VariantFigures const& row, std::int64_t us)
 {
     return row.sums.clients.acknowledged == 0 ? TableCell{} : TableCell{us * 1000};
+}
+
+TableCell account_cell(VariantFigures const& row, std::uint64_t value)
+{
+    return row.sums.has_account ? count_cell(value) : TableCell{};
 }
 
 TableCell group_cell(VariantFigures const& row, std::int64_t value)
@@ -91,9 +86,9 @@ std::array<Criterion, 13> const& criteria()
         {{"failed", "failed", Is::count, Better::less},
          [](VariantFigures const& row) { return count_cell(row.sums.clients.failed); }},
         {{"lost", "lost", Is::count, Better::less},
-         [](VariantFigures const& row) { return TableCell{row.sums.lost}; }},
+         [](VariantFigures const& row) { return account_cell(row, row.sums.records.lost); }},
         {{"doubled", "doubled", Is::count, Better::less},
-         [](VariantFigures const& row) { return TableCell{row.sums.doubled}; }},
+         [](VariantFigures const& row) { return account_cell(row, row.sums.records.duplicated); }},
         {{"p50", "latencyP50", Is::time, Better::less},
          [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
         {{"p99", "latencyP99", Is::time, Better::less},
@@ -124,7 +119,7 @@ std::array<Criterion, 13> const& criteria()
 void add_pipeline_columns(Table& table, std::vector<VariantSums> const& rows)
 {
     if (std::none_of(rows.begin(), rows.end(),
-                     [](VariantSums const& sums) { return sums.has_pipelines; }))
+                     [](VariantSums const& sums) { return sums.groups.has_pipelines; }))
         return;
     table.columns.insert(
         table.columns.begin() + 1,
@@ -132,11 +127,11 @@ void add_pipeline_columns(Table& table, std::vector<VariantSums> const& rows)
          TableColumn{"results doubled", "resultsDoubled", Is::count, Better::less}});
     for (std::size_t i = 0; i < rows.size(); ++i) {
         auto const cell = [&](std::uint64_t count) {
-            return rows[i].has_pipelines ? count_cell(count) : TableCell{};
+            return rows[i].groups.has_pipelines ? count_cell(count) : TableCell{};
         };
         std::vector<TableCell>& cells = table.rows[i].cells;
         cells.insert(cells.begin() + 1,
-                     {cell(rows[i].results_lost), cell(rows[i].results_doubled)});
+                     {cell(rows[i].groups.results_lost), cell(rows[i].groups.results_doubled)});
     }
 }
 

@@ -166,7 +166,7 @@ std::string campaign_csv(CampaignResult const& result)
     each(0, first_run_counts, name);
     text += client_columns;
     each(first_run_counts, run_counts.size(), name);
-    text += ",recordsUnsettled,notices\n";
+    text += ",recordsUnsettled,notices,recordsLost\n";
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Campaign::Part const& which = campaign.parts()[part];
         kafka::Scenario const& scenario = *campaign.variant_of(which).scenario;
@@ -185,7 +185,9 @@ std::string campaign_csv(CampaignResult const& result)
             ClientSum sum;
             for (ClientResult const& client : run->result.clients)
                 sum.add(client);
-            text += fmt::format(",{},{}\n", sum.unsettled, csv_cell(deciding_notices(run->result)));
+            text +=
+                fmt::format(",{},{},{}\n", sum.unsettled, csv_cell(deciding_notices(run->result)),
+                            run->result.records ? std::to_string(run->result.records->lost) : "");
         }
     }
     return text;

@@ -13,19 +13,25 @@ LinkFaults::Fault LinkFaults::add(Engine& engine, Action const& by, std::uint32_
     Fault fault{Fault::Kind::cut, step, from, to};
     if (by.verb == Verb::link) {
         fault.kind = Fault::Kind::bad;
-        fault.number =
-            engine.network().add_fault(from, to, link_fault(std::get<LinkDetails>(by.with).is));
+        sim::LinkFault const change = link_fault(std::get<LinkDetails>(by.with).is);
+        fault.number = engine.network().add_fault(from, to, change);
+        fault.silent = change.is.loss.is_always() || change.is.reset.is_always();
     } else if (by.verb == Verb::hold) {
         fault.kind = Fault::Kind::hold;
+        fault.silent = true;
         engine.network().hold(from, to);
     } else
         engine.network().block(from, to);
+    if (fault.silent)
+        silent_.emplace(from, to);
     faults_.push_back(fault);
     return fault;
 }
 
 void LinkFaults::mend(Engine& engine, Fault const& fault)
 {
+    if (fault.silent)
+        silent_.erase(silent_.find({fault.from, fault.to}));
     switch (fault.kind) {
     case Fault::Kind::cut:
         engine.network().unblock(fault.from, fault.to);

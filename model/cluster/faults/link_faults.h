@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -22,6 +23,7 @@ public:
         HostId from;
         HostId to;
         std::uint32_t number{0};  // The network's, of a bad link.
+        bool silent{false};
 
         bool operator==(Fault const&) const = default;
     };
@@ -33,11 +35,14 @@ public:
     // Mends what touches these hosts (none: everything), of that step only if one is named.
     void heal(Engine& engine, std::vector<HostId> const& of, std::optional<std::uint32_t> step);
     bool any() const { return !faults_.empty(); }
+    // The links that are not cut and yet deliver nothing: they hold, lose or reset everything.
+    std::multiset<std::pair<HostId, HostId>> const& silent() const { return silent_; }
 
 private:
-    static void mend(Engine& engine, Fault const& fault);
+    void mend(Engine& engine, Fault const& fault);
 
     std::vector<Fault> faults_;  // In the order in which they began.
+    std::multiset<std::pair<HostId, HostId>> silent_;
 };
 
 // Every directed pair of hosts that an action on links is about: between the sides that it names,

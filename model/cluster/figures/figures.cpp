@@ -13,13 +13,13 @@ namespace odradek::kafka {
 void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
 {
     // Most facts by far are these, which no figure is made of.
-    if (holds_alternative<RecordsAppended>(fact) || holds_alternative<FetchSessionUsed>(fact) ||
-        holds_alternative<RecordsSent>(fact) || holds_alternative<RecordsAcknowledged>(fact) ||
-        holds_alternative<MetadataAppended>(fact) ||
+    if (holds_alternative<FetchSessionUsed>(fact) || holds_alternative<MetadataAppended>(fact) ||
         holds_alternative<MetadataHighWatermarkAdvanced>(fact))
         return;
     outages_.see(now, fact);
-    if (!holds_alternative<HighWatermarkAdvanced>(fact))
+    if (!holds_alternative<HighWatermarkAdvanced>(fact) &&
+        !holds_alternative<RecordsAppended>(fact) && !holds_alternative<RecordsSent>(fact) &&
+        !holds_alternative<RecordsAcknowledged>(fact))
         see_seldom(now, fact, result);
 }
 

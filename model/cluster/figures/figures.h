@@ -6,9 +6,9 @@
 #include <optional>
 
 #include "model/check/by_partition.h"
+#include "model/cluster/figures/client_errors.h"
 #include "model/cluster/figures/group_figures.h"
 #include "model/cluster/figures/outage_figures.h"
-#include "model/cluster/figures/produce_failures.h"
 #include "model/cluster/figures/reading_figures.h"
 #include "model/cluster/figures/receipts.h"
 #include "model/cluster/figures/throttle_figures.h"
@@ -40,7 +40,7 @@ public:
     TransactionFigures const& transactions() const { return transactions_; }
     ThrottleFigures const& throttled() const { return throttled_; }
     Receipts const& receipts() const { return receipts_; }
-    ProduceFailures const& failures() const { return failures_; }
+    ClientErrors const& failures() const { return failures_; }
     // Null: not measured.
     ReadingFigures const* reading() const { return reading_ ? &*reading_ : nullptr; }
 
@@ -52,7 +52,7 @@ private:
     TransactionFigures transactions_;
     ThrottleFigures throttled_;
     Receipts receipts_;
-    ProduceFailures failures_;
+    ClientErrors failures_;
     std::optional<ReadingFigures> reading_;
     check::ByPartition<std::size_t> isr_sizes_;  // As the controller last had them.
     sim::Duration interval_{};

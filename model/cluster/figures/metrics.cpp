@@ -35,16 +35,15 @@ void for_each_named(MetadataImage const& image, Labels const& labels, Visit&& vi
     }
 }
 
-// With what is not over, or without.
+// Those that lasted beyond `since`, including one that is not over.
 LatencyHistogram outages(OutageFigures::Kind kind, Labels const& labels, Situation const& cluster,
-                         Figures const& figures, bool with_open)
+                         Figures const& figures, sim::Instant since = {})
 {
     auto const is_wanted = [&](TopicPartition id) {
         return names_it(labels, "topic", cluster.names.topic(id.topic)) &&
                names_it(labels, "partition", std::to_string(id.partition));
     };
-    return figures.outages().times(kind, is_wanted,
-                                   with_open ? std::optional(cluster.now()) : std::nullopt);
+    return figures.outages().times(kind, is_wanted, since, cluster.now());
 }
 
 constexpr std::string_view open_time = "transaction.open.time";
@@ -152,7 +151,7 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
         return latency_statistic(reading(bound, cluster, figures).latency, Statistic::max);
     }
     if (auto const kind = OutageFigures::of_metric(metric))  // The longest; none took no time.
-        return latency_statistic(outages(*kind, labels, cluster, figures, true), Statistic::max)
+        return latency_statistic(outages(*kind, labels, cluster, figures), Statistic::max)
             .value_or(0);
     if (metric == throttle_time) {
         sim::Duration sum;
@@ -228,7 +227,9 @@ Measure::Reading reading(MetricBound const& bound, Situation const& cluster, Fig
         return reading;
     }
     if (auto const kind = OutageFigures::of_metric(bound.metric)) {
-        reading.latency = outages(*kind, bound.labels, cluster, figures, !bound.window);
+        reading.latency =
+            outages(*kind, bound.labels, cluster, figures,
+                    sim::Instant{} + (bound.window ? bound.window->first : sim::Duration{}));
         return reading;
     }
     if (bound.metric == end_to_end) {

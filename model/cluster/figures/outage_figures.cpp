@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/figures/outages/outage_cause.h"
+#include "model/cluster/figures/outages/write_path.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/script.h"
 #include "model/list_of_brokers.h"
@@ -16,42 +18,6 @@
 namespace odradek::kafka {
 
 namespace {
-
-bool names_broker(Selector const& selector, BrokerId broker, Roster const& roster)
-{
-    return std::any_of(selector.terms.begin(), selector.terms.end(), [&](SelectorTerm const& term) {
-        switch (term.kind) {
-        case SelectorKind::brokers:
-            return true;
-        case SelectorKind::controllers: {  // One of them may be this broker.
-            std::optional<NodeId> const node = roster.broker_node(broker);
-            return node && roster.number_of(Roster::Role::controller, *node).has_value();
-        }
-        case SelectorKind::broker:
-        case SelectorKind::directory:
-            return term.first == broker.value;
-        default:
-            return false;
-        }
-    });
-}
-
-// The last that was done to one of them.
-std::optional<std::size_t> last_done_to(std::vector<BrokerId> const& brokers,
-                                        std::vector<Deed> const& deeds, Roster const& roster)
-{
-    auto const is_meant = [&](Selector const& selector) {
-        return std::any_of(brokers.begin(), brokers.end(),
-                           [&](BrokerId broker) { return names_broker(selector, broker, roster); });
-    };
-    for (std::size_t i = deeds.size(); i-- > 0;) {
-        Action const& action = deeds[i].action;
-        if (is_meant(action.target) ||
-            std::any_of(action.between.begin(), action.between.end(), is_meant))
-            return i;
-    }
-    return std::nullopt;
-}
 
 // As the scenario says it: "crash rack:az1".
 std::string in_short(Action const& action)
@@ -77,155 +43,190 @@ std::optional<OutageFigures::Kind> OutageFigures::of_metric(std::string_view met
     return std::nullopt;
 }
 
+void OutageFigures::changed(sim::Instant now, TopicPartition id)
+{
+    changed_at_ = now;
+    if (changed_.empty() || changed_.back() != id)
+        changed_.push_back(id);
+}
+
+// The facts that every batch causes. False: it is another one.
+bool OutageFigures::see_write(sim::Instant now, Observation const& fact)
+{
+    if (auto const* const appended = get_if<RecordsAppended>(&fact)) {
+        if (appended->as_leader)
+            partitions_[appended->partition].stalls.see(now, *appended);
+    } else if (auto const* const advanced = get_if<HighWatermarkAdvanced>(&fact)) {
+        if (!advanced->as_leader)
+            return true;
+        OfPartition& of = partitions_[advanced->partition];
+        of.stalls.see(now, *advanced);
+        // It takes writes again: it has heard of another min.insync.replicas, which the controller
+        // had stated before.
+        if (of.lines[static_cast<std::size_t>(Kind::unwritable)].now)
+            changed(now, advanced->partition);
+    } else if (auto const* const sent = get_if<RecordsSent>(&fact)) {
+        partitions_[sent->partition].stalls.see(now, *sent);
+    } else if (auto const* const acknowledged = get_if<RecordsAcknowledged>(&fact)) {
+        auto const throttled = throttled_until_.find(acknowledged->client);
+        if (throttled == throttled_until_.end() || throttled->second < now)
+            partitions_[acknowledged->partition].stalls.see(now, *acknowledged);
+    } else {
+        return false;
+    }
+    return true;
+}
+
 void OutageFigures::see(sim::Instant now, Observation const& fact)
 {
-    auto const changed = [&](TopicPartition partition) {
-        changed_at_ = now;
-        if (changed_.empty() || changed_.back() != partition)
-            changed_.push_back(partition);
-    };
+    if (see_write(now, fact))
+        return;
     if (auto const* const change = get_if<PartitionChanged>(&fact)) {
         OfPartition& of = partitions_[change->partition];
         of.leader = change->leader;
         of.replicas = change->replicas;
         of.isr = change->isr;
-        changed(change->partition);
-    } else if (auto const* const maximal = get_if<MaximalIsr>(&fact))
-        changed(maximal->partition);
-    else if (auto const* const leads = get_if<BecameLeader>(&fact))
-        changed(leads->partition);
-    else if (auto const* const follows = get_if<BecameFollower>(&fact))
-        changed(follows->partition);
-    else if (auto const* const advanced = get_if<HighWatermarkAdvanced>(&fact)) {
-        // It takes writes again: it has heard of another min.insync.replicas, which the controller
-        // had stated before.
-        constexpr auto unwritable = static_cast<std::size_t>(Kind::unwritable);
-        if (advanced->as_leader && partitions_[advanced->partition].lines[unwritable].now)
-            changed(advanced->partition);
+        changed(now, change->partition);
+    } else if (auto const* const maximal = get_if<MaximalIsr>(&fact)) {
+        partitions_[maximal->partition].stalls.see(now, *maximal);
+        changed(now, maximal->partition);
+    } else if (auto const* const leads = get_if<BecameLeader>(&fact)) {
+        partitions_[leads->partition].stalls.see(now, *leads);
+        changed(now, leads->partition);
+    } else if (auto const* const recovered = get_if<LogRecovered>(&fact)) {
+        partitions_[recovered->partition].stalls.see(now, *recovered);
+    } else if (auto const* const follows = get_if<BecameFollower>(&fact)) {
+        changed(now, follows->partition);
+    } else if (auto const* const failed = get_if<RecordsFailed>(&fact)) {
+        if (failed->partition.partition >= 0)
+            partitions_[failed->partition].stalls.see(now, *failed);
+    } else if (auto const* const error = get_if<ProduceError>(&fact)) {
+        partitions_[error->partition].stalls.see(now, *error);
+    } else if (auto const* const throttled = get_if<ClientThrottled>(&fact)) {
+        sim::Instant& until = throttled_until_[throttled->client];
+        if (until < now)
+            partitions_.for_each(
+                [&](TopicPartition, OfPartition& of) { of.stalls.excuse(throttled->client); });
+        until = std::max(until, now + throttled->throttle_time + shortest_stall);
     } else if (holds_alternative<LogDirectoryFailed>(fact) ||
-               holds_alternative<ConfigChanged>(fact))
+               holds_alternative<ConfigChanged>(fact) ||
+               (expiry_ && (holds_alternative<BrokerFenced>(fact) ||
+                            holds_alternative<BrokerRegistered>(fact)))) {
         disturbed(now);
-    else if (auto const* const deleted = get_if<TopicDeleted>(&fact))
+    } else if (auto const* const deleted = get_if<TopicDeleted>(&fact)) {
         partitions_.for_each([&](TopicPartition id, OfPartition& of) {
             if (id.topic != deleted->topic)
                 return;
             of.replicas.clear();
+            of.stalls.end_all(now);
             for (Line& line : of.lines)
                 line.now.reset();
         });
+    }
 }
 
-void OutageFigures::look(Situation const& cluster, std::vector<Deed> const& deeds)
+void OutageFigures::look(Situation const& cluster, LinkFaults const& links)
 {
+    WritePath path(cluster, links, changed_at_);
+    auto const is_away = [&](std::uint32_t client) {
+        NodeId const node = cluster.roster.clients()[client];
+        return cluster.engine.state(node) != sim::ProcessState::running ||
+               cluster.engine.process(node).as<Producer>()->finished();
+    };
     if (std::exchange(all_changed_, false))
-        partitions_.for_each(
-            [&](TopicPartition id, OfPartition& of) { look_at(id, of, cluster, deeds); });
+        partitions_.for_each([&](TopicPartition id, OfPartition& of) {
+            of.stalls.drop_producers(changed_at_, is_away);
+            look_at(id, of, path);
+        });
     else
         for (TopicPartition const id : changed_)
-            look_at(id, partitions_[id], cluster, deeds);
+            look_at(id, partitions_[id], path);
     changed_.clear();
 }
 
-void OutageFigures::look_at(TopicPartition id, OfPartition& of, Situation const& cluster,
-                            std::vector<Deed> const& deeds)
+void OutageFigures::look_at(TopicPartition id, OfPartition& of, WritePath& path)
 {
     if (of.replicas.empty())
         return;  // Not known yet, or deleted.
-    Found const found = find(id, of, cluster);
-    std::optional<std::uint32_t> deed;
+    Found const found = find(id, of, path);
     for (std::size_t kind = 0; kind < kinds; ++kind) {
         Line& line = of.lines[kind];
         if (!found.is[kind]) {
             line.was_well = true;
             if (line.now) {
-                line.now->took = changed_at_ - line.now->from;
-                line.ended.push_back(*line.now);
-                line.now.reset();
+                line.now->to = changed_at_;
+                line.ended.push_back(*std::exchange(line.now, std::nullopt));
             }
-        } else if (line.was_well && !line.now && !healed_) {
-            if (!deed) {
-                std::optional<std::size_t> const at =
-                    last_done_to(found.missed, deeds, cluster.roster);
-                deed = at ? static_cast<std::uint32_t>(*at) : no_deed;
-            }
-            line.now = Outage{changed_at_, {}, *deed};
+        } else if (line.was_well && !line.now && changed_at_ < healed_at_) {
+            line.now = Outage{changed_at_, {}, found.suspects};
         }
     }
 }
 
-OutageFigures::Found OutageFigures::find(TopicPartition id, OfPartition& of,
-                                         Situation const& cluster)
+OutageFigures::Found OutageFigures::find(TopicPartition id, OfPartition& of, WritePath& path)
 {
-    Engine const& engine = cluster.engine;
-    // Of a broker that runs.
-    auto const replica_of = [&](BrokerId broker) -> Partition const* {
-        std::optional<NodeId> const node = cluster.roster.broker_node(broker);
-        return node && engine.state(*node) == sim::ProcessState::running
-                   ? cluster.replica(broker, id)
-                   : nullptr;
-    };
-    auto const reaches = [&](BrokerId from, BrokerId to) {
-        return !engine.network().is_blocked(engine.host_of(*cluster.roster.broker_node(from)),
-                                            engine.host_of(*cluster.roster.broker_node(to)));
-    };
-    auto const follows = [&](BrokerId broker) {
-        Partition const* const replica = replica_of(broker);
-        return replica != nullptr && replica->follower_role() != nullptr &&
-               replica->leader() == of.leader && reaches(broker, of.leader) &&
-               reaches(of.leader, broker);
-    };
     Found found;
     auto& [leaderless, under_min_isr, unwritable] = found.is;
-    Partition const* const leader = replica_of(of.leader);
-    LeaderRole const* const role = leader != nullptr ? leader->leader_role() : nullptr;
-    if (role != nullptr) {
+    Partition const* const leader = path.leading_replica(of.leader, id);
+    if (leader != nullptr) {
         of.led_by = of.leader;
         of.min_isr = leader->min_isr();
-        auto const look_at_all = [&](std::vector<BrokerId> const& members) {
-            for (BrokerId const member : members)
-                if (member != of.leader && !follows(member))
-                    found.missed.push_back(member);
-        };
-        if (role->pending)
-            look_at_all(role->maximal_isr());
-        else
-            look_at_all(role->isr);
+        WritePath::Obstacles obstacles = path.obstacles(of.leader, *leader);
+        found.suspects = std::move(obstacles.suspects);
+        if (obstacles.expiry && (!expiry_ || *obstacles.expiry < *expiry_))
+            expiry_ = obstacles.expiry;
     } else
-        found.missed = {of.led_by, of.leader};
-    leaderless = role == nullptr;
+        found.suspects = {of.leader, {of.led_by, of.leader}};
+    leaderless = leader == nullptr;
     under_min_isr = static_cast<std::int32_t>(of.isr.size()) < of.min_isr;
-    unwritable = !found.missed.empty() || under_min_isr;
+    unwritable = !found.suspects.brokers.empty() || found.suspects.producer || under_min_isr;
+    // The former leader takes writes until it or a follower learns of the election.
+    if (Partition const* const former = leaderless ? path.leading_replica(of.led_by, id) : nullptr;
+        former != nullptr && of.leader != no_broker && !under_min_isr) {
+        Suspects const blockers = path.obstacles(of.led_by, *former).suspects;
+        unwritable = !blockers.brokers.empty() || blockers.producer;
+    }
     if (under_min_isr)
         for (BrokerId const broker : of.replicas)
             if (!contains(of.isr, broker))
-                found.missed.push_back(broker);
+                found.suspects.brokers.push_back(broker);
     return found;
+}
+
+std::vector<Outage> OutageFigures::outages_of(OfPartition const& of, Kind kind,
+                                              sim::Instant now) const
+{
+    Line const& line = of.lines[static_cast<std::size_t>(kind)];
+    std::vector<Outage> outages = line.ended;
+    if (line.now)
+        outages.push_back({line.now->from, now, line.now->suspects});
+    if (kind != Kind::unwritable)
+        return outages;
+    std::vector<Outage> stalls = of.stalls.until(now);
+    std::erase_if(stalls, [&](Outage const& stall) { return stall.from >= healed_at_; });
+    return stalls.empty() ? std::move(outages) : combine_outages(outages, std::move(stalls));
 }
 
 void OutageFigures::for_each(sim::Instant now, Visit const& visit) const
 {
     partitions_.for_each([&](TopicPartition id, OfPartition const& of) {
-        for (std::size_t kind = 0; kind < kinds; ++kind) {
-            for (Outage const& outage : of.lines[kind].ended)
-                visit(id, static_cast<Kind>(kind), outage.from, outage.from + outage.took);
-            if (std::optional<Outage> const& outage = of.lines[kind].now)
-                visit(id, static_cast<Kind>(kind), outage->from, now);
-        }
+        for (Kind const kind : {Kind::leaderless, Kind::under_min_isr, Kind::unwritable})
+            for (Outage const& outage : outages_of(of, kind, now))
+                visit(id, kind, outage.from, outage.to);
     });
 }
 
-LatencyHistogram OutageFigures::times(Kind kind, Wanted const& wanted,
-                                      std::optional<sim::Instant> now) const
+LatencyHistogram OutageFigures::times(Kind kind, Wanted const& wanted, sim::Instant since,
+                                      sim::Instant now) const
 {
     LatencyHistogram times;
     partitions_.for_each([&](TopicPartition id, OfPartition const& of) {
-        Line const& line = of.lines[static_cast<std::size_t>(kind)];
-        if ((line.ended.empty() && !line.now) || !wanted(id))
+        std::vector<Outage> const outages = outages_of(of, kind, now);
+        if (outages.empty() || !wanted(id))
             return;
-        for (Outage const& outage : line.ended)
-            times.record(outage.took);
-        if (now && line.now)
-            times.record(*now - line.now->from);
+        for (Outage const& outage : outages)
+            if (outage.to > since)
+                times.record(outage.length());
     });
     return times;
 }
@@ -244,23 +245,22 @@ void OutageFigures::sum_up(Situation const& cluster, Script const& script,
     partitions_.for_each([&](TopicPartition id, OfPartition const& of) {
         OutageResult mine;
         auto const add = [&](std::size_t kind, Outage const& outage) {
-            (mine.*of_kind[kind]).add(outage.took);
-            (result.outages.*of_kind[kind]).add(outage.took);
-            OfStep& step = steps[outage.deed == no_deed ? no_deed : deeds[outage.deed].step];
-            (step.is.outages.*of_kind[kind]).add(outage.took);
-            sim::Instant& began = step.began.emplace(outage.deed, outage.from).first->second;
+            (mine.*of_kind[kind]).add(outage.length());
+            (result.outages.*of_kind[kind]).add(outage.length());
+            auto const deed = static_cast<std::uint32_t>(
+                cause_of_outage(outage, cluster.names.topic(id.topic), deeds, cluster.roster)
+                    .value_or(no_deed));
+            OfStep& step = steps[deed == no_deed ? no_deed : deeds[deed].step];
+            (step.is.outages.*of_kind[kind]).add(outage.length());
+            sim::Instant& began = step.began.emplace(deed, outage.from).first->second;
             began = std::min(began, outage.from);
             if (step.is.partitions == 0 || step.last != id)
                 ++step.is.partitions;
             step.last = id;
         };
-        for (std::size_t kind = 0; kind < kinds; ++kind) {
-            Line const& line = of.lines[kind];
-            for (Outage const& outage : line.ended)
+        for (std::size_t kind = 0; kind < kinds; ++kind)
+            for (Outage const& outage : outages_of(of, static_cast<Kind>(kind), cluster.now()))
                 add(kind, outage);
-            if (line.now)
-                add(kind, {line.now->from, cluster.now() - line.now->from, line.now->deed});
-        }
         if (mine.leaderless.count + mine.under_min_isr.count + mine.unwritable.count != 0)
             result.partitions.push_back({cluster.names.partition(id), mine});
     });

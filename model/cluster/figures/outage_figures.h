@@ -3,14 +3,15 @@
 // changed that may matter to it; nothing here changes a run.
 //
 // A partition is led while the broker that the controllers name knows that it leads, and runs.
-// A write is answered while it is led, enough replicas are in sync, and everybody whom the leader
-// waits for follows it. So the time counts in which a dead follower is still in the ISR.
+// It is unwritable while it has no leader or too few replicas in sync, while its write path is
+// blocked (outages/write_path.h), and while writes to it are stalled (outages/write_stalls.h).
 #pragma once
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,7 @@
 #include "model/check/by_partition.h"
 #include "model/client/latency_histogram.h"
 #include "model/cluster/deed.h"
+#include "model/cluster/figures/outages/write_stalls.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
 #include "model/observations/observation.h"
@@ -26,7 +28,9 @@
 
 namespace odradek::kafka {
 
+class LinkFaults;
 class Script;
+class WritePath;
 
 class OutageFigures {
 public:
@@ -44,15 +48,21 @@ public:
     }
     // Is somebody to look? Before the next event: until then nothing is another.
     bool has_news() const { return all_changed_ || !changed_.empty(); }
-    // `deeds`: what may be the cause.
-    void look(Situation const& cluster, std::vector<Deed> const& deeds);
+    void look(Situation const& cluster, LinkFaults const& links);
+    // An outage may end then without any event; call expire() and look().
+    std::optional<sim::Instant> next_expiry() const { return expiry_; }
+    void expire()
+    {
+        disturbed(*expiry_);
+        expiry_.reset();
+    }
     // All is healed: from now on no outage begins.
-    void heal() { healed_ = true; }
+    void heal(sim::Instant now) { healed_at_ = now; }
 
-    // How long each outage took, of the partitions that are wanted; with `now`, also what is not
-    // over by then.
+    // The lengths of the wanted partitions' outages that lasted beyond `since`, as of `now`.
     using Wanted = std::function<bool(TopicPartition)>;
-    LatencyHistogram times(Kind kind, Wanted const& wanted, std::optional<sim::Instant> now) const;
+    LatencyHistogram times(Kind kind, Wanted const& wanted, sim::Instant since,
+                           sim::Instant now) const;
     // Each outage, and what is not over by `now`.
     using Visit = std::function<void(TopicPartition, Kind, sim::Instant from, sim::Instant to)>;
     void for_each(sim::Instant now, Visit const& visit) const;
@@ -63,11 +73,6 @@ public:
 private:
     static constexpr std::size_t kinds = 3;
     static constexpr std::uint32_t no_deed = ~std::uint32_t{0};
-    struct Outage {
-        sim::Instant from;
-        sim::Duration took{};
-        std::uint32_t deed{no_deed};
-    };
     struct Line {              // Of one kind.
         bool was_well{false};  // Before that there is nothing to miss.
         std::optional<Outage> now;
@@ -80,21 +85,27 @@ private:
         std::vector<BrokerId> isr;
         std::int32_t min_isr{0};  // As its last leader had it.
         std::array<Line, kinds> lines;
+        WriteStalls stalls;
     };
     // What is wrong with a partition now, and who is missed for it.
     struct Found {
         std::array<bool, kinds> is{};  // By kind.
-        std::vector<BrokerId> missed;
+        Suspects suspects;
     };
 
-    void look_at(TopicPartition id, OfPartition& of, Situation const& cluster,
-                 std::vector<Deed> const& deeds);
-    static Found find(TopicPartition id, OfPartition& of, Situation const& cluster);
+    bool see_write(sim::Instant now, Observation const& fact);
+    void changed(sim::Instant now, TopicPartition id);
+    void look_at(TopicPartition id, OfPartition& of, WritePath& path);
+    Found find(TopicPartition id, OfPartition& of, WritePath& path);
+    std::vector<Outage> outages_of(OfPartition const& of, Kind kind, sim::Instant now) const;
+
     check::ByPartition<OfPartition> partitions_;
     std::vector<TopicPartition> changed_;
     bool all_changed_{false};
     sim::Instant changed_at_;
-    bool healed_{false};
+    std::optional<sim::Instant> expiry_;
+    std::map<std::uint32_t, sim::Instant> throttled_until_;  // By client.
+    sim::Instant healed_at_{sim::Instant::never()};
 };
 
 }  // namespace odradek::kafka

@@ -4,6 +4,7 @@
 
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
+#include "model/observations/replicas.h"
 
 namespace odradek::kafka {
 
@@ -16,6 +17,7 @@ void Receipts::begins(std::uint32_t client, TopicPartition partition, std::int64
                       ReceiptResult::Why why)
 {
     Received& received = of(client, partition);
+    received.had_position = true;
     if (at <= received.furthest)
         return;
     received.skipped.push_back({received.furthest, at, why});
@@ -29,11 +31,26 @@ void Receipts::see(Observation const& fact)
         Received& received = of(consumed->client, consumed->partition);
         for (BatchRef const& batch : consumed->batches)
             check::add_records(received.offsets, *batch, consumed->from, consumed->to);
+        received.had_position = true;
         received.furthest = std::max(received.furthest, consumed->to.value);
     } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact)) {
         received_.join(assigned->client, assigned->group);
     } else if (auto const* reset = get_if<OffsetReset>(&fact)) {
-        begins(reset->client, reset->partition, reset->to.value, Why::reset);
+        Why why = Why::reset;
+        if (reset->reason == words::ResetReason::seeks_there) {
+            why = Why::passed;
+        } else if (of(reset->client, reset->partition).had_position) {
+            begins(reset->client, reset->partition,
+                   std::min(log_starts_[reset->partition], reset->to.value), Why::deleted);
+            why = Why::skipped;
+        }
+        begins(reset->client, reset->partition, reset->to.value, why);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact)) {
+        std::int64_t& start = log_starts_[segment->partition];
+        start = std::max(start, segment->to.value);
+    } else if (auto const* raised = get_if<LogStartRaised>(&fact)) {
+        std::int64_t& start = log_starts_[raised->partition];
+        start = std::max(start, raised->to.value);
     } else if (auto const* committed = get_if<PositionFromCommitted>(&fact)) {
         begins(committed->client, committed->partition, committed->offset.value, Why::passed);
     } else if (auto const* moved = get_if<PositionMoved>(&fact)) {

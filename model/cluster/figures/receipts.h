@@ -39,6 +39,7 @@ private:
     struct Received {
         check::OffsetRanges offsets;
         std::int64_t furthest{0};  // Behind all that was given out or skipped.
+        bool had_position{false};
         std::vector<Skipped> skipped;
     };
 
@@ -48,6 +49,7 @@ private:
     Received const* find(Reader const& reader, TopicPartition partition) const;
 
     check::Readers<check::ByPartition<Received>> received_;
+    check::ByPartition<std::int64_t> log_starts_;  // The highest of any replica so far.
 };
 
 }  // namespace odradek::kafka

@@ -13,11 +13,12 @@ namespace odradek::kafka {
 
 namespace {
 
+constexpr sim::Duration heard_of{15'000'000'000};  // Five heartbeats, by default.
+
 // Whoever died without a word is waited for as long as its session, which the application chose.
 // `now`: by its coordinator's clock, as the session is.
 bool waits_for_the_dead(ClassicGroup const& group, sim::Instant now)
 {
-    constexpr sim::Duration heard_of{15'000'000'000};  // Five heartbeats, by default.
     return std::any_of(group.members().begin(), group.members().end(), [&](auto const& one) {
         ClassicMember const& member = one.second;
         return !member.heartbeat_satisfied() && member.expires != sim::Instant::never() &&
@@ -35,6 +36,41 @@ std::set<std::string> rebalancing(GroupShard const& shard, sim::Instant now)
     for (auto const& [id, group] : shard.consumer_groups)
         if (!is_settled(group.state()))
             groups.insert(id);
+    return groups;
+}
+
+bool has_closed_consumer(std::string const& group, Situation const& cluster)
+{
+    std::vector<NodeId> const& clients = cluster.roster.clients();
+    return std::any_of(clients.begin(), clients.end(), [&](NodeId node) {
+        Reader const* const reader = cluster.engine.process(node).as<Reader>();
+        return reader != nullptr && reader->finished() && reader->group() != nullptr &&
+               reader->group()->group() == group && !reader->group()->failed();
+    });
+}
+
+std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& broker,
+                                      sim::Instant now, Situation const& cluster)
+{
+    std::set<std::string> groups;
+    for (auto const& [id, group] : shard.groups)
+        if (waits_for_the_dead(group, now))
+            groups.insert(id);
+    for (auto const& [id, group] : shard.consumer_groups) {
+        GroupConfig const config =
+            resolve_group_config(broker.image().configs("group " + id), *broker.config().broker);
+        for (auto const& [name, member] : group.members()) {
+            sim::Duration const session = member.wants.classic
+                                              ? member.wants.classic->session_timeout
+                                              : config.consumer_session_timeout;
+            auto const due = group.deadlines.find(name);
+            if (due != group.deadlines.end() && due->second.session > now &&
+                due->second.session < now + (session - heard_of))
+                groups.insert(id);
+        }
+    }
+    // Otherwise the silent member stands for no consumer at all, which is a bug.
+    std::erase_if(groups, [&](std::string const& id) { return !has_closed_consumer(id, cluster); });
     return groups;
 }
 
@@ -141,6 +177,48 @@ void describe_replicas(Situation const& cluster, check::ClusterEnd& end)
     });
 }
 
+// The paths of a disk's segment files in the order of their offsets, by partition name.
+using SegmentFiles = std::map<std::string, std::set<std::string>>;
+
+SegmentFiles segment_files(sim::Disk const& disk)
+{
+    SegmentFiles files;
+    for (std::uint32_t number = 0; number < disk.file_count(); ++number)
+        if (sim::FileId const file{number};
+            disk.exists(file) && disk.path(file).ends_with(".log")) {
+            std::string const folder = disk.path(file).substr(0, disk.path(file).rfind('/'));
+            files[folder.substr(folder.rfind('/') + 1)].insert(disk.path(file));
+        }
+    return files;
+}
+
+void describe_unloaded_logs(Situation const& cluster, check::ClusterEnd& end)
+{
+    std::map<BrokerId, SegmentFiles> files;
+    for (check::PartitionEnd const& partition : end.partitions) {
+        TopicPartition const id = partition.partition;
+        if (end.replica(id, partition.leader) != nullptr)
+            continue;
+        for (BrokerId const broker : partition.replicas) {
+            std::optional<NodeId> const node = cluster.roster.broker_node(broker);
+            if (!node || end.replica(id, broker) != nullptr)
+                continue;
+            sim::Disk const& disk = cluster.engine.disk(cluster.engine.host_of(*node));
+            if (!files.contains(broker))
+                files[broker] = segment_files(disk);
+            check::ReplicaEnd log{.partition = id, .broker = broker, .log_start = Offset{0}};
+            for (std::string const& path : files[broker][cluster.names.partition(id)])
+                for (sim::Extent const& extent : disk.extents(*disk.find(path)).one_by_one())
+                    if (auto const* batch = dynamic_cast<RecordBatch const*>(extent.blob.get());
+                        batch != nullptr && !extent.torn()) {
+                        log.batches.push_back(BatchRef(batch));
+                        log.log_end = log.high_watermark = batch->end_offset();
+                    }
+            end.unloaded.emplace(id, std::move(log));
+        }
+    }
+}
+
 // What brokers that run have of groups, transactions and fetch sessions.
 void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
 {
@@ -174,7 +252,8 @@ void describe_coordinators(Situation const& cluster, check::ClusterEnd& end)
             log->log().for_each_batch([&](BatchRef const& batch) { batches.push_back(batch); });
             end.groups.push_back({broker.id(), id,
                                   broker.groups().disagreement(shard.partition, batches),
-                                  rebalancing(shard.shard, clock)});
+                                  rebalancing(shard.shard, clock),
+                                  awaiting_expiry(shard.shard, broker, clock, cluster)});
         }
         for (FetchManager::Untold& untold : broker.replicas().untold())
             end.untold.push_back(
@@ -196,6 +275,7 @@ check::ClusterEnd cluster_end(Situation const& cluster, sim::Duration settled_fo
                                       registration.replicas, registration.isr, registration.elr});
         });
     describe_replicas(cluster, end);
+    describe_unloaded_logs(cluster, end);
     describe_coordinators(cluster, end);
     for (NodeId const node : cluster.roster.zookeepers()) {
         auto const& server = *cluster.engine.process(node).as<zookeeper::Server>();

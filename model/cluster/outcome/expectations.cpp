@@ -29,6 +29,20 @@ bool compacted(check::ReplicaEnd const& replica)
     return next != replica.log_end;
 }
 
+// Each replica applies retention by itself, so only the range that both have is compared.
+bool same_batch_count(check::ReplicaEnd const& a, check::ReplicaEnd const& b)
+{
+    Offset const start = std::max(a.log_start, b.log_start);
+    auto const count = [start](check::ReplicaEnd const& replica) {
+        auto batches = replica.batches.one_by_one();
+        std::size_t below = 0;
+        while (below < batches.size() && batches[below]->end_offset() <= start)
+            ++below;
+        return batches.size() - below;
+    };
+    return count(a) == count(b);
+}
+
 bool replicas_agree(check::ClusterEnd const& end, TopicPartition partition)
 {
     auto const [begin, last] = end.replicas_of(partition);
@@ -38,9 +52,8 @@ bool replicas_agree(check::ClusterEnd const& end, TopicPartition partition)
             continue;
         if (first == nullptr)
             first = replica;
-        else if (replica->log_end != first->log_end ||
-                 (replica->batches.size() != first->batches.size() && !compacted(*replica) &&
-                  !compacted(*first)))
+        else if (replica->log_end != first->log_end || (!same_batch_count(*replica, *first) &&
+                                                        !compacted(*replica) && !compacted(*first)))
             return false;
     }
     return true;

@@ -60,6 +60,15 @@ MachineResult result_of(Situation const& cluster, NodeId node, MachineSpec const
 
 }  // namespace
 
+std::vector<MachineResult::Part> work_of_broker(Situation const& cluster, NodeId node)
+{
+    MachineSpec const* const spec =
+        cluster.scenario.cluster.machine_of_broker(cluster.roster.broker_id(node).value);
+    if (spec == nullptr || cluster.engine.machine(node) == nullptr)
+        return {};
+    return result_of(cluster, node, *spec, sim::Duration{1'000'000'000}).parts;
+}
+
 std::vector<MachineResult> machine_results(Situation const& cluster)
 {
     std::vector<MachineResult> results;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
@@ -21,6 +22,17 @@ std::string refusal_text(Error error, std::string const& message)
 }
 
 }  // namespace
+
+// "truncation=high-watermark" for each switch that differs from the scenario's Kafka version.
+static std::vector<std::string> protocol_overrides(Scenario const& scenario)
+{
+    std::vector<std::string> overrides;
+    ProtocolSwitches const released = default_switches(scenario.run.kafka);
+    for (Switch const& one : all_switches())
+        if (std::size_t const value = one.get(scenario.protocol); value != one.get(released))
+            overrides.push_back(fmt::format("{}={}", one.name, one.values[value].name));
+    return overrides;
+}
 
 bool has_topics(std::vector<std::string> const& topics, Situation const& cluster)
 {
@@ -46,7 +58,8 @@ private:
     void notice_topics();
     void notice_refusals();
     void notice_missing_steps();
-    void notice_halts();
+    void notice_unfinished_steps();
+    void notice_protocol();
     // "the step reassign at 20 s"
     std::string step(Asked const& by) const
     {
@@ -128,24 +141,45 @@ void Notices::notice_missing_steps()
                    true);
         }
     });
-    for (auto const& [asked, node] : past_.restarts.unfinished())
-        notice("step-unfinished", "",
-               fmt::format("{} was not over in time: {} was still to be restarted", step(asked),
-                           cluster_.name(node)),
-               true);
 }
 
-void Notices::notice_halts()
+void Notices::notice_unfinished_steps()
 {
-    for (Halt const& halt : past_.halts) {
-        std::string const name = cluster_.name(halt.node);
-        notice("server-halted", name,
-               fmt::format("{} gave up by itself at {}{}", name, to_string(halt.at),
-                           halt.error == sim::DiskError::none
-                               ? ""
-                               : fmt::format(": its disk said \"{}\"", to_string(halt.error))),
+    for (Restarts::Unfinished const& one : past_.restarts.unfinished())
+        notice("step-unfinished", "", step(one.by) + one.text(cluster_.name(one.node)),
+               one.skips_work);
+    for (NodeId const node : cluster_.roster.servers())
+        if (past_.lives.is_stopping(node) && cluster_.engine.running(node))
+            notice(
+                "step-unfinished", "",
+                fmt::format("{} was still shutting down when the run ended", cluster_.name(node)),
+                true);
+    std::vector<std::string> moving;
+    cluster_.image().for_each_partition([&](TopicPartition id, PartitionRegistration const& one) {
+        if (one.reassigning())
+            moving.push_back(fmt::format("{} (adding {}, removing {}, ISR {})",
+                                         cluster_.names.partition(id), sim::print(one.adding),
+                                         sim::print(one.removing), sim::print(one.isr)));
+    });
+    if (moving.empty())
+        return;
+    // The scenario did not ask for a move that chaos drew.
+    bool const requested = std::any_of(past_.deeds.begin(), past_.deeds.end(), [](Deed const& one) {
+        return !one.chaos && one.action.verb == Verb::reassign;
+    });
+    notice("step-unfinished", "",
+           fmt::format("the reassignment of {}{} was not complete when the run ended", moving[0],
+                       moving.size() == 1 ? "" : fmt::format(" and {} more", moving.size() - 1)),
+           requested);
+}
+
+void Notices::notice_protocol()
+{
+    if (auto const switches = protocol_overrides(cluster_.scenario); !switches.empty())
+        notice("protocol-differs", "",
+               fmt::format("the protocol differs from Kafka {}: {}",
+                           to_string(cluster_.scenario.run.kafka), fmt::join(switches, ", ")),
                false);
-    }
 }
 
 std::vector<Notice> Notices::all()
@@ -153,10 +187,12 @@ std::vector<Notice> Notices::all()
     notice_topics();
     notice_refusals();
     notice_missing_steps();
-    notice_halts();
+    notice_unfinished_steps();
+    notice_protocol();
+    for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_)})
+        notices_.insert(notices_.end(), more.begin(), more.end());
     for (Notice& notice : notices_of_records(
-             {cluster_.scenario, cluster_.names, cluster_.image(), past_.failures, past_.judges},
-             result_))
+             {cluster_.scenario, cluster_.names, cluster_.image(), past_.judges}, result_))
         notices_.push_back(std::move(notice));
     weigh(notices_, cluster_.scenario.expect);
     return std::move(notices_);

@@ -8,22 +8,16 @@
 
 #include "model/check/judges.h"
 #include "model/cluster/deed.h"
-#include "model/cluster/figures/produce_failures.h"
+#include "model/cluster/faults/lives.h"
+#include "model/cluster/outcome/saturation.h"
+#include "model/cluster/outcome/server_incidents.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
 #include "model/cluster/steps/operator.h"
 #include "model/cluster/steps/restarts.h"
 #include "model/cluster/steps/script.h"
-#include "sim/disk.h"
 
 namespace odradek::kafka {
-
-// A server has given up by itself.
-struct Halt {
-    NodeId node;
-    sim::Instant at;
-    sim::DiskError error{sim::DiskError::none};  // None: it was not the disk that told it last.
-};
 
 // What was done in a run, and what came of it.
 struct Past {
@@ -31,8 +25,9 @@ struct Past {
     std::vector<Deed> const& deeds;
     Operator const& asked;
     Restarts const& restarts;
-    std::vector<Halt> const& halts;  // By server the first.
-    ProduceFailures const& failures;
+    Lives const& lives;
+    ServerIncidents const& incidents;
+    Saturation const& saturation;
     check::Judges const& judges;
 };
 // Those that decide come first. `result` has its clients, groups and receipts.
@@ -48,7 +43,6 @@ struct RecordsPast {
     Scenario const& scenario;
     Names const& names;
     MetadataImage const& image;
-    ProduceFailures const& failures;
     check::Judges const& judges;
 };
 std::vector<Notice> notices_of_records(RecordsPast const& past, RunResult const& result);

@@ -32,6 +32,9 @@ std::string why_text(ReceiptResult::Why why, std::uint64_t count, std::string co
         return fmt::format("{} deleted before it read them", were);
     case Why::compacted:
         return fmt::format("{} compacted away", were);
+    case Why::skipped:
+        return fmt::format("{} skipped after it lost its position (auto.offset.reset={})", were,
+                           reset);
     case Why::not_yet:
         return fmt::format("{} still unread when the run ended", were);
     }
@@ -47,6 +50,15 @@ bool deletes(Scenario const& scenario, std::string const& topic)
     });
 }
 
+std::string most_frequent_error(RunResult const& result, std::string const& workload,
+                                std::string_view call)
+{
+    for (ClientErrorResult const& one : result.client_errors)
+        if (one.workload == workload && one.call == call)
+            return one.error;
+    return {};
+}
+
 class RecordNotices {
 public:
     RecordNotices(RecordsPast const& past, RunResult const& result) : past_(past), result_(result)
@@ -56,6 +68,7 @@ public:
     std::vector<Notice> all()
     {
         notice_producers();
+        notice_errors();
         notice_readers();
         notice_deliveries();
         notice_asides();
@@ -68,6 +81,7 @@ private:
         notices_.push_back({std::move(name), std::move(about), std::move(what), untried});
     }
     void notice_producers();
+    void notice_errors();
     void notice_readers();
     void notice_deliveries();
     void notice_asides();
@@ -82,8 +96,6 @@ void RecordNotices::notice_producers()
     for (Workload const& workload : past_.scenario.workloads) {
         auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
         ClientResult sum;
-        std::optional<Error> told;
-        std::optional<Error> answered;
         for (std::uint32_t i = 0; i < result_.clients.size(); ++i) {
             if (result_.clients[i].workload != workload.name)
                 continue;
@@ -91,17 +103,14 @@ void RecordNotices::notice_producers()
             sum.records_sent += client.records_sent;
             sum.records_acknowledged += client.records_acknowledged;
             sum.records_unsettled += client.records_unsettled;
-            told = told ? told : past_.failures.told(i);
-            answered = answered ? answered : past_.failures.answered(i);
         }
         if (producer != nullptr && sum.records_sent != 0 && sum.records_acknowledged == 0 &&
             has_topics(producer->topics, past_.scenario, past_.image)) {
-            std::string why;
-            if (told)
-                why = fmt::format(": {}", to_string(*told));
-            if (answered && answered != told)
-                why += fmt::format("{}brokers answered {}", why.empty() ? ": " : ", ",
-                                   to_string(*answered));
+            std::string const told = most_frequent_error(result_, workload.name, "send");
+            std::string const answered = most_frequent_error(result_, workload.name, "attempt");
+            std::string why = told.empty() ? "" : ": " + told;
+            if (!answered.empty() && answered != told)
+                why += fmt::format("{}brokers answered {}", why.empty() ? ": " : ", ", answered);
             notice("nothing-acknowledged", workload.name,
                    fmt::format("none of the {} that {} sent was acknowledged{}",
                                records(sum.records_sent), workload.name, why),
@@ -112,6 +121,25 @@ void RecordNotices::notice_producers()
                                sum.records_unsettled, records(sum.records_sent), workload.name),
                    false);
         }
+    }
+}
+
+void RecordNotices::notice_errors()
+{
+    for (Workload const& workload : past_.scenario.workloads) {
+        std::string list;
+        for (ClientErrorResult const& one : result_.client_errors)
+            if (one.workload == workload.name && one.call != "attempt")
+                list += fmt::format("{}{} {}{} failed with {}{}", list.empty() ? "" : ", ",
+                                    one.count, one.call, one.count == 1 ? "" : "s", one.error,
+                                    one.fatal ? " (fatal)" : "");
+        // A send that timed out does not show the error that was retried until then.
+        std::string const sends = most_frequent_error(result_, workload.name, "send");
+        std::string const attempts = most_frequent_error(result_, workload.name, "attempt");
+        if (!sends.empty() && !attempts.empty() && sends != attempts)
+            list += "; most failed attempts ended with " + attempts;
+        if (!list.empty())
+            notice("client-errors", workload.name, workload.name + ": " + list, false);
     }
 }
 
@@ -129,6 +157,11 @@ void RecordNotices::notice_readers()
         std::string why;
         for (auto const& [reason, count] : receipt.missed)
             why += (why.empty() ? "" : ", ") + why_text(reason, count, reset);
+        if (receipt.missed_tombstones != 0)
+            why += fmt::format("; tombstones among them: {}", receipt.missed_tombstones);
+        if (receipt.stale_keys != 0)
+            why +=
+                fmt::format("; deleted keys that it still has a value for: {}", receipt.stale_keys);
         bool const nothing = receipt.received == 0;
         bool const no_coordinator =
             receipt.group && nothing && !past_.image.topic(consumer_offsets_topic_name);

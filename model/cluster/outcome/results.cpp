@@ -7,6 +7,7 @@
 
 #include "model/client/perf_report.h"
 #include "model/cluster/process.h"
+#include "model/log/offset_map.h"
 #include "model/name_pattern.h"
 
 namespace odradek::kafka {
@@ -25,6 +26,8 @@ std::string_view to_string(ReceiptResult::Why why)
         return "compacted";
     case Why::not_yet:
         return "notYet";
+    case Why::skipped:
+        return "skipped";
     }
     return "";
 }
@@ -127,6 +130,54 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
     return results;
 }
 
+check::RecordAccount record_account(check::Judges const& judges,
+                                    std::vector<ClientResult> const& clients)
+{
+    check::RecordAccount account = judges.account();
+    std::uint64_t sent = 0;
+    for (ClientResult const& client : clients)
+        sent += client.records_sent;
+    account.unknown += sent - std::min(sent, account.sent());
+    return account;
+}
+
+namespace {
+
+// Finds the keys of which a consumer has a value, and whose deletion it can no longer learn of.
+class StaleKeys {
+public:
+    void add(TopicPartition id, RecordBatch const& batch, std::int32_t place, std::int64_t offset,
+             std::optional<ReceiptResult::Why> missed)
+    {
+        std::optional<CompactionKey> const key = compaction_key(batch, place);
+        if (!key)
+            return;
+        History& history = keys_[{id, *key}];
+        bool const tombstone = batch.tombstone(place);
+        history.deletion_missed =
+            std::max(history.deletion_missed,
+                     {offset, tombstone && missed && missed != ReceiptResult::Why::not_yet});
+        if (!missed)
+            history.has_value = std::max(history.has_value, {offset, !tombstone});
+    }
+    std::uint64_t count() const
+    {
+        return static_cast<std::uint64_t>(
+            std::count_if(keys_.begin(), keys_.end(), [](auto const& key) {
+                return key.second.has_value.second && key.second.deletion_missed.second;
+            }));
+    }
+
+private:
+    struct History {  // Each as of an offset.
+        std::pair<std::int64_t, bool> has_value{-1, false};
+        std::pair<std::int64_t, bool> deletion_missed{-1, false};
+    };
+    std::map<std::pair<TopicPartition, CompactionKey>, History> keys_;
+};
+
+}  // namespace
+
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names)
 {
     std::vector<PartitionResult> results;
@@ -165,6 +216,7 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
         Receipts::Reader reader;
         bool earliest{false};
         ReceiptResult result;
+        StaleKeys stale{};
     };
     std::vector<Reading> readings;
     std::map<TopicPartition, std::set<std::size_t>> readers;
@@ -209,45 +261,50 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
             for (BatchRef const& batch : leader->batches.one_by_one())
                 check::add_records(log.records, *batch, leader->log_start, leader->log_end);
         }
-    judges.for_each_written(
-        [&](TopicPartition id, Offset base, std::int32_t count, bool compacted) {
-            auto const who = readers.find(id);
-            if (who == readers.end())
-                return;
-            Log const& log = logs[id];
-            for (std::size_t const number : who->second) {
-                Reading& reading = readings[number];
-                ReceiptResult& result = reading.result;
-                std::int64_t const from = base.value;
-                auto const all = static_cast<std::uint64_t>(count);
-                if (receipts.received(reading.reader, id, from, from + count) == count) {
-                    result.acknowledged += all;
-                    result.received += all;
-                    continue;
-                }
-                for (std::int64_t offset = from; offset < from + count; ++offset) {
-                    using Now = Receipts::Now;
-                    bool const there = !log.known || log.records.has(offset);
-                    // What is lost without a reason is said by a law.
-                    if (!there && offset >= log.start && !compacted)
-                        continue;
-                    Now const now = there                ? Now::there
-                                    : offset < log.start ? Now::deleted
-                                                         : Now::compacted;
-                    auto why = receipts.missed(reading.reader, id, offset, now);
-                    if (why == ReceiptResult::Why::reset && now == Now::deleted && reading.earliest)
-                        why = ReceiptResult::Why::deleted;
-                    ++result.acknowledged;
-                    if (why)
-                        ++result.missed[*why];
-                    else
-                        ++result.received;
-                }
+    judges.for_each_written([&](TopicPartition id, Offset base, RecordBatch const& batch,
+                                bool compacted) {
+        std::int32_t const count = batch.record_count;
+        auto const who = readers.find(id);
+        if (who == readers.end())
+            return;
+        Log const& log = logs[id];
+        for (std::size_t const number : who->second) {
+            Reading& reading = readings[number];
+            ReceiptResult& result = reading.result;
+            std::int64_t const from = base.value;
+            auto const all = static_cast<std::uint64_t>(count);
+            if (!compacted && receipts.received(reading.reader, id, from, from + count) == count) {
+                result.acknowledged += all;
+                result.received += all;
+                continue;
             }
-        });
+            for (std::int64_t offset = from; offset < from + count; ++offset) {
+                using Now = Receipts::Now;
+                bool const there = !log.known || log.records.has(offset);
+                Now const now = there                              ? Now::there
+                                : offset < log.start || !compacted ? Now::deleted
+                                                                   : Now::compacted;
+                auto why = receipts.missed(reading.reader, id, offset, now);
+                if (why == ReceiptResult::Why::reset && now == Now::deleted && reading.earliest)
+                    why = ReceiptResult::Why::deleted;
+                auto const place = static_cast<std::int32_t>(offset - from);
+                if (compacted)
+                    reading.stale.add(id, batch, place, offset, why);
+                if (why == ReceiptResult::Why::compacted && batch.shape && batch.tombstone(place))
+                    ++result.missed_tombstones;
+                ++result.acknowledged;
+                if (why)
+                    ++result.missed[*why];
+                else
+                    ++result.received;
+            }
+        }
+    });
     std::vector<ReceiptResult> results;
-    for (Reading& reading : readings)
+    for (Reading& reading : readings) {
+        reading.result.stale_keys = reading.stale.count();
         results.push_back(std::move(reading.result));
+    }
     return results;
 }
 

@@ -14,6 +14,9 @@ namespace odradek::kafka {
 
 // `reading`: null where it was not measured.
 std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigures const* reading);
+// The checkers' account, and as unknown the records that never left a producer's buffer.
+check::RecordAccount record_account(check::Judges const& judges,
+                                    std::vector<ClientResult> const& clients);
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names);
 // Of each that reads: what of its topics was written, was deleted or compacted away meanwhile, or
 // is there.

@@ -38,17 +38,32 @@ bool Restarts::next(std::size_t number)
     });
 }
 
+std::string Restarts::Unfinished::text(std::string const& server) const
+{
+    return " was not over in time: " +
+           (wait == Wait::restart  ? server + " was still to be restarted"
+            : wait == Wait::rejoin ? "it was waiting for " + server + " to register and catch up"
+                                   : "it was waiting for the controller to change over");
+}
+
 void Restarts::stop()
 {
+    using Wait = Unfinished::Wait;
     for (Round& round : rounds_) {
+        std::vector<NodeId> const left = std::exchange(round.left, {});
+        if (left.empty())
+            continue;
         // One that was shut down comes back when all is healed, but as what it was.
-        bool const is_done =
-            round.phase == Round::Phase::joining ||
-            (round.phase != Round::Phase::due && !round.how.kafka && !round.migrates);
-        std::size_t const done = is_done ? 1 : 0;
-        if (round.left.size() > done)
-            unfinished_.emplace_back(round.by, round.left[done]);
-        round.left.clear();
+        bool const comes_back =
+            round.phase != Round::Phase::due && !round.how.kafka && !round.migrates;
+        if (round.phase == Round::Phase::joining)
+            unfinished_.push_back(
+                {round.by, left[0], Wait::rejoin, left.size() > 1 || round.migrates.has_value()});
+        else if (!comes_back)
+            unfinished_.push_back(
+                {round.by, left[0], round.waits ? Wait::migration : Wait::restart});
+        else if (left.size() > 1)
+            unfinished_.push_back({round.by, left[1], Wait::restart});
     }
 }
 

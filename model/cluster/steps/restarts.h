@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -41,13 +42,24 @@ public:
     // The first of a round is back. Is it the last one of its step?
     bool next(std::size_t number);
 
+    struct Unfinished {
+        enum class Wait : std::uint8_t { restart, rejoin, migration };
+
+        Asked by;
+        NodeId node;
+        Wait wait{};
+        bool skips_work{true};  // False: every server was restarted; the last was catching up.
+
+        // The rest of a sentence that starts with the step.
+        std::string text(std::string const& server) const;
+    };
     // Nobody is shut down any more. Whose time was over before it was their turn:
     void stop();
-    std::vector<std::pair<Asked, NodeId>> const& unfinished() const { return unfinished_; }
+    std::vector<Unfinished> const& unfinished() const { return unfinished_; }
 
 private:
     std::vector<Round> rounds_;
-    std::vector<std::pair<Asked, NodeId>> unfinished_;
+    std::vector<Unfinished> unfinished_;
 };
 
 // Does a server know all that is decided up to there? A broker is then registered, not fenced, and

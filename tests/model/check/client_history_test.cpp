@@ -10,6 +10,13 @@ namespace odradek::kafka::check::test {
 
 namespace {
 
+// A consumer reads these batches, and they are the final log.
+void read_and_keep(Court& court, std::vector<BatchRef> const& log)
+{
+    court.polled(log);
+    court.ends_with(1, log, log.back()->end_offset().value);
+}
+
 }  // namespace
 
 TEST_CASE("what was sent, acknowledged and read gives nobody anything to say")
@@ -170,8 +177,7 @@ TEST_CASE("lost-write: acknowledged, below what was read, and read by nobody")
     court.acknowledged(batch(0, 2), 0);
     court.acknowledged(batch(2, 3), 2, 1);
     court.acknowledged(batch(5, 1), 5);
-    court.polled({stored(0, 0, 0, 2)});
-    court.polled({stored(5, 5)});
+    read_and_keep(court, {stored(0, 0, 0, 2), stored(5, 5)});
     court.finish();
     CHECK(court.said() == "lost-write 3");
     CHECK(has(court.first(), "payments[0]#2..4 was acknowledged (acks=1)"));
@@ -187,7 +193,7 @@ TEST_CASE("lost-write: a send with an unknown end may be missing, and a definite
     court.failed(batch(0), false);
     court.failed(batch(1), true);
     court.acknowledged(batch(2), 2);
-    court.polled({stored(2, 2)});
+    read_and_keep(court, {stored(2, 2)});
     court.finish();
     CHECK(court.said() == "");
 }
@@ -199,7 +205,7 @@ TEST_CASE("unseen: acknowledged above all that was read, or at an offset nobody 
     court.sent(batch(1, 4));
     court.sent(batch(5, 2));
     court.acknowledged(batch(0), 0);
-    court.polled({stored(0, 0)});
+    read_and_keep(court, {stored(0, 0)});
     court.acknowledged(batch(1, 4), 1);
     court.acknowledged(batch(5, 2), -1, 0);
     court.finish();
@@ -220,40 +226,21 @@ TEST_CASE("the final read counts as a read, up to the high watermark of the lead
     CHECK(has(court.first(), "payments[0]#1"));
 }
 
-TEST_CASE("of a batch that a poll cut in two only the part given out was read")
+TEST_CASE("only the final log shows that a record is durable, however much of it was read")
 {
-    Court court;
-    court.sent(batch(0, 10));
-    court.acknowledged(batch(0, 10), 0);
-    court.polled({stored(0, 0, 0, 10)}, 0, 4);
-    SUBCASE("the rest never came: not below what was read, so unseen")
-    {
-        court.finish();
-        CHECK(court.said() == "unseen 6");
-    }
-    SUBCASE("the rest never came, but what follows did: lost")
-    {
-        court.sent(batch(10, 2));
-        court.acknowledged(batch(10, 2), 10);
-        court.polled({stored(10, 10, 0, 2)});
-        court.finish();
-        CHECK(court.said() == "lost-write 6");
-        CHECK(has(court.first(), "payments[0]#4..9"));
-    }
-    SUBCASE("the rest came with the next poll")
-    {
-        court.polled({stored(0, 0, 0, 10)}, 4, 10);
-        court.finish();
-        CHECK(court.said() == "");
-    }
-    SUBCASE("a poll that gives nothing of a batch has not read it")
-    {
-        court.sent(batch(10, 2));
-        court.acknowledged(batch(10, 2), 10);
-        court.polled({stored(0, 0, 0, 10), stored(10, 10, 0, 2)}, 4, 10);
-        court.finish();
-        CHECK(court.said() == "unseen 2");
-    }
+    for (std::int64_t const read : {4, 10})
+        for (bool const survives : {false, true}) {
+            Court court;
+            court.sent(batch(0, 10));
+            court.acknowledged(batch(0, 10), 0);
+            court.polled({stored(0, 0, 0, 10)}, 0, read);
+            if (survives)
+                court.ends_with(1, {stored(0, 0, 0, 10)}, 10);
+            court.finish();
+            CHECK(court.said() == (survives ? "" : "lost-write 10"));
+            CHECK(court.judges.account().lost == (survives ? 0 : 10));
+            CHECK(court.judges.account().sent() == 10);
+        }
 }
 
 TEST_CASE("a batch that was split lives on in its parts")
@@ -267,14 +254,14 @@ TEST_CASE("a batch that was split lives on in its parts")
     SUBCASE("all is well")
     {
         court.acknowledged(batch(6, 4), 6);
-        court.polled({stored(0, 0, 0, 6), stored(6, 6, 0, 4)});
+        read_and_keep(court, {stored(0, 0, 0, 6), stored(6, 6, 0, 4)});
         court.finish();
         CHECK(court.said() == "");
     }
     SUBCASE("the first part is lost: its six records, not ten")
     {
         court.acknowledged(batch(6, 4), 6);
-        court.polled({stored(6, 6, 0, 4)});
+        read_and_keep(court, {stored(6, 6, 0, 4)});
         court.finish();
         CHECK(court.said() == "lost-write 6");
         CHECK(has(court.first(), "payments[0]#0..5"));
@@ -296,7 +283,7 @@ TEST_CASE("partitions are judged by themselves")
     court.sent(batch(1), refunds);
     court.acknowledged(batch(0), 0, -1, orders);
     court.acknowledged(batch(1), 0, -1, refunds);
-    court.polled({stored(0, 0)});
+    read_and_keep(court, {stored(0, 0)});
     court.finish();
     CHECK(court.said() == "unseen 1");
     CHECK(has(court.first(), "refunds-0"));
@@ -413,7 +400,7 @@ TEST_CASE("copied judges judge on by themselves")
     copy.polled({stored(0, 9)});
     CHECK(copy.said() == "duplicate 1");
     CHECK(court.said() == "");
-    court.polled({stored(0, 4)});
+    read_and_keep(court, {stored(0, 4)});
     court.finish();
     CHECK(court.said() == "");
 }

@@ -119,9 +119,10 @@ TEST_CASE("an acknowledged record that a later one of its key has replaced is no
                 court.acknowledged(batch, batch->base_offset.value);
         }
         court.see(compacted(1, {}, 3));
-        court.polled({record(1, 2)});
         if (later_is_there)
-            court.polled({record(2, 1)});
+            court.ends_with(1, {record(1, 2), record(2, 1)}, 3);
+        else
+            court.ends_with(1, {record(1, 2)}, 2);
         court.finish();
         return court.said();
     };

@@ -23,8 +23,10 @@ LogStartRaised raised(int broker, std::int64_t from, std::int64_t to,
 void fifteen_records(Court& court)
 {
     court.sent(batch(0, 10));
+    court.appended(1, stored(0, 0, 0, 10));
     court.acknowledged(batch(0, 10), 0);
     court.sent(batch(10, 5));
+    court.appended(1, stored(10, 10, 0, 5));
     court.acknowledged(batch(10, 5), 10);
 }
 

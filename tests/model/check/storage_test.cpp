@@ -133,6 +133,7 @@ TEST_CASE("what retention deleted before anybody read it is not lost")
     court.acknowledged(batch(0, 3), 0);
     court.sent(batch(3, 3));
     court.acknowledged(batch(3, 3), 3);
+    court.appended(1, stored(0, 0, 0, 3));
     std::int64_t high_watermark = 6;
     Offset log_start{3};
     std::string missing = "unseen 3";

@@ -133,6 +133,7 @@ TEST_CASE("lost-processing: removed output is excused, and other missing output 
     court.acknowledged(batch(0, 2), 0, -1, invoices);
     court.makes(0, 2, 3, 2);
     court.makes(0, 3, 4, 3);
+    court.see(RecordsAppended{BrokerId{1}, invoices, true, stored(0, 0, 0, 2)});
     court.deleted_before(2, invoices);
     court.ends_well(invoices, {stored(3, 2)});
     court.end.replicas.back().log_start = Offset{2};

@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -87,6 +88,8 @@ struct Run {
     std::string digest;                 // Equal for equal runs.
     std::string repeat;                 // The command that repeats it.
     std::vector<Notice> notices;        // Those that leave it inconclusive come first.
+    // Acknowledged, and neither in the final log nor removed on purpose. Empty: not checked.
+    std::optional<std::uint64_t> records_lost;
 
     bool held() const { return verdict == Verdict::held; }
     // What did not hold and why, and the command that repeats it: for the message of a test.

@@ -1,0 +1,163 @@
+#include "model/check/records/partition_account.h"
+
+#include <algorithm>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "model/check/fates.h"
+
+namespace odradek::kafka::check {
+
+namespace {
+
+std::string obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
+{
+    if (leader == nullptr)
+        return "nobody leads the partition";
+    RecordBatch const* damaged = nullptr;
+    for (auto const& [known, fate] : fates_of(*leader)) {
+        if (known->damaged && damaged == nullptr)
+            damaged = known.get();
+        if (BatchIdentity(*known) != BatchIdentity(batch))
+            continue;
+        if (fate == Fate::aborted)
+            return "the log has its transaction as aborted";
+        if (fate == Fate::open && known->end_offset() > leader->high_watermark)
+            return fmt::format("the high watermark has stayed below it, at {}",
+                               leader->high_watermark.value);
+        if (fate == Fate::open)
+            return "the log has no end of its transaction, so nobody is given it";
+        if (damaged != nullptr)
+            return fmt::format("no reader gets past the damaged batch at offset {}",
+                               damaged->base_offset.value);
+    }
+    return "is not there";
+}
+
+// The acknowledged records of one batch that the final read did not return, by their places.
+struct MissingRecords {
+    std::uint64_t count{0};
+    std::int32_t first{0};
+    std::int32_t last{0};
+
+    void add(std::int32_t place, std::int32_t records)
+    {
+        first = count == 0 ? place : first;
+        last = place + records - 1;
+        count += static_cast<std::uint64_t>(records);
+    }
+};
+
+void check_durability(BatchSend const& send, MissingRecords const& missing,
+                      PartitionAccount::Ending const& end, Ledger& ledger, Names const& names,
+                      Verdicts& verdicts)
+{
+    Offset const offset = send.offset == no_offset ? no_offset : send.offset + missing.first;
+    bool const below = offset != no_offset && offset <= end.highest_read;
+    LawId const invariant = below ? law("lost-write") : law("unseen");
+    verdicts.exercised(law("lost-write"), below ? 1 : 0);
+    verdicts.exercised(law("unseen"));
+    if (missing.count == 0 || verdicts.violated_again(invariant, end.partition, missing.count))
+        return;
+    std::string const sentence =
+        fmt::format("{} was acknowledged (acks={}) at {} for {} {}, and {}",
+                    records_text(*send.batch, missing.first, missing.last, names),
+                    send.acks == -1 ? std::string("all") : std::to_string(send.acks),
+                    to_string(send.settled.time), names.partition(end.partition),
+                    offset == no_offset ? std::string("an offset nobody was told")
+                                        : fmt::format("offset {}", offset.value),
+                    obstacle_to_reading(*send.batch, end.leader));
+    verdicts.violated(invariant,
+                      violation_with_life(end.partition, send.settled, missing.count, sentence,
+                                          ledger.life_of(*send.batch, end.partition, send.offset,
+                                                         send.settled, send.acks, names)));
+}
+
+}  // namespace
+
+// An acknowledged record counts even if it was lost later: that loss is reported for it alone.
+void PartitionAccount::find_latest_offsets()
+{
+    sends.for_each([&](BatchSend const& send, BatchMarks marked) {
+        if (send.place == no_offset && marked.common == 0 && marked.by_record == nullptr)
+            return;
+        Offset const base = std::max(send.place, send.offset);
+        if (base == no_offset || (marked.common & (marks::aborted | marks::undecided)) != 0)
+            return;
+        for (std::int32_t place = 0; place < send.batch->record_count; ++place)
+            if (auto const key = compaction_key(*send.batch, place)) {
+                Offset& latest = latest_.try_emplace(*key, base + place).first->second;
+                latest = std::max(latest, base + place);
+            }
+    });
+}
+
+// The compaction checker verifies that a tombstone stayed for delete.retention.ms.
+bool PartitionAccount::is_obsolete(BatchSend const& send, std::int32_t place) const
+{
+    RecordBatch const& batch = *send.batch;
+    if (!removals.compacted() || !batch.synthetic())
+        return false;
+    std::optional<CompactionKey> const key = compaction_key(batch, place);
+    if (!key || batch.tombstone(place))
+        return true;
+    auto const latest = latest_.find(*key);
+    return latest != latest_.end() && send.base() != no_offset &&
+           latest->second > send.base() + place;
+}
+
+PartitionAccount::State PartitionAccount::state_of(BatchSend const& send, Marks marked,
+                                                   std::int32_t place) const
+{
+    auto const has = [marked](Marks any) { return (marked & any) != 0; };
+    bool const acknowledged = send.outcome == BatchSend::Outcome::acknowledged;
+    if (has(marks::readable | marks::stored) || (acknowledged && has(marks::undecided)))
+        return &RecordAccount::in_log;
+    if (has(marks::aborted))
+        return acknowledged ? &RecordAccount::lost : &RecordAccount::aborted;
+    if (has(marks::cleaned) && is_obsolete(send, place))
+        return &RecordAccount::removed_by_compaction;
+    if (has(marks::expired) && send.base() < removals.leader_start())
+        return &RecordAccount::removed_by_retention;
+    if (has(marks::deleted))
+        return &RecordAccount::removed_by_operator;
+    if (acknowledged)
+        return &RecordAccount::lost;
+    return send.outcome == BatchSend::Outcome::failed ? &RecordAccount::failed
+                                                      : &RecordAccount::unknown;
+}
+
+bool PartitionAccount::is_lost(BatchSend const& send, BatchMarks marked, std::int32_t place) const
+{
+    return state_of(send, marked.of(place), place) == &RecordAccount::lost;
+}
+
+RecordAccount PartitionAccount::close(Ending const& end, Ledger& ledger, Names const& names,
+                                      Verdicts& verdicts)
+{
+    if (removals.compacted())
+        find_latest_offsets();
+    RecordAccount account;
+    sends.for_each([&](BatchSend const& send, BatchMarks marked) {
+        bool const acknowledged = send.outcome == BatchSend::Outcome::acknowledged;
+        bool const uniform = marked.by_record == nullptr && (marked.common & marks::cleaned) == 0;
+        std::int32_t const step = uniform ? send.batch->record_count : 1;
+        MissingRecords missing;
+        for (std::int32_t place = 0; place < send.batch->record_count; place += step) {
+            State const state = state_of(send, marked.of(place), place);
+            account.*state += static_cast<std::uint64_t>(step);
+            bool const unreadable = acknowledged && state == &RecordAccount::in_log &&
+                                    (marked.of(place) & marks::readable) == 0;
+            if (unreadable)
+                account.unreadable += static_cast<std::uint64_t>(step);
+            if (unreadable || state == &RecordAccount::lost)
+                missing.add(place, step);
+        }
+        if (acknowledged)
+            check_durability(send, missing, end, ledger, names, verdicts);
+    });
+    return account;
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,45 @@
+// Assigns a final state to each record that was sent to one partition, and reports the acknowledged
+// records that are lost or unreadable. Reads by consumers play no part in it: a record that was
+// read and then truncated is lost.
+#pragma once
+
+#include <cstdint>
+#include <map>
+
+#include "model/check/ledger.h"
+#include "model/check/records/record_account.h"
+#include "model/check/records/removal_marker.h"
+#include "model/check/records/sent_batches.h"
+#include "model/check/verdicts.h"
+#include "model/log/offset_map.h"
+
+namespace odradek::kafka::check {
+
+class PartitionAccount {
+public:
+    SentBatches sends;
+    RemovalMarker removals;
+
+    struct Ending {
+        TopicPartition partition;
+        ReplicaEnd const* leader;  // Null: there is none.
+        // A missing record up to here is a `lost-write`, above it `unseen`, as in Jepsen.
+        Offset highest_read;
+    };
+    // Call it once, after the final logs have been marked in `sends`.
+    RecordAccount close(Ending const& end, Ledger& ledger, Names const& names, Verdicts& verdicts);
+
+    // These two are valid after close().
+    bool is_lost(BatchSend const& send, BatchMarks marked, std::int32_t place) const;
+    // May compaction drop that record: is it a tombstone, or does a later one have its key?
+    bool is_obsolete(BatchSend const& send, std::int32_t place) const;
+
+private:
+    using State = std::uint64_t RecordAccount::*;
+    State state_of(BatchSend const& send, Marks marked, std::int32_t place) const;
+    void find_latest_offsets();
+
+    std::map<CompactionKey, Offset> latest_;
+};
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,42 @@
+// Marks the records of one partition that retention, compaction or an operator removed. A record is
+// marked only if a log held it at that moment. So a record that was lost stays lost when the log
+// start later passes its offset, when its key is written again, or when its topic is deleted.
+#pragma once
+
+#include <optional>
+
+#include "model/check/ledger.h"
+#include "model/check/records/sent_batches.h"
+
+namespace odradek::kafka::check {
+
+class RemovalMarker {
+public:
+    // The partition of a fact that see() needs; nothing for all other facts.
+    static std::optional<TopicPartition> partition_of(Observation const& fact);
+    // `ledger` must not have seen the fact yet.
+    void see(Observation const& fact, PartitionLedger& ledger, SentBatches& sends);
+    static void delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends);
+    // At the end of the run; `leader` may be null.
+    void finish(ReplicaEnd const* leader, PartitionLedger& ledger, SentBatches& sends);
+
+    bool compacted() const { return compacted_; }
+    // Consumers cannot be expected to read below this offset.
+    Offset retained_from() const { return retained_from_; }
+    // The highest log start that a leader has had. A follower's retention alone excuses no loss.
+    Offset leader_start() const { return leader_start_; }
+
+private:
+    void delete_range(Mirror const& log, Offset from, Offset to, Marks cause,
+                      PartitionLedger& ledger, SentBatches& sends);
+
+    bool compacted_{false};
+    bool cleaner_unobserved_{false};  // A real broker does not report the records that it drops.
+    Offset retained_from_{0};
+    Offset leader_start_{0};
+    Offset marked_to_{0};        // The current leader's log is marked up to here.
+    Offset requested_to_{0};     // Operators asked to delete up to here,
+    bool requested_all_{false};  // or up to the high watermark.
+};
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,40 @@
+#include "model/cluster/figures/client_errors.h"
+
+#include <algorithm>
+
+#include "model/observations/clients.h"
+#include "model/observations/transactions.h"
+
+namespace odradek::kafka {
+
+void ClientErrors::see(Observation const& fact)
+{
+    if (auto const* failed = get_if<RecordsFailed>(&fact))
+        counts_[{failed->client, "send", to_string(failed->error), false}] +=
+            static_cast<std::uint64_t>(failed->batch->record_count);
+    else if (auto const* response = get_if<ProduceError>(&fact))
+        ++counts_[{response->client, "attempt", to_string(response->error), false}];
+    else if (auto const* error = get_if<ClientError>(&fact))
+        ++counts_[{error->client, error->call, error->name, error->fatal}];
+    else if (auto const* ended = get_if<TransactionEnded>(&fact);
+             ended != nullptr && ended->error != Error::none)
+        ++counts_[{ended->client, "transaction", to_string(ended->error), false}];
+}
+
+std::vector<ClientErrorResult> ClientErrors::results(std::vector<ClientResult> const& clients) const
+{
+    std::map<std::tuple<std::string, std::string, std::string, bool>, std::uint64_t> sums;
+    for (auto const& [key, count] : counts_)
+        if (auto const& [client, call, error, fatal] = key; client < clients.size())
+            sums[{clients[client].workload, call, error, fatal}] += count;
+    std::vector<ClientErrorResult> all;
+    for (auto const& [key, count] : sums) {
+        auto const& [workload, call, error, fatal] = key;
+        all.push_back({workload, call, error, fatal, count});
+    }
+    std::stable_sort(all.begin(), all.end(),
+                     [](auto const& a, auto const& b) { return a.count > b.count; });
+    return all;
+}
+
+}  // namespace odradek::kafka

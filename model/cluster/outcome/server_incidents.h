@@ -1,0 +1,39 @@
+// Servers that stopped by themselves, lost a part of their service, or did not stop when asked.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/cluster/result.h"
+#include "model/cluster/situation.h"
+#include "sim/disk.h"
+
+namespace odradek::kafka {
+
+class ServerIncidents {
+public:
+    // A server may give its reason long before it exits.
+    void announce_exit(NodeId node, std::string reason);
+    void forget_exit(NodeId node) { exit_reasons_.erase(node); }
+    void halted(NodeId node, Situation const& cluster);
+    // After a step had asked for it. That is an incident only if the server gave a reason.
+    void stopped(NodeId node, Situation const& cluster);
+    void ran_out_of_memory(NodeId node, Situation const& cluster);
+    void lost_directory(NodeId node, std::string const& directory, Situation const& cluster);
+
+    // The first incident of each server and reason, in order.
+    std::vector<Notice> const& notices() const { return notices_; }
+
+private:
+    void add(char const* name, NodeId node, std::string const& event, std::string const& reason,
+             Situation const& cluster);
+
+    std::map<NodeId, std::string> exit_reasons_;
+    std::set<std::pair<NodeId, std::string>> reported_;
+    std::vector<Notice> notices_;
+};
+
+}  // namespace odradek::kafka
