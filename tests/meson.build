@@ -852,6 +852,13 @@ test('real-agreement', import('python').find_installation(),
   timeout: 60,
 )
 
+# Generated scenarios against independent oracles; tests/generated/README.md has the longer runs.
+test('generated', import('python').find_installation(),
+  args: [files('generated/generated_test.py'), odradek],
+  suite: 'generated',
+  timeout: 600,
+)
+
 # The recorded digest of every scenario; the same in every configuration of tools/test.
 test('digest', import('python').find_installation(),
   args: [files('digest_test.py'), odradek, meson.project_source_root()],
@@ -913,7 +920,7 @@ test('course-translations', import('python').find_installation(),
 foreach name : [
   'check', 'cli', 'completions', 'course', 'explain', 'folder', 'kafka_tools', 'museum', 'new',
   'printed_commands', 'recipes', 'released', 'replay', 'report', 'risk', 'shrink', 'sweep', 'texts',
-  'tune', 'causes', 'inputs',
+  'tune', 'causes', 'inputs', 'verdicts',
 ]
   test('command-line-' + name, import('python').find_installation(),
     args: [files('tools' / name + '_test.py'), odradek],

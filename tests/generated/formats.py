@@ -1,0 +1,166 @@
+"""Comparisons of each output format with the JSON result of `run`."""
+
+import csv
+import json
+import re
+
+from loss import loss_violations
+
+# Each state of the account, and a word that identifies it in text.
+STATES = {
+    "inLog": "in the log",
+    "removedByRetention": "retention",
+    "removedByCompaction": "compact",
+    "removedByOperator": "operator",
+    "aborted": "aborted",
+    "failed": "failed",
+    "unknown": "unknown",
+    "lost": "lost",
+}
+UNIT_NS = {"s": 10**9, "ms": 10**6, "us": 10**3, "µs": 10**3, "ns": 1}
+
+
+def equal(name, actual, expected):
+    if actual != expected:
+        yield f"{name}: {actual}, expected {expected}"
+
+
+def client_sum(run, key):
+    return sum(client.get(key, 0) for client in run["clients"])
+
+
+def longest_ns(run, kind="unwritable"):
+    return run["outages"][kind]["longestNs"]
+
+
+def violation_counts(violations):
+    return sorted((each["name"], each["count"]) for each in violations)
+
+
+def check_account(run):
+    account = run["records"]
+    yield from equal("sum of states", sum(account[state] for state in STATES), account["sent"])
+    yield from equal("sent", account["sent"], client_sum(run, "recordsSent"))
+    yield from equal(
+        "lost + unreadable", account["lost"] + account["unreadable"], loss_violations(run)
+    )
+
+
+def check_summary(name, text, run):
+    account = run["records"]
+    line = re.search(r"[Rr]ecords: (\d+) sent: (.*)", text)
+    if line:
+        yield from equal(f"{name} sent", int(line[1]), account["sent"])
+        for state, word in STATES.items():
+            count = re.search(rf"(\d+) [a-z ]*{word}", line[2])
+            yield from equal(f"{name} {state}", int(count[1]) if count else 0, account[state])
+    elif account["sent"]:
+        yield f"{name}: no line of records"
+    headline = re.search(r"(\d+) acknowledged records? (?:is|are) lost", text)
+    yield from equal(f"{name} headline", int(headline[1]) if headline else 0, account["lost"])
+    if account["lost"] and "Nothing was lost" in text:
+        yield f"{name}: says that nothing was lost"
+
+
+def check_text(program, run):
+    text = program.output("run")
+    yield from check_summary("text", text, run)
+    yield from equal("text digest", re.findall(r"digest (\w{32})", text), [run["digest"]])
+    if outage := re.search(r"the longest: not writable (\d+\.?(\d*)) (\w+)", text):
+        unit = UNIT_NS[outage[3]]
+        if abs(float(outage[1]) * unit - longest_ns(run)) > unit / 10 ** len(outage[2]):
+            yield f"text: {outage[0]}, expected {longest_ns(run)} ns"
+    elif longest_ns(run) >= UNIT_NS["s"]:
+        yield "text: no outage"
+
+
+def check_html(program, run):
+    page = program.directory / "report.html"
+    program.output("run", "--report", f"html={page}")
+    report = json.loads(re.search(r'id="report">(.*?)</script>', page.read_text("utf-8"))[1])[
+        "runs"
+    ][0]
+    yield from check_summary("HTML", "\n".join(report["summary"]), run)
+    yield from equal("HTML digest", report["digest"], run["digest"])
+    spans = [end - start for _, start, end, kind in report["outages"] if kind == "unwritable"]
+    if abs(max(spans, default=0) - longest_ns(run) // 1000) > 1:
+        yield f"HTML outage: {max(spans, default=0)} us, expected {longest_ns(run)} ns"
+
+
+def check_sweep(program, run):
+    file = program.directory / "sweep.csv"
+    (table,) = program.json("sweep", "--report", f"csv={file}")["table"]
+    (row,) = csv.DictReader(file.read_text().splitlines())
+    columns = {key: run[key] for key in ("outcome", "digest", "endNs")} | run["counts"]
+    for key in ("Sent", "Acknowledged", "Failed", "Unknown", "Unsettled", "Consumed"):
+        columns[f"records{key}"] = client_sum(run, f"records{key}")
+    columns["recordsLost"] = run["records"]["lost"]
+    for key, value in columns.items():
+        yield from equal(f"sweep CSV {key}", row[key], str(value))
+    for key, value in {
+        "acknowledged": columns["recordsAcknowledged"],
+        "lost": run["records"]["lost"],
+        "doubled": run["records"]["duplicated"],
+        "unwritableUs": longest_ns(run) // 1000,
+        "leaderlessUs": longest_ns(run, "leaderless") // 1000,
+    }.items():
+        yield from equal(f"sweep table {key}", table.get(key) or 0, value)
+
+
+def check_risk(program, run):
+    steps = program.scenario["timeline"]
+    if "chaos" not in program.scenario and not any({"target", "between"} & set(s) for s in steps):
+        return  # `risk` adds faults of its own.
+    # Trying the scenario's own value makes `risk` repeat exactly this run.
+    key = "replica.lag.time.max.ms"
+    setting = f"{key}={program.scenario['cluster']['config'][key]}"
+    risk = program.json("risk", "--seeds", "1", "--outage", "4s", "--try", setting)
+    (row,) = risk["configurations"]
+    for name, happened in {
+        "loss": run["records"]["lost"] > 0,
+        "duplicates": run["records"]["duplicated"] > 0,
+        "outage": longest_ns(run) > risk["outageAboveNs"],
+    }.items():
+        yield from equal(f"risk {name}", row[name]["runs"], int(happened))
+
+
+def check_explain(program, run):
+    explanation = program.json("explain")
+    yield from equal("explain account", explanation.get("account"), run["records"])
+    yield from equal(
+        "explain violations",
+        violation_counts(explanation["complaints"]),
+        violation_counts(run["violations"]),
+    )
+
+
+def check_rerun(option):
+    def check(program, run):
+        rerun = program.run(option)
+        for key in ("digest", "records", "outages"):
+            yield from equal(f"{option} {key}", rerun[key], run[key])
+
+    return check
+
+
+# Each check runs on the multiples of its period. The periods are coprime with each other and with
+# the period of probe cases.
+SAMPLED_CHECKS = (
+    (5, check_text),
+    (11, check_sweep),
+    (13, check_risk),
+    (19, check_html),
+    (23, check_explain),
+    (17, check_rerun("--check-reckoning")),
+    (29, check_rerun("--check-determinism")),
+)
+
+
+def check_formats(program, run, seed):
+    if "records" not in run:
+        yield "the result has no account of records"
+        return
+    yield from check_account(run)
+    for period, check in SAMPLED_CHECKS:
+        if seed % period == 0:
+            yield from check(program, run)

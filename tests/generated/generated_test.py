@@ -1,0 +1,135 @@
+#!/usr/bin/env python3
+"""Check the reports of generated scenarios against independent oracles (see README.md)."""
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import traceback
+from collections import Counter
+from concurrent.futures import ProcessPoolExecutor
+from functools import partial
+from pathlib import Path
+
+from cases import SECOND
+from formats import check_formats, longest_ns
+from loss import check_loss, expected_ranges, read_sends
+from mixed_cases import mixed_case
+from probe import check_outage, probe_case
+
+SCRATCH = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
+
+
+class ProgramError(Exception):
+    pass
+
+
+class Program:
+    """The program under test, bound to one scenario."""
+
+    def __init__(self, path, scenario, directory):
+        self.path, self.scenario, self.directory = path, scenario, directory
+        self.file = directory / "scenario.json"
+        self.file.write_text(json.dumps(scenario, indent=1))
+
+    def output(self, command, *options):
+        line = [self.path, command, self.file, "--jobs", "1", "-q", *options]
+        done = subprocess.run(line, capture_output=True, encoding="utf-8", timeout=600, check=False)
+        # A sanitizer exits with 1, like a violation.
+        if done.returncode not in (0, 1, 2) or "Sanitizer" in done.stderr:
+            raise ProgramError(
+                f"{command} {' '.join(options)}: exit {done.returncode}: {done.stderr[:2000]}"
+            )
+        return done.stdout
+
+    def json(self, command, *options):
+        return json.loads(self.output(command, "--format", "json", *options))
+
+    def run(self, *options):
+        return self.json("run", *options)["variants"][0]["runs"][0]
+
+
+def generate(seed):
+    return probe_case(seed) if seed % 4 == 0 else mixed_case(seed)
+
+
+def check_causes(run, counts):
+    for violation in run["violations"]:
+        cause = violation["cause"]["name"] if "cause" in violation else "none"
+        counts[f"violations with safe settings, cause {cause}"] += 1
+        if "cause" not in violation:
+            yield f"no cause for {violation['name']}: {violation['what']}"
+
+
+def check_case(program, case, seed, counts):
+    out, data = program.directory / "out", program.directory / "data"
+    run = program.run("--out", str(out), "--backend", "posix", "--no-fsync", "--data", str(data))
+    if run["counts"]["events"] >= case.scenario["run"]["maxEvents"]:
+        raise ProgramError("the event budget is exhausted")
+    sends = read_sends(next(out.rglob("history.ndjson")))
+    ranges = expected_ranges(run, sends, data, case.removal)
+    low, high = ranges["lost"]
+    counts[f"outcome {run['outcome']}"] += 1
+    counts["scenarios with safe settings"] += case.safe
+    counts["scenarios with loss"] += low > 0
+    counts["scenarios with bounds instead of an exact loss"] += low < high
+    counts["scenarios with an outage of 1 s or more"] += longest_ns(run) >= SECOND
+    counts["scenarios with a probe"] += case.probed
+    yield from check_loss(run, ranges)
+    if case.probed:
+        yield from check_outage(run, sends)
+    if case.safe:
+        yield from check_causes(run, counts)
+    yield from check_formats(program, run, seed)
+
+
+def run_seed(path, seed):
+    case, counts, failures = generate(seed), Counter(), []
+    with tempfile.TemporaryDirectory(prefix="odradek-generated-", dir=SCRATCH) as directory:
+        try:
+            failures.extend(
+                check_case(Program(path, case.scenario, Path(directory)), case, seed, counts)
+            )
+        except (ProgramError, subprocess.TimeoutExpired) as error:
+            failures.append(str(error))
+        except (LookupError, OSError, RuntimeError, TypeError, ValueError):
+            failures.append(f"unreadable output: {traceback.format_exc()}")
+    for failure in failures:
+        print(f"FAIL seed {seed} ({case.label}): {failure}", flush=True)
+    return bool(failures), counts
+
+
+def seed_range(text):
+    first, last = map(int, text.split(".."))
+    if not 0 <= first <= last:
+        raise ValueError(text)
+    return range(first, last + 1)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", nargs="?")
+    parser.add_argument("--seeds", type=seed_range, default="1..200", metavar="A..B")
+    parser.add_argument("--jobs", type=int, default=1, metavar="N")
+    parser.add_argument("--print", type=int, metavar="SEED", help="print a scenario and exit")
+    arguments = parser.parse_args()
+    if arguments.print is not None:
+        print(json.dumps(generate(arguments.print).scenario, indent=2))
+        return 0
+    if not arguments.program:
+        parser.error("the program is required")
+    failed, totals = 0, Counter()
+    with ProcessPoolExecutor(arguments.jobs) as pool:
+        for has_failed, counts in pool.map(partial(run_seed, arguments.program), arguments.seeds):
+            failed += has_failed
+            totals.update(counts)
+    for name, count in sorted(totals.items()):
+        print(f"{name}: {count}")
+    print(f"{len(arguments.seeds) - failed} passed, {failed} failed")
+    return int(failed > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
