@@ -12,7 +12,7 @@ import unittest
 import cli_test
 from cli_test import Case
 
-DELETED_TOPIC = {
+DELETED_TOPIC: dict = {
     "topics": {"u": {"replicationFactor": 3}},
     "workloads": {"g": {"type": "consumer-group", "group": "g", "topics": ["u"]}},
     "timeline": [
@@ -20,7 +20,7 @@ DELETED_TOPIC = {
         {"at": "15s", "do": "set-workload", "with": {"workload": "g", "members": 2}},
     ],
 }
-SLOW_VOTER = {
+SLOW_VOTER: dict = {
     "run/kafka": "3.9",
     "cluster/controllers": {"mode": "kraft", "count": 3},
     "workloads": {},

@@ -26,7 +26,7 @@ class Scenarios(Case):
         return self.loads(0, "run", *changed(*settings), "--print-resolved")
 
     def test_sizes_that_exhaust_memory_are_refused_at_their_cause(self):
-        step = {"do": "note", "with": {"text": "again"}}
+        step: dict = {"do": "note", "with": {"text": "again"}}
         for pointer, value in (
             ("/topics/t-[1-9000]", {"partitions": 9000}),
             ("/cluster/config/offsets.topic.num.partitions", 2_000_000_000),
@@ -90,7 +90,7 @@ class Commands(Case):
         for line in ("schema", "configs", "configs --format json", "switches", "examples", "--help",
                      "course 1 --terminal", "completions bash", "run leader-crash --story"):
             with open("/dev/full", "wb") as full:
-                for errors in (subprocess.PIPE, full):
+                for errors in (subprocess.PIPE, full.fileno()):
                     done = subprocess.run([cli_test.PROGRAM, *line.split()], stdout=full,
                                           stderr=errors, check=False)
                     self.assertEqual(done.returncode, 74, line)

@@ -77,7 +77,7 @@ class Account(unittest.TestCase):
         return result["records"]
 
     def test_a_consumer_does_not_hide_loss(self):
-        for reader in ({}, {"r": READER}):
+        for reader in ({"r": READER | {"start": start}} for start in ("5s", "55s")):
             self.assertEqual(self.assert_lost(unclean_election(**reader), 400)["inLog"], 60)
             for fault, brokers in (("power-loss", 3), ("disk-wipe", 1)):
                 self.assert_lost(scenario(step(21, fault, "brokers", 3), brokers=brokers,

@@ -32,11 +32,10 @@ struct Hits {
 struct RiskRow {
     Trial trial;
     std::uint64_t runs{0};
-    Hits loss;                // Acknowledged records are gone.
-    Hits duplicates;          // Records are in the log twice.
-    Hits outage;              // A partition took no write for longer than the bound.
-    std::uint64_t unfinished{
-        0};                   // Stopped before their records were checked; not among the others.
+    Hits loss;                    // Acknowledged records are gone.
+    Hits duplicates;              // Records are in the log twice.
+    Hits outage;                  // A partition took no write for longer than the bound.
+    std::uint64_t unfinished{0};  // Runs without a record account; not among the others.
     std::uint64_t broken{0};  // Runs that a bug of ours has ended; they are not among the others.
 
     void add(RunRecord const& run, sim::Duration bound);
