@@ -19,11 +19,6 @@ std::vector<std::string> group(std::string const& member, std::vector<std::strin
     return set;
 }
 
-GroupStatistics const& statistics(ModelCluster const& cluster, char const* member = "billing[0]")
-{
-    return cluster.reader(member).group()->statistics();
-}
-
 std::uint64_t read_by(ModelCluster const& cluster, char const* member = "billing[0]")
 {
     return cluster.reader(member).statistics().records;
