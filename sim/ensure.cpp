@@ -9,7 +9,7 @@ namespace odradek::sim {
 BrokenLaw::BrokenLaw(char const* where, int at_line, char const* broken) noexcept
     : file(where), line(at_line), law(broken)
 {
-    // A build directory inside the repository names its sources "../sim/queue.cpp".
+    // A build directory inside the repository names its sources "../sim/engine/queue.cpp".
     while (std::strncmp(file, "../", 3) == 0)
         file += 3;
 }

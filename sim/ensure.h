@@ -11,7 +11,8 @@ namespace odradek::sim {
 // A law that does not hold: a bug of ours, never a mistake of the user or an error of the simulated
 // world. `file` and `law` are string literals.
 struct BrokenLaw : std::exception {
-    char const* file;  // From the root of the repository where the build allows: "sim/queue.cpp".
+    char const*
+        file;  // From the root of the repository where the build allows: "sim/engine/queue.cpp".
     int line;
     char const*
         law;  // The law in words, as it should have been: "no event is scheduled in the past".
@@ -20,7 +21,7 @@ struct BrokenLaw : std::exception {
     char const* what() const noexcept override { return law; }
 };
 
-// "sim/queue.cpp:40: broken law: no event is scheduled in the past".
+// "sim/engine/queue.cpp:40: broken law: no event is scheduled in the past".
 std::string to_string(BrokenLaw const& broken);
 
 // Throws BrokenLaw. Out of line and cold, so that a law costs its caller one predicted branch.

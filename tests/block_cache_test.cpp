@@ -9,7 +9,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 // clang++ 14 does not know of it by itself.
 void operator delete(void* block, std::size_t size) noexcept;

@@ -14,7 +14,7 @@
 
 #include <fmt/format.h>
 
-#include "model/laws.h"
+#include "model/catalog/laws.h"
 
 namespace odradek::tests::tidy_test {
 
@@ -144,14 +144,15 @@ TEST_CASE("includes go downward only")
 {
     judge(
         {
-            {"sim/disk.cpp", "#include \"sim/time.h\"", ""},
-            {"sim/disk.cpp", "#include \"model/types.h\"", "sim includes model"},
-            {"sim/disk.cpp", "#include \"tools/run.h\"", "sim includes tools"},
-            {"sim/disk.cpp", "// #include \"model/types.h\"", ""},
-            {"sim/disk.cpp", "#include \"time.h\"", "is not under sim/"},
-            {"model/types.h", "#include \"sim/time.h\"", ""},
-            {"model/types.h", "#include \"tools/run.h\"", "model includes tools"},
-            {"model/types.h", "#include \"tests/support/world.h\"", "model includes tests"},
+            {"sim/disk/disk.cpp", "#include \"sim/time.h\"", ""},
+            {"sim/disk/disk.cpp", "#include \"model/protocol/types.h\"", "sim includes model"},
+            {"sim/disk/disk.cpp", "#include \"tools/run.h\"", "sim includes tools"},
+            {"sim/disk/disk.cpp", "// #include \"model/protocol/types.h\"", ""},
+            {"sim/disk/disk.cpp", "#include \"time.h\"", "is not under sim/"},
+            {"model/protocol/types.h", "#include \"sim/time.h\"", ""},
+            {"model/protocol/types.h", "#include \"tools/run.h\"", "model includes tools"},
+            {"model/protocol/types.h", "#include \"tests/support/world.h\"",
+             "model includes tests"},
             {"tools/run/run.cpp", "#include \"model/cluster.h\"", ""},
             {"tools/run/run.cpp", "#include \"tests/support/world.h\"", "tools includes tests"},
             {"tests/model/log_test.cpp", "#include \"model/log/log.h\"", ""},
@@ -163,9 +164,10 @@ TEST_CASE("inside model, a part includes only parts below it")
 {
     judge(
         {
-            {"model/record.h", "#include \"model/types.h\"", ""},
-            {"model/types.h", "#include \"model/record.h\"", "types includes record"},
-            {"model/messages/fetch.h", "#include \"model/record.h\"", ""},
+            {"model/record/record.h", "#include \"model/protocol/types.h\"", ""},
+            {"model/protocol/types.h", "#include \"model/record/record.h\"",
+             "protocol includes record"},
+            {"model/messages/fetch.h", "#include \"model/record/record.h\"", ""},
             {"model/messages/fetch.h", "#include \"model/log/log.h\"", "messages includes log"},
             {"model/log/log.cpp", "#include \"model/log/segment.h\"", ""},
             {"model/replica/leader.cpp", "#include \"model/log/log.h\"", ""},
@@ -177,7 +179,7 @@ TEST_CASE("inside model, a part includes only parts below it")
             {"model/cluster.cpp", "#include \"model/scenario/scenario.h\"", ""},
             {"model/scenario_json.cpp", "#include \"model/cluster.h\"",
              "scenario includes cluster"},
-            {"model/config_table.cpp", "#include \"model/version.h\"", ""},
+            {"model/config_table.cpp", "#include \"model/versions/version.h\"", ""},
             {"model/messages/alter_partition.h", "#include \"model/metadata/records.h\"", ""},
             {"model/messages/fetch.h", "#include \"model/metadata/image.h\"",
              "messages includes metadata"},
@@ -186,7 +188,7 @@ TEST_CASE("inside model, a part includes only parts below it")
              "check includes cluster"},
             {"model/cluster/names.h", "#include \"model/cluster/process.h\"",
              "cluster/names includes cluster"},
-            {"model/gadget.h", "#include \"model/types.h\"",
+            {"model/gadget.h", "#include \"model/protocol/types.h\"",
              "gadget.h:0: has no place in the order"},
         },
         tidy::check_include_directions);
@@ -197,7 +199,7 @@ TEST_CASE("no role includes another role, and no role knows its judges")
     judge(
         {
             {"model/replica/leader.cpp", "#include \"model/replica/isr.h\"", ""},
-            {"model/client/producer.cpp", "#include \"model/replica/leader.h\"",
+            {"model/client/producer/producer.cpp", "#include \"model/replica/leader.h\"",
              "role client includes role replica"},
             {"model/controller/controller.cpp", "#include \"model/group/group.h\"",
              "role controller includes role group"},
@@ -217,8 +219,7 @@ TEST_CASE("each package has one home")
         {
             {"sim/time.cpp", "#include <fmt/format.h>", ""},
             {"sim/time.h", "#include <fmt/ranges.h>", "include it in a .cpp"},
-            {"sim/trace_json.cpp", "#include <nlohmann/json.hpp>", ""},
-            {"sim/network.cpp", "#include <nlohmann/json.hpp>", "not at home"},
+            {"sim/network/network.cpp", "#include <nlohmann/json.hpp>", "not at home"},
             {"model/scenario/reader.cpp", "#include <nlohmann/json.hpp>", ""},
             {"model/scenario/scenario.h", "#include <nlohmann/json_fwd.hpp>", ""},
             {"model/scenario/scenario.h", "#include <nlohmann/json.hpp>", "json_fwd.hpp"},
@@ -232,16 +233,16 @@ TEST_CASE("each package has one home")
             {"model/check/isolation.cpp", "#include <boost/graph/adjacency_list.hpp>", ""},
             {"model/check/isolation.h", "#include <boost/graph/adjacency_list.hpp>", "not at home"},
             {"model/broker.cpp", "#include <boost/graph/adjacency_list.hpp>", "not at home"},
-            {"sim/queue.cpp", "#include <boost/heap/d_ary_heap.hpp>", "of Boost we use"},
+            {"sim/engine/queue.cpp", "#include <boost/heap/d_ary_heap.hpp>", "of Boost we use"},
             {"tools/bench/queue.cpp", "#include <benchmark/benchmark.h>", ""},
-            {"sim/queue.cpp", "#include <benchmark/benchmark.h>", "not at home"},
-            {"sim/queue.cpp", "#include <absl/hash/hash.h>", "no package we know"},
-            {"sim/queue.cpp", "#include <vector>", ""},
-            {"sim/queue.cpp", "#include <random>", "keyed dice"},
+            {"sim/engine/queue.cpp", "#include <benchmark/benchmark.h>", "not at home"},
+            {"sim/engine/queue.cpp", "#include <absl/hash/hash.h>", "no package we know"},
+            {"sim/engine/queue.cpp", "#include <vector>", ""},
+            {"sim/engine/queue.cpp", "#include <random>", "keyed dice"},
             {"model/broker.cpp", "#include <chrono>", "sim::Instant"},
             {"tools/run/run.cpp", "#include <chrono>", ""},
             {"tools/run/run.cpp", "#include <unistd.h>", ""},
-            {"sim/disk.cpp", "#include <unistd.h>", "the system is for tools"},
+            {"sim/disk/disk.cpp", "#include <unistd.h>", "the system is for tools"},
         },
         tidy::check_package_homes);
 }
@@ -268,7 +269,7 @@ TEST_CASE("what would make two runs differ is banned by name")
             {"model/replica/a.cpp", "double lag = 0;", "double in model"},
             {"sim/a.h", "constexpr float ratio{1};", "float in sim"},
             {"model/report.cpp", "double mean = 0;", ""},
-            {"model/client/perf_report.cpp", "double mean = 0;", ""},
+            {"model/client/producer/perf_report.cpp", "double mean = 0;", ""},
             {"tools/a.cpp", "double mean = 0;", ""},
             {"sim/a.cpp", "char const* home = std::getenv(\"HOME\");", "getenv"},
             {"tools/a.cpp", "char const* home = std::getenv(\"NO_COLOR\");", ""},

@@ -8,7 +8,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/terminal/done_elsewhere.h"
 #include "tools/text/user_error.h"
 #include "tools/verbs.h"

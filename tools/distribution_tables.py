@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# Writes sim/distribution_tables.h: python3 tools/distribution_tables.py > sim/distribution_tables.h
+# Writes sim/random/distribution_tables.h:
+python3 tools/distribution_tables.py > sim/random/distribution_tables.h
 # Needs mpmath. The tables are checked in and tests/sim/distribution_test.cpp checks them; this is
 # how
 # they came to be.

@@ -7,8 +7,8 @@
 
 #include <fmt/core.h>
 
+#include "sim/containers/shelf.h"
 #include "sim/ensure.h"
-#include "sim/shelf.h"
 #include "tools/app.h"
 #include "tools/build_version.h"
 #include "tools/temporary_shelf.h"

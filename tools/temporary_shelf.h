@@ -1,12 +1,12 @@
-// Where this program keeps what long runs put away (sim/shelf.h): the first megabytes in memory,
-// the rest in temporary files that have no name and are gone with the process, however it ends.
-// Where no such file can be written, all stays in memory.
+// Where this program keeps what long runs put away (sim/containers/shelf.h): the first megabytes in
+// memory, the rest in temporary files that have no name and are gone with the process, however it
+// ends. Where no such file can be written, all stays in memory.
 #pragma once
 
 #include <string>
 
-#include "sim/ref.h"
-#include "sim/shelf.h"
+#include "sim/containers/ref.h"
+#include "sim/containers/shelf.h"
 
 namespace odradek::cli {
 

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "model/assignor_name.h"
-#include "model/types.h"
+#include "model/protocol/assignor_name.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

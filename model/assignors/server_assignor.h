@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "model/assignors/assignor.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

@@ -12,7 +12,7 @@
 #include "model/messages/add_partitions_to_txn.h"
 #include "model/network/batched_sender.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

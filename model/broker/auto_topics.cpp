@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
 #include "model/words/broker.h"
 
 namespace odradek::kafka {

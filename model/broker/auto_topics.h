@@ -12,7 +12,7 @@
 #include "model/config/server_config.h"
 #include "model/messages/create_topics.h"
 #include "model/network/controller_channel.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/owners.h"
+#include "model/process/owners.h"
 #include "model/words/broker.h"
 #include "sim/ensure.h"
 

@@ -27,7 +27,7 @@
 #include "model/messages/update_metadata.h"
 #include "model/metadata/image.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/replica_manager.h"
 #include "model/transaction/transaction_coordinator.h"
 
@@ -101,7 +101,8 @@ public:
     };
     std::vector<FailedDirectory> take_failed_directories() { return std::exchange(failed_, {}); }
 
-    // -- Inputs (sim/node.h) ----------------------------------------------------------------------
+    // -- Inputs (sim/engine/node.h)
+    // ----------------------------------------------------------------------
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);
     void on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out);

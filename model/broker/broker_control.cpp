@@ -10,8 +10,8 @@
 
 #include "model/broker/broker.h"
 #include "model/broker/coordinator_room.h"
-#include "model/client_quota_entity.h"
-#include "model/list_of_brokers.h"
+#include "model/protocol/client_quota_entity.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/words/kafka_server.h"
 
 namespace odradek::kafka {

@@ -4,7 +4,7 @@
 #include "model/broker/coordinator_room.h"
 #include "model/coordinator/internal_topic.h"
 #include "model/messages/find_coordinator.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 
 namespace odradek::kafka {
 

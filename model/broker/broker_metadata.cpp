@@ -7,9 +7,9 @@
 #include <string_view>
 #include <utility>
 
-#include "model/client_quota_entity.h"
 #include "model/config/keys.h"
 #include "model/config/reconfiguration.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/words/broker.h"
 
 namespace odradek::kafka {

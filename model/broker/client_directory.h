@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/containers/ref.h"
 #include "sim/id.h"
-#include "sim/ref.h"
 
 namespace odradek::kafka {
 

@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "model/client_quota_entity.h"
 #include "model/config/values.h"
 #include "model/messages/fetch.h"
 #include "model/messages/produce.h"
 #include "model/observations/clients.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/words/broker.h"
 #include "sim/wide.h"
 

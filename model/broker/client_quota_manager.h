@@ -19,7 +19,7 @@
 #include "model/broker/client_directory.h"
 #include "model/config/server_config.h"
 #include "model/metadata/image.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/sampled_sum.h"
 #include "model/switches/switches.h"
 

@@ -11,7 +11,7 @@
 #include "model/messages/assign_replicas_to_dirs.h"
 #include "model/metadata/image.h"
 #include "model/network/controller_channel.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

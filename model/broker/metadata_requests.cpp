@@ -1,6 +1,6 @@
 #include "model/broker/metadata_requests.h"
 
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

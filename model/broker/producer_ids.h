@@ -8,7 +8,7 @@
 
 #include "model/messages/init_producer_id.h"
 #include "model/network/controller_channel.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "model/types.h"
-#include "sim/chunks.h"
-#include "sim/numbered.h"
+#include "model/protocol/types.h"
+#include "sim/containers/chunks.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka::check {
 

@@ -14,11 +14,11 @@
 #include "model/metadata/image.h"
 #include "model/observations/observation.h"
 #include "model/observations/transactions.h"
-#include "model/types.h"
-#include "sim/describe.h"
-#include "sim/long_list.h"
+#include "model/protocol/types.h"
+#include "sim/containers/long_list.h"
 #include "sim/property.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::zookeeper {
 class DataTree;

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/check/delivery.h"
+#include "model/check/groups/delivery.h"
 #include "model/check/history.h"
 #include "model/check/records/record_account.h"
 

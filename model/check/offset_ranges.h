@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <map>
 
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka::check {
 

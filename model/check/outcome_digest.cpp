@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/observations/any.h"
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka::check {
 

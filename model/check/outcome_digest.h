@@ -7,7 +7,7 @@
 #include <string>
 
 #include "model/check/history.h"
-#include "sim/digest.h"
+#include "sim/trace/digest.h"
 
 namespace odradek::kafka::check {
 

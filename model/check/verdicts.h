@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "model/catalog/laws.h"
 #include "model/check/history.h"
-#include "model/laws.h"
 
 namespace odradek::kafka::check {
 

@@ -10,7 +10,7 @@
 
 #include "model/messages/metadata.h"
 #include "model/messages/produce.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "model/words/topic_names.h"
 
 namespace odradek::kafka {

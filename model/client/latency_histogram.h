@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/ratio.h"
+#include "sim/random/ratio.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/observations/clients.h"
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
 #include "model/words/client.h"
 
 namespace odradek::kafka {

@@ -14,8 +14,8 @@
 #include "model/messages/metadata.h"
 #include "model/messages/produce.h"
 #include "model/network/network_client.h"
-#include "model/out.h"
-#include "model/transaction_state.h"
+#include "model/process/out.h"
+#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

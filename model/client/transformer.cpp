@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "model/observations/groups.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 
 namespace odradek::kafka {
 

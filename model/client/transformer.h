@@ -14,8 +14,8 @@
 #include <tuple>
 #include <vector>
 
-#include "model/client/producer.h"
-#include "model/client/reader.h"
+#include "model/client/consumer/reader.h"
+#include "model/client/producer/producer.h"
 
 namespace odradek::kafka {
 

@@ -25,12 +25,12 @@
 #include <variant>
 #include <vector>
 
-#include "model/message.h"
 #include "model/messages/fetch.h"
 #include "model/messages/produce.h"
 #include "model/network/channel_event.h"
 #include "model/network/network_client.h"
-#include "model/out.h"
+#include "model/process/message.h"
+#include "model/process/out.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -14,7 +14,7 @@
 #include "model/cluster/outcome/machine_results.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/ticks.h"
-#include "model/datetime.h"
+#include "model/text/datetime.h"
 
 namespace odradek::kafka {
 

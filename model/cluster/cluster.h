@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "model/check/judges.h"
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/docket.h"
 #include "model/cluster/engine.h"
@@ -24,10 +24,10 @@
 #include "model/cluster/result.h"
 #include "model/cluster/roster.h"
 #include "model/scenario/scenario.h"
-#include "sim/boxed.h"
-#include "sim/disk.h"
-#include "sim/event.h"
-#include "sim/story.h"
+#include "sim/containers/boxed.h"
+#include "sim/disk/disk.h"
+#include "sim/engine/event.h"
+#include "sim/trace/story.h"
 
 namespace odradek::sim {
 class Storage;

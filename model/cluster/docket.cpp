@@ -1,8 +1,8 @@
 #include "model/cluster/docket.h"
 
 #include "model/cluster/process.h"
-#include "sim/emplace.h"
-#include "sim/numbered.h"
+#include "sim/containers/emplace.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 

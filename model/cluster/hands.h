@@ -28,7 +28,7 @@ public:
     }
 
     // performing.cpp: steps and faults.
-    // What is parked (sim/network.h) is unparked before anything is done to the world.
+    // What is parked (sim/network/network.h) is unparked before anything is done to the world.
     void disturb();
     void perform(sim::Timeline::Due due);
     void undo(sim::Timeline::Due due);

@@ -10,8 +10,8 @@
 #include "model/cluster/roster.h"
 #include "model/config/server_config.h"
 #include "model/scenario/scenario.h"
-#include "sim/connection.h"
-#include "sim/ref.h"
+#include "sim/containers/ref.h"
+#include "sim/network/connection.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

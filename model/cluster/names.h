@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

@@ -1,6 +1,6 @@
 #include "model/cluster/process.h"
 
-#include "sim/engine_impl.h"
+#include "sim/engine/engine_impl.h"
 
 namespace odradek::kafka {
 

@@ -6,18 +6,18 @@
 #include <utility>
 #include <variant>
 
-#include "model/client/admin.h"
-#include "model/client/producer.h"
-#include "model/client/reader.h"
+#include "model/client/admin/admin.h"
+#include "model/client/consumer/reader.h"
+#include "model/client/producer/producer.h"
 #include "model/client/transformer.h"
 #include "model/machine/machine.h"
-#include "model/out.h"
-#include "model/owners.h"
+#include "model/process/out.h"
+#include "model/process/owners.h"
 #include "model/server/kafka_raft_server.h"
 #include "model/server/kafka_server.h"
 #include "model/zookeeper/server.h"
 #include "model/zookeeper/shell.h"
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 
 namespace odradek::kafka {
 

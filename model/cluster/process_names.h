@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/types.h"
-#include "sim/note.h"
+#include "model/protocol/types.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka {
 

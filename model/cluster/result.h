@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/check/delivery.h"
+#include "model/check/groups/delivery.h"
 #include "model/check/history.h"
 #include "model/check/records/record_account.h"
 #include "model/machine/use.h"

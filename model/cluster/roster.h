@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/cluster/engine.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

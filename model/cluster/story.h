@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "model/client/group_reset.h"
+#include "model/client/admin/group_reset.h"
 #include "model/cluster/engine.h"
 #include "model/scenario/action.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

@@ -10,8 +10,8 @@
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
 #include "model/config/values.h"
-#include "model/missing_features.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
+#include "model/versions/missing_features.h"
 #include "sim/wide.h"
 
 namespace odradek::kafka {

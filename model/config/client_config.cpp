@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/assignor_name.h"
 #include "model/config/fill.h"
+#include "model/protocol/assignor_name.h"
 
 namespace odradek::kafka {
 

@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "model/codec.h"
 #include "model/config/config_map.h"
 #include "model/config/keyed.h"
-#include "model/version.h"
+#include "model/protocol/codec.h"
+#include "model/versions/version.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "model/codec.h"
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
 #include "model/config/values.h"
+#include "model/protocol/codec.h"
 
 namespace odradek::kafka {
 

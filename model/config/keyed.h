@@ -3,7 +3,7 @@
 // table, and once more only as what a role reads.
 #pragma once
 
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 // Lists all fields of a struct. A forgotten one does not compile, and one that has no key's name is
 // found by the first who resolves a configuration.

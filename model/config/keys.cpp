@@ -6,7 +6,7 @@
 
 #include "model/config/table.h"
 #include "model/config/values.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

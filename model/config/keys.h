@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "model/config/config_map.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "model/config/config_map.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "model/codec.h"
 #include "model/config/config_map.h"
 #include "model/config/keyed.h"
-#include "model/version.h"
-#include "sim/ratio.h"
-#include "sim/ref.h"
+#include "model/protocol/codec.h"
+#include "model/versions/version.h"
+#include "sim/containers/ref.h"
+#include "sim/random/ratio.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

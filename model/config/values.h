@@ -10,7 +10,7 @@
 
 #include "model/config/check.h"
 #include "model/config/keys.h"
-#include "sim/ratio.h"
+#include "sim/random/ratio.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

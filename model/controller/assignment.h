@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/metadata/image.h"
+#include "model/protocol/errors.h"
 
 namespace odradek::kafka {
 

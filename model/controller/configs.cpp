@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <charconv>
 
-#include "model/client_quota_entity.h"
 #include "model/config/check.h"
 #include "model/config/values.h"
 #include "model/controller/assignment.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/words/configuration.h"
 
 namespace odradek::kafka {

@@ -28,7 +28,7 @@
 #include "model/messages/broker_heartbeat.h"
 #include "model/messages/broker_registration.h"
 #include "model/metadata/image.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 
@@ -69,8 +69,8 @@ public:
     // ends. The process must append it before anything else happens.
     std::vector<BatchRef> take_appended() { return std::exchange(appended_, {}); }
 
-    // -- Inputs (sim/node.h), those that concern it ----------------------------------------------
-    // One of ControllerRequests.
+    // -- Inputs (sim/engine/node.h), those that concern it
+    // ---------------------------------------------- One of ControllerRequests.
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);
     void on_timer(Env const& env, Timer timer, Out& out);
 

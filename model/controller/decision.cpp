@@ -1,6 +1,6 @@
-#include "model/controller/decision.h"
 #include "model/config/keys.h"
-#include "model/errors.h"
+#include "model/controller/decision.h"
+#include "model/protocol/errors.h"
 
 #include <algorithm>
 #include <charconv>

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "model/config/server_config.h"
-#include "model/errors.h"
 #include "model/metadata/image.h"
-#include "model/out.h"
+#include "model/process/out.h"
+#include "model/protocol/errors.h"
 #include "model/switches/switches.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "model/words/partition.h"
 
 namespace odradek::kafka {

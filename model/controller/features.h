@@ -6,7 +6,7 @@
 
 #include "model/controller/decision.h"
 #include "model/messages/update_features.h"
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 
 namespace odradek::kafka {
 

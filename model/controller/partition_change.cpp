@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/list_of_brokers.h"
+#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

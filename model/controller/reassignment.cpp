@@ -4,7 +4,7 @@
 
 #include "model/controller/assignment.h"
 #include "model/controller/elections.h"
-#include "model/list_of_brokers.h"
+#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -3,7 +3,7 @@
 // GroupMetadataManager.appendGroupMetadataErrorToResponseError.
 #pragma once
 
-#include "model/errors.h"
+#include "model/protocol/errors.h"
 
 namespace odradek::kafka {
 

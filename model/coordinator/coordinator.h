@@ -23,10 +23,10 @@
 
 #include "model/coordinator/coordinator_context.h"
 #include "model/coordinator/coordinator_record.h"
-#include "model/errors.h"
 #include "model/messages/find_coordinator.h"
-#include "model/out.h"
-#include "model/owners.h"
+#include "model/process/out.h"
+#include "model/process/owners.h"
+#include "model/protocol/errors.h"
 
 namespace odradek::kafka {
 

@@ -9,9 +9,9 @@
 #include <optional>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/record.h"
-#include "model/types.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

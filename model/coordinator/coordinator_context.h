@@ -8,10 +8,10 @@
 #include "model/config/server_config.h"
 #include "model/coordinator/coordinator_broker.h"
 #include "model/metadata/image.h"
-#include "model/out.h"
+#include "model/process/out.h"
+#include "model/protocol/types.h"
 #include "model/switches/switches.h"
-#include "model/types.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

@@ -20,7 +20,7 @@
 #include <vector>
 
 #include "model/coordinator/coordinator.h"
-#include "model/message.h"
+#include "model/process/message.h"
 
 namespace odradek::kafka {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "model/metadata/image.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "model/cluster/process.h"
-#include "model/list_of_brokers.h"
 #include "model/observations/any.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/words/group.h"
 #include "model/words/name.h"
 

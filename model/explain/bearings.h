@@ -13,7 +13,7 @@
 #include "model/cluster/cluster.h"
 #include "model/explain/saying.h"
 #include "model/observations/observation.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "model/words/group.h"
 #include "model/words/matter.h"
 

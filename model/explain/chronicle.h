@@ -17,8 +17,8 @@
 #include "model/explain/causal_graph.h"
 #include "model/explain/origins.h"
 #include "model/explain/provenance.h"
-#include "sim/note.h"
-#include "sim/story.h"
+#include "sim/trace/note.h"
+#include "sim/trace/story.h"
 
 namespace odradek::kafka::explain {
 

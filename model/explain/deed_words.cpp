@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "model/client_quota_entity.h"
 #include "model/cluster/process.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/words/listed.h"
 #include "model/words/name.h"
 

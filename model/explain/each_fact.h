@@ -6,7 +6,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
 #include "model/observations/any.h"
-#include "sim/story.h"
+#include "sim/trace/story.h"
 
 namespace odradek::kafka::explain {
 

@@ -14,7 +14,7 @@
 #include "model/observations/controller.h"
 #include "model/observations/replicas.h"
 #include "model/scenario/scenario.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::explain {
 

@@ -6,7 +6,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::kafka::explain {
 

@@ -6,8 +6,8 @@
 
 #include "model/check/verdicts.h"
 #include "model/explain/invariant_sets.h"
-#include "model/list_of_brokers.h"
-#include "model/transaction_state.h"
+#include "model/protocol/list_of_brokers.h"
+#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka::explain {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/agenda.h"
+#include "sim/engine/agenda.h"
 
 namespace odradek::kafka::explain {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/explain/causal_graph.h"
-#include "sim/event.h"
+#include "sim/engine/event.h"
 #include "sim/time.h"
 
 namespace odradek::kafka::explain {

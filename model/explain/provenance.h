@@ -11,7 +11,7 @@
 
 #include "model/explain/causal_graph.h"
 #include "model/words/matter.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::explain {
 

@@ -15,8 +15,8 @@
 #include "model/record_bytes/control_record.h"
 #include "model/words/matter.h"
 #include "model/words/name.h"
-#include "sim/agenda.h"
-#include "sim/event.h"
+#include "sim/engine/agenda.h"
+#include "sim/engine/event.h"
 
 namespace odradek::kafka::explain {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/words/matter.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::explain {
 

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/check/fates.h"
+#include "model/check/transactions/fates.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/kraft/epoch_words.h"

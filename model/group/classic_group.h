@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/group/group.h"
-#include "model/group_state.h"
 #include "model/messages/describe_groups.h"
 #include "model/messages/join_group.h"
-#include "model/out.h"
+#include "model/process/out.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/group_state.h"
 
 namespace odradek::kafka {
 

@@ -18,13 +18,13 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/group/group.h"
-#include "model/group_state.h"
 #include "model/messages/consumer_group_describe.h"
 #include "model/messages/consumer_group_heartbeat.h"
 #include "model/messages/join_group.h"
-#include "model/out.h"
+#include "model/process/out.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/group_state.h"
 
 namespace odradek::kafka {
 

@@ -10,7 +10,7 @@
 #include "model/group/consumer_group_reconciliation.h"
 #include "model/group/consumer_group_records.h"
 #include "model/group/group_metadata.h"
-#include "model/name_pattern.h"
+#include "model/text/name_pattern.h"
 #include "model/words/group.h"
 
 namespace odradek::kafka {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "model/protocol/topic_uuid.h"
 #include "model/record_bytes/byte_reader.h"
 #include "model/record_bytes/flexible_fields.h"
-#include "model/topic_uuid.h"
 
 namespace odradek::kafka {
 

@@ -10,8 +10,8 @@
 #include "model/group/consumer_group_records.h"
 #include "model/group/consumer_groups.h"
 #include "model/group/group_metadata.h"
-#include "model/name_pattern.h"
 #include "model/observations/groups.h"
+#include "model/text/name_pattern.h"
 #include "model/words/group.h"
 
 namespace odradek::kafka {

@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 
 #include "model/assignors/server_assignor.h"
-#include "model/draw_uuid.h"
 #include "model/group/classic_groups.h"
 #include "model/group/consumer_group_records.h"
 #include "model/group/group_metadata.h"
+#include "model/process/draw_uuid.h"
 
 namespace odradek::kafka {
 

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "model/coordinator/coordinator_record.h"
-#include "model/errors.h"
-#include "model/group_state.h"
 #include "model/messages/describe_groups.h"
 #include "model/messages/offset_commit.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/group_state.h"
 #include "model/switches/switches.h"
 #include "sim/time.h"
 

@@ -5,7 +5,7 @@
 
 #include "model/group/group_kinds.h"
 #include "model/group/group_offsets.h"
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

@@ -17,9 +17,9 @@
 
 #include "model/coordinator/coordinator_runtime.h"
 #include "model/group/group_shard.h"
-#include "model/message.h"
 #include "model/messages/describe_groups.h"
 #include "model/messages/offset_commit.h"
+#include "model/process/message.h"
 
 namespace odradek::kafka {
 

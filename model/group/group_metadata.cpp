@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 
 namespace odradek::kafka {
 

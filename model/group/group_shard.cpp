@@ -6,8 +6,8 @@
 
 #include "model/group/consumer_group_records.h"
 #include "model/group/group_records.h"
+#include "model/protocol/transaction_state.h"
 #include "model/record_bytes/control_record.h"
-#include "model/transaction_state.h"
 
 namespace odradek::kafka {
 

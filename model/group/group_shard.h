@@ -13,7 +13,7 @@
 #include "model/group/classic_group.h"
 #include "model/group/consumer_group.h"
 #include "model/group/offset_store.h"
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

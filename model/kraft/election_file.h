@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "model/types.h"
-#include "sim/extent.h"
+#include "model/protocol/types.h"
+#include "sim/disk/extent.h"
 
 namespace odradek::kafka {
 

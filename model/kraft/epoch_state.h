@@ -37,7 +37,7 @@
 
 #include "model/kraft/leader_state.h"
 #include "model/kraft/voter_set.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/kraft/epoch_state.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "model/words/quorum.h"
 
 namespace odradek::kafka {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/kraft/voter_set.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "model/log/segment_index.h"
-#include "model/out.h"
-#include "model/record.h"
+#include "model/process/out.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

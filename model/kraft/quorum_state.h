@@ -8,7 +8,7 @@
 
 #include "model/kraft/epoch_state.h"
 #include "model/messages/vote.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

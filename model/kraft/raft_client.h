@@ -45,8 +45,8 @@
 #include "model/messages/remove_raft_voter.h"
 #include "model/messages/update_raft_voter.h"
 #include "model/messages/vote.h"
-#include "model/out.h"
-#include "sim/rare.h"
+#include "model/process/out.h"
+#include "sim/containers/rare.h"
 
 namespace odradek::kafka {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "model/metadata/records.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

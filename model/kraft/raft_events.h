@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/kraft/replicated_log.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

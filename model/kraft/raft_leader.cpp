@@ -9,7 +9,7 @@
 #include "model/messages/produce.h"
 #include "model/observations/quorum.h"
 #include "model/words/quorum.h"
-#include "sim/emplace.h"
+#include "sim/containers/emplace.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

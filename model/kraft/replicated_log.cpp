@@ -6,8 +6,8 @@
 #include "model/log/checkpoint.h"
 #include "model/log/producer_snapshot.h"
 #include "model/words/quorum.h"
+#include "sim/containers/partition_point.h"
 #include "sim/ensure.h"
-#include "sim/partition_point.h"
 
 namespace odradek::kafka {
 

@@ -16,7 +16,7 @@
 #include "model/kraft/raft_config.h"
 #include "model/log/leader_epoch_cache.h"
 #include "model/metadata/records_snapshot.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

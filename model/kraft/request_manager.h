@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/network/network_client.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

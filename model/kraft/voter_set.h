@@ -11,8 +11,8 @@
 
 #include "model/metadata/records.h"
 #include "model/metadata/records_snapshot.h"
-#include "model/record.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

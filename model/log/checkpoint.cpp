@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/topic_uuid.h"
+#include "model/protocol/topic_uuid.h"
 
 namespace odradek::kafka {
 

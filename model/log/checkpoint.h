@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "model/log/leader_epoch_cache.h"
-#include "model/types.h"
-#include "sim/disk.h"
-#include "sim/ref.h"
+#include "model/protocol/types.h"
+#include "sim/containers/ref.h"
+#include "sim/disk/disk.h"
 
 namespace odradek::kafka {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/log/txn_index.h"
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

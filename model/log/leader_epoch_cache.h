@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

@@ -19,10 +19,10 @@
 #include "model/log/producer_state.h"
 #include "model/log/segment.h"
 #include "model/observations/replicas.h"
-#include "model/out.h"
-#include "model/record.h"
+#include "model/process/out.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 #include "model/switches/switches.h"
-#include "model/types.h"
 #include "model/words/log.h"
 
 namespace odradek::kafka {

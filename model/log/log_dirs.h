@@ -13,7 +13,7 @@
 #include "model/log/checkpoint.h"
 #include "model/log/log.h"
 #include "model/log/meta_properties.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
 
 namespace odradek::kafka {

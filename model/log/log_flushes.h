@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "model/out.h"
-#include "model/types.h"
-#include "sim/fifo.h"
+#include "model/process/out.h"
+#include "model/protocol/types.h"
+#include "sim/containers/fifo.h"
 
 namespace odradek::kafka {
 

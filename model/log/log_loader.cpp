@@ -8,7 +8,7 @@
 
 #include "model/log/log.h"
 #include "model/words/log.h"
-#include "sim/damage.h"
+#include "sim/disk/damage.h"
 
 namespace odradek::kafka {
 

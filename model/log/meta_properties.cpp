@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/digest.h"
+#include "sim/trace/digest.h"
 
 namespace odradek::kafka {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <utility>
 
-#include "model/directory_id.h"
 #include "model/log/checkpoint.h"
-#include "model/out.h"
-#include "model/types.h"
+#include "model/process/out.h"
+#include "model/protocol/directory_id.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

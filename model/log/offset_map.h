@@ -11,9 +11,9 @@
 #include <string>
 #include <utility>
 
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/ratio.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
+#include "sim/random/ratio.h"
 #include "sim/wide.h"
 
 namespace odradek::kafka {

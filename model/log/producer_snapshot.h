@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/log/producer_state.h"
-#include "sim/extent.h"
+#include "sim/disk/extent.h"
 
 namespace odradek::kafka {
 

@@ -11,11 +11,11 @@
 #include <optional>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/record.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/transaction_state.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 #include "model/switches/switches.h"
-#include "model/transaction_state.h"
-#include "model/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

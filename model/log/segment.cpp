@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "model/search_near.h"
+#include "model/record/search_near.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -13,11 +13,11 @@
 #include "model/log/checkpoint.h"
 #include "model/log/segment_index.h"
 #include "model/log/txn_index.h"
-#include "model/out.h"
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/describe.h"
-#include "sim/long_list.h"
+#include "model/process/out.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
+#include "sim/containers/long_list.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "model/out.h"
-#include "model/types.h"
-#include "sim/describe.h"
-#include "sim/long_list.h"
-#include "sim/packed_items.h"
+#include "model/process/out.h"
+#include "model/protocol/types.h"
+#include "sim/containers/long_list.h"
+#include "sim/containers/packed_items.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

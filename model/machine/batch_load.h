@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "model/machine/costs.h"
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

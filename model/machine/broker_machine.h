@@ -25,8 +25,8 @@
 #include "model/machine/use.h"
 #include "model/messages/fetch.h"
 #include "model/messages/produce.h"
-#include "model/out.h"
-#include "sim/machine.h"
+#include "model/process/out.h"
+#include "sim/engine/machine.h"
 
 namespace odradek::kafka {
 
@@ -38,7 +38,7 @@ public:
     // `seed`: another one for each process.
     BrokerMachine(MachineSpec const& machine, ThreadConfig const& threads, std::uint64_t seed);
 
-    // As sim/machine.h has them.
+    // As sim/engine/machine.h has them.
     Instant takes(Instant now, Arriving const& input);
     Instant sends(Instant now, Sending const& message);
     void begin_life(Instant now);

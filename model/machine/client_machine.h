@@ -10,14 +10,14 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "model/codec.h"
 #include "model/config/machine_config.h"
 #include "model/machine/processor.h"
 #include "model/machine/threads.h"
 #include "model/machine/use.h"
-#include "model/message.h"
 #include "model/messages/produce.h"
-#include "sim/machine.h"
+#include "model/process/message.h"
+#include "model/protocol/codec.h"
+#include "sim/engine/machine.h"
 
 namespace odradek::kafka {
 
@@ -28,7 +28,7 @@ public:
     ClientMachine(MachineSpec const& machine, SocketConfig const& sockets, std::uint64_t seed,
                   Duration send);
 
-    // As sim/machine.h has them.
+    // As sim/engine/machine.h has them.
     Instant takes(Instant now, sim::Arriving<Message> const& input);
     Instant sends(Instant now, sim::Sending<Message> const& message);
     void begin_life(Instant now);

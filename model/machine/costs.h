@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "model/codec.h"
+#include "model/protocol/codec.h"
 #include "sim/time.h"
 
 namespace odradek::kafka::costs {

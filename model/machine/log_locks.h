@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

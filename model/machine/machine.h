@@ -1,5 +1,5 @@
-// The machine under a server or a client, as the engine asks it (sim/machine.h). What it is made of
-// only machine.cpp knows: who holds a process does not compile it.
+// The machine under a server or a client, as the engine asks it (sim/engine/machine.h). What it is
+// made of only machine.cpp knows: who holds a process does not compile it.
 #pragma once
 
 #include <cstddef>
@@ -8,11 +8,11 @@
 #include <memory>
 #include <vector>
 
-#include "model/codec.h"
 #include "model/machine/use.h"
-#include "model/message.h"
-#include "model/types.h"
-#include "sim/machine.h"
+#include "model/process/message.h"
+#include "model/protocol/codec.h"
+#include "model/protocol/types.h"
+#include "sim/engine/machine.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

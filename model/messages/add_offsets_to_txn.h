@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string>
 
-#include "model/errors.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

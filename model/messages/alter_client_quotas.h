@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "model/messages/incremental_alter_configs.h"
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 
-// Entities are named as in model/client_quota_entity.h.
+// Entities are named as in model/protocol/client_quota_entity.h.
 struct AlterClientQuotasResponse {
     std::vector<AlterConfigsResourceResponse> entries;
 

@@ -2,9 +2,9 @@
 
 #include <type_traits>
 
-#include "sim/fingerprint.h"
+#include "sim/trace/fingerprint.h"
 
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -3,7 +3,6 @@
 
 #include <utility>
 
-#include "model/message.h"
 #include "model/messages/add_offsets_to_txn.h"
 #include "model/messages/add_partitions_to_txn.h"
 #include "model/messages/add_raft_voter.h"
@@ -55,7 +54,8 @@
 #include "model/messages/write_txn_markers.h"
 #include "model/messages/zab.h"
 #include "model/messages/zookeeper.h"
-#include "sim/one_of.h"
+#include "model/process/message.h"
+#include "sim/containers/one_of.h"
 
 namespace odradek::kafka {
 

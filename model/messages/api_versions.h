@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
-#include "model/errors.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
-#include "sim/describe.h"
-#include "sim/ref.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/containers/ref.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -9,13 +9,13 @@
 #include <optional>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/messages/produce.h"
 #include "model/messages/seldom_text.h"
 #include "model/messages/tagged.h"
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

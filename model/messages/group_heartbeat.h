@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "model/errors.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/metadata/records.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

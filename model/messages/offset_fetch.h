@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/messages/offset_commit.h"
 #include "model/messages/tagged.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -28,7 +28,7 @@
 #include <cstdint>
 #include <type_traits>
 
-#include "model/message.h"
+#include "model/process/message.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/rare.h"
+#include "sim/containers/rare.h"
 
 namespace odradek::kafka {
 

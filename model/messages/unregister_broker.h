@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/messages/leader_and_isr.h"
-#include "sim/ref.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::kafka {
 

@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "model/errors.h"
 #include "model/metadata/records.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

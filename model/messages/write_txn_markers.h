@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/transaction_state.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/transaction_state.h"
+#include "model/protocol/types.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/describe.h"
-#include "sim/extent.h"
-#include "sim/ref.h"
+#include "sim/containers/ref.h"
+#include "sim/disk/extent.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::zookeeper {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "model/record.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

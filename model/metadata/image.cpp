@@ -1,7 +1,7 @@
 #include "model/metadata/image.h"
 
-#include "model/client_quota_entity.h"
 #include "model/metadata/image_state.h"
+#include "model/protocol/client_quota_entity.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -19,9 +19,9 @@
 #include "model/metadata/partition_set.h"
 #include "model/metadata/records.h"
 #include "model/metadata/registration.h"
-#include "model/metadata_version.h"
-#include "model/types.h"
-#include "sim/ref.h"
+#include "model/protocol/types.h"
+#include "model/versions/metadata_version.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::kafka {
 
@@ -177,7 +177,7 @@ public:
     ConfigMap const& topic_configs(std::string_view topic) const;
     // Groups that have one, by name; whether there are such groups only their coordinators know.
     std::vector<std::string> configured_groups() const;
-    // Users and client ids that have quotas, as resources (model/client_quota_entity.h).
+    // Users and client ids that have quotas, as resources (model/protocol/client_quota_entity.h).
     std::vector<std::string> configured_quotas() const;
 
     ProducerId next_producer_id() const;

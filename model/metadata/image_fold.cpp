@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "model/list_of_brokers.h"
 #include "model/metadata/image_state.h"
+#include "model/protocol/list_of_brokers.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "model/metadata/image.h"
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "model/metadata/image.h"
-#include "sim/digest.h"
+#include "sim/trace/digest.h"
 
 namespace odradek::kafka {
 

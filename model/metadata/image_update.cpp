@@ -9,7 +9,7 @@
 
 #include "model/messages/update_metadata.h"
 #include "model/metadata/image_state.h"
-#include "sim/digest.h"
+#include "sim/trace/digest.h"
 
 namespace odradek::kafka {
 

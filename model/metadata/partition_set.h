@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "model/types.h"
-#include "sim/ref.h"
+#include "model/protocol/types.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::kafka {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/metadata/records_bytes.h"
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

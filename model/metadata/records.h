@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/digest.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
+#include "sim/trace/digest.h"
 
 namespace odradek::kafka {
 
@@ -112,7 +112,7 @@ struct ConfigRecord {
     static constexpr int type = 4;
     static constexpr int type_of_quota = 14;
     // "topic orders", "group billing", "broker 1", "broker " for the cluster-wide default; of a
-    // quota as in model/client_quota_entity.h.
+    // quota as in model/protocol/client_quota_entity.h.
     std::string resource;
     std::string key;
     std::optional<std::string> value;

@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "model/client_quota_entity.h"
 #include "model/config/values.h"
+#include "model/protocol/client_quota_entity.h"
+#include "model/protocol/topic_uuid.h"
 #include "model/record_bytes/control_record.h"
 #include "model/record_bytes/flexible_fields.h"
-#include "model/topic_uuid.h"
 
 namespace odradek::kafka {
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "model/metadata/records.h"
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/extent.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
+#include "sim/disk/extent.h"
 
 namespace odradek::kafka {
 

@@ -1,8 +1,8 @@
 // What the metadata log says of one broker and of one partition, and how a change adds to it.
 #include <algorithm>
 
-#include "model/list_of_brokers.h"
 #include "model/metadata/registration.h"
+#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/metadata/records.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

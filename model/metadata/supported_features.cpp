@@ -3,7 +3,7 @@
 #include <array>
 #include <optional>
 
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 
 namespace odradek::kafka {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/metadata/records.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

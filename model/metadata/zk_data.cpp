@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "model/list_of_brokers.h"
+#include "model/protocol/list_of_brokers.h"
+#include "model/protocol/topic_uuid.h"
 #include "model/record_bytes/schema_reader.h"
-#include "model/topic_uuid.h"
 
 namespace odradek::kafka {
 

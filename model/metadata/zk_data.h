@@ -17,7 +17,7 @@
 #include "model/config/config_map.h"
 #include "model/messages/zookeeper.h"
 #include "model/metadata/records.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

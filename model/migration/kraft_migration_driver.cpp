@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "model/migration/migration_zk_writer.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 
 namespace odradek::kafka {
 

@@ -23,7 +23,7 @@
 #include "model/migration/migration_propagator.h"
 #include "model/migration/migration_zk_client.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
 #include "model/words/migration.h"
 #include "model/zookeeper/client.h"

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "model/list_of_brokers.h"
 #include "model/messages/stop_replica.h"
 #include "model/messages/update_metadata.h"
+#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -8,7 +8,7 @@
 #include "model/messages/leader_and_isr.h"
 #include "model/metadata/delta.h"
 #include "model/metadata/image.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
 #include "model/zk_controller/controller_channel_manager.h"
 

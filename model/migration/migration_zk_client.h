@@ -13,7 +13,7 @@
 
 #include "model/metadata/records.h"
 #include "model/metadata/zk_data.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
 #include "model/zookeeper/errand.h"
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

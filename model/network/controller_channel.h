@@ -12,7 +12,7 @@
 
 #include "model/network/channel_event.h"
 #include "model/network/network_client.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/emplace.h"
-#include "sim/partition_point.h"
+#include "sim/containers/emplace.h"
+#include "sim/containers/partition_point.h"
 
 namespace odradek::kafka {
 

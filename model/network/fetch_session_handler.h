@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/messages/fetch.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/words/connection.h"
-#include "sim/emplace.h"
+#include "sim/containers/emplace.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/out.h"
-#include "sim/numbered.h"
+#include "model/process/out.h"
+#include "model/protocol/errors.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -98,9 +98,9 @@ public:
     void throttle(Env const& env, NodeId node, Duration time, Out& out);
     // The request this answers; none when it is not known any more.
     std::optional<Request> on_response(Env const& env, Peer peer, std::int32_t correlation);
-    // The server keeps the request instead of answering it to get it again (sim/network.h): it
-    // waits without a timeout until it is unparked; then as if it had been sent when it would have.
-    // False when it was not parked.
+    // The server keeps the request instead of answering it to get it again (sim/network/network.h):
+    // it waits without a timeout until it is unparked; then as if it had been sent when it would
+    // have. False when it was not parked.
     void on_parked(Peer peer, std::int32_t correlation);
     bool on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out);
     // Names the request that is under way then: it has followed on the one that was parked.

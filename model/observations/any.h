@@ -11,7 +11,7 @@
 #include "model/observations/replicas.h"
 #include "model/observations/transactions.h"
 #include "model/observations/zookeeper.h"
-#include "sim/one_of.h"
+#include "sim/containers/one_of.h"
 
 namespace odradek::kafka {
 

@@ -5,12 +5,12 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/record.h"
-#include "model/types.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 #include "model/words/reset_reason.h"
-#include "sim/describe.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

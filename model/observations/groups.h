@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "model/group_state.h"
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/group_state.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

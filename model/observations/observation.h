@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "sim/one_of.h"
+#include "sim/containers/one_of.h"
 
 namespace odradek::kafka {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "model/record.h"
-#include "model/types.h"
-#include "sim/describe.h"
+#include "model/protocol/types.h"
+#include "model/record/record.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

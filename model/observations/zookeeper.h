@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/describe.h"
-#include "sim/extent.h"
+#include "sim/containers/ref.h"
+#include "sim/disk/extent.h"
 #include "sim/id.h"
-#include "sim/ref.h"
 #include "sim/time.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka {
 

@@ -14,4 +14,4 @@
 
 #include <fmt/format.h>
 
-#include "model/out.h"
+#include "model/process/out.h"

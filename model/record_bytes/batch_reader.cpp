@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
+#include "model/record/record_size.h"
 #include "model/record_bytes/batch_layout.h"
 #include "model/record_bytes/compression.h"
 #include "model/record_bytes/crc32c.h"
-#include "model/record_size.h"
 
 namespace odradek::kafka {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/codec.h"
+#include "model/protocol/codec.h"
 #include "model/record_bytes/byte_reader.h"
 
 namespace odradek::kafka {

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka {
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/directory_id.h"
+#include "model/protocol/directory_id.h"
 #include "model/record_bytes/big_endian.h"
 
 namespace odradek::kafka {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/record_shape.h"
+#include "model/record/record_shape.h"
 
 namespace odradek::kafka {
 

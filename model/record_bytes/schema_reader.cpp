@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/directory_id.h"
+#include "model/protocol/directory_id.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -9,7 +9,7 @@
 
 #include "model/messages/alter_partition.h"
 #include "model/network/controller_channel.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/partition.h"
 
 namespace odradek::kafka {

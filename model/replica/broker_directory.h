@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/id.h"
 
 namespace odradek::kafka {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/messages/delete_records.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/waiting.h"
 
 namespace odradek::kafka {

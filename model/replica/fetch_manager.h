@@ -4,8 +4,9 @@
 // ReplicaManager (fetchMessages, readFromLog).
 //
 // Unlike Kafka: a fetch of a follower that would be answered emptily, only to come again as it was,
-// is parked at its deadline (sim/network.h): a hundred idle brokers would exchange twenty thousand
-// of them a second. Leader and follower act as if they were exchanged; see model/README.md.
+// is parked at its deadline (sim/network/network.h): a hundred idle brokers would exchange twenty
+// thousand of them a second. Leader and follower act as if they were exchanged; see
+// model/README.md.
 #pragma once
 
 #include <cstdint>

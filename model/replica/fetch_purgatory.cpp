@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/emplace.h"
+#include "sim/containers/emplace.h"
 
 namespace odradek::kafka {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/messages/fetch.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/partition_table.h"
 #include "model/replica/waiting.h"
 

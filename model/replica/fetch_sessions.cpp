@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/containers/partition_point.h"
 #include "sim/ensure.h"
-#include "sim/partition_point.h"
 
 namespace odradek::kafka {
 

@@ -18,10 +18,10 @@
 #include <vector>
 
 #include "model/messages/fetch.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/partition_table.h"
 #include "model/replica/waiting.h"
-#include "sim/numbered.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -55,7 +55,7 @@ struct FetchSession {
     Instant fetched;
     Instant fetched_wall;
     // The request that waits for something to tell, and whether it is parked: then it counts as
-    // answered emptily and sent again, round by round (sim/network.h).
+    // answered emptily and sent again, round by round (sim/network/network.h).
     std::optional<WaitId> waiting;
     bool answered_empty{false};  // The last answer had nothing in it, after all of the wait ...
     bool asks_again{false};      // ... or was the session's first; what waits asks the same again.

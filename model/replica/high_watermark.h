@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

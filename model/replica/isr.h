@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "model/errors.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "model/replica/broker_directory.h"
-#include "model/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

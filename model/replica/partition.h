@@ -25,7 +25,7 @@
 #include "model/messages/list_offsets.h"
 #include "model/messages/offsets_for_leader_epoch.h"
 #include "model/messages/produce.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/broker_directory.h"
 #include "model/replica/isr.h"
 #include "model/replica/partition_state.h"

@@ -3,12 +3,12 @@
 #include <string>
 #include <utility>
 
-#include "model/list_of_brokers.h"
 #include "model/messages/alter_partition.h"
 #include "model/messages/fetch.h"
 #include "model/messages/offsets_for_leader_epoch.h"
 #include "model/observations/replicas.h"
 #include "model/observations/transactions.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/replica/high_watermark.h"
 #include "model/replica/partition.h"
 #include "model/words/leader.h"

@@ -9,7 +9,7 @@
 #include "model/config/server_config.h"
 #include "model/messages/produce.h"
 #include "model/metadata/records.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

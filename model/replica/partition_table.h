@@ -11,8 +11,8 @@
 
 #include "model/replica/partition.h"
 #include "model/replica/slot_index.h"
-#include "sim/numbered.h"
-#include "sim/rare.h"
+#include "sim/containers/numbered.h"
+#include "sim/containers/rare.h"
 
 namespace odradek::kafka {
 

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/log/producer_state.h"
 #include "model/messages/add_partitions_to_txn.h"
 #include "model/messages/produce.h"
-#include "model/out.h"
+#include "model/process/out.h"
+#include "model/protocol/errors.h"
 
 namespace odradek::kafka {
 

@@ -10,7 +10,7 @@
 
 #include "model/messages/produce.h"
 #include "model/messages/write_txn_markers.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/partition_table.h"
 #include "model/replica/pending_transactions.h"
 #include "model/replica/waiting.h"

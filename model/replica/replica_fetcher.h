@@ -16,7 +16,7 @@
 #include "model/messages/list_offsets.h"
 #include "model/messages/offsets_for_leader_epoch.h"
 #include "model/network/network_client.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/fetcher_table.h"
 
 namespace odradek::kafka {
@@ -43,7 +43,8 @@ public:
                                   std::int32_t correlation, ListOffsetsResponse const& response,
                                   std::vector<std::uint32_t>& changed);
     void arm_exactly(Env const& env, Out& out) { client_.arm_exactly(env, out); }
-    // The leader keeps our fetch instead of answering it emptily again and again (sim/network.h).
+    // The leader keeps our fetch instead of answering it emptily again and again
+    // (sim/network/network.h).
     void on_parked(ReplicaContext const& at, PartitionTable& partitions, Peer peer,
                    std::int32_t correlation);
     void on_unparked(ReplicaContext const& at, Peer peer, sim::ParkedRound const& round);

@@ -22,7 +22,7 @@
 #include "model/messages/produce.h"
 #include "model/messages/write_txn_markers.h"
 #include "model/network/network_client.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/replica/alter_partition_manager.h"
 #include "model/replica/broker_directory.h"
 #include "model/replica/delete_records_purgatory.h"
@@ -164,8 +164,8 @@ public:
     // FetchResponse, ListOffsetsResponse, OffsetsForLeaderEpochResponse and AlterPartitionResponse.
     void on_response(Env const& env, Peer peer, std::int32_t correlation, Message const& message,
                      Out& out);
-    // Parked fetches (sim/network.h): as follower, the leader has parked ours; as leader, one that
-    // we parked must be answered in real again; as follower, the same.
+    // Parked fetches (sim/network/network.h): as follower, the leader has parked ours; as leader,
+    // one that we parked must be answered in real again; as follower, the same.
     void on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out);
     void on_unparked(Env const& env, RequestId request, sim::ParkedRound const& round, Out& out);
     void on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out);

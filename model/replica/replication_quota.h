@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "model/protocol/types.h"
 #include "model/replica/sampled_sum.h"
-#include "model/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "model/log/leader_epoch_cache.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

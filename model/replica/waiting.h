@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "model/out.h"
-#include "sim/emplace.h"
-#include "sim/numbered.h"
+#include "model/process/out.h"
+#include "sim/containers/emplace.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 

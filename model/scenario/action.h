@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "model/scenario/terms.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

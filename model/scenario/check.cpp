@@ -9,7 +9,7 @@
 #include "model/config/server_config.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/selector.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/shapes.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -10,13 +10,13 @@
 #include <utility>
 #include <vector>
 
+#include "model/catalog/vocabulary.h"
 #include "model/config/server_config.h"
 #include "model/scenario/field.h"
 #include "model/scenario/json.h"
 #include "model/scenario/reader.h"
 #include "model/scenario/scenario.h"
 #include "model/scenario/units.h"
-#include "model/vocabulary.h"
 
 namespace odradek::kafka {
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "model/datetime.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/details.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
+#include "model/text/datetime.h"
 
 namespace odradek::kafka {
 

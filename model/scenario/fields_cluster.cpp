@@ -8,13 +8,13 @@
 
 #include <fmt/format.h>
 
-#include "model/metadata_version.h"
-#include "model/missing_features.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/selector.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
+#include "model/versions/metadata_version.h"
+#include "model/versions/missing_features.h"
 
 namespace odradek::kafka {
 

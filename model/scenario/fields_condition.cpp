@@ -9,7 +9,7 @@
 #include "model/scenario/selector.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "sim/distribution.h"
+#include "sim/random/distribution.h"
 
 namespace odradek::kafka {
 

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "model/client_quota_entity.h"
 #include "model/config/values.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

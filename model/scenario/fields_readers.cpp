@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
-#include "model/assignor_name.h"
 #include "model/config/client_config.h"
 #include "model/config/values.h"
-#include "model/name_pattern.h"
+#include "model/protocol/assignor_name.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
+#include "model/text/name_pattern.h"
 
 namespace odradek::kafka {
 

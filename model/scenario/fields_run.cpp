@@ -9,8 +9,8 @@
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "model/spelling.h"
-#include "sim/one_line.h"
+#include "model/text/spelling.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::kafka {
 

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "model/missing_features.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/schema.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
+#include "model/versions/missing_features.h"
 
 namespace odradek::kafka {
 

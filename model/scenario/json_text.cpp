@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/json.h"
-#include "model/utf8.h"
+#include "model/text/utf8.h"
 
 namespace odradek::kafka {
 

@@ -11,8 +11,8 @@
 #include "model/scenario/leave_out.h"
 #include "model/scenario/other_format.h"
 #include "model/scenario/write.h"
-#include "model/spelling.h"
-#include "sim/one_line.h"
+#include "model/text/spelling.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::kafka {
 

@@ -1,6 +1,6 @@
 #include "model/scenario/scenario.h"
 
-#include "sim/distribution.h"
+#include "sim/random/distribution.h"
 
 namespace odradek::kafka {
 

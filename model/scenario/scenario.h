@@ -16,9 +16,9 @@
 #include "model/scenario/machine.h"
 #include "model/scenario/terms.h"
 #include "model/switches/switches.h"
-#include "model/text_template.h"
-#include "model/version.h"
-#include "sim/ratio.h"
+#include "model/text/text_template.h"
+#include "model/versions/version.h"
+#include "sim/random/ratio.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

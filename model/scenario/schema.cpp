@@ -1,5 +1,6 @@
 // The JSON schema of scenario files, made of the same rows by which they are read. Names of events,
-// metrics, verdicts and switches come from model/vocabulary.h and model/switches/switches.h.
+// metrics, verdicts and switches come from model/catalog/vocabulary.h and
+// model/switches/switches.h.
 #include "model/scenario/schema.h"
 
 #include <algorithm>
@@ -13,7 +14,7 @@
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 #include "model/switches/switches.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "model/catalog/vocabulary.h"
 #include "model/scenario/field.h"
-#include "model/vocabulary.h"
 
 namespace odradek::kafka {
 

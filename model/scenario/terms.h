@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "model/config/config_map.h"
-#include "sim/ratio.h"
+#include "sim/random/ratio.h"
 #include "sim/time.h"
 
 namespace odradek::sim {
@@ -161,7 +161,7 @@ using Labels = std::map<std::string, std::string, std::less<>>;  // topic=orders
 struct Condition;
 
 struct EventCondition {
-    std::string event;      // From model/vocabulary.h.
+    std::string event;      // From model/catalog/vocabulary.h.
     Labels where;           // Field -> value as text; all must agree.
     std::int64_t count{1};  // Holds from the count-th matching event on.
 
@@ -169,7 +169,7 @@ struct EventCondition {
 };
 
 struct MetricCondition {
-    std::string metric;  // From model/vocabulary.h.
+    std::string metric;  // From model/catalog/vocabulary.h.
     Labels labels;
     Comparison op{Comparison::equal};
     Quantity value;

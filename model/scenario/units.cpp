@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

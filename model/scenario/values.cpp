@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/decoder.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

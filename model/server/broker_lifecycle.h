@@ -12,7 +12,7 @@
 #include "model/messages/broker_heartbeat.h"
 #include "model/messages/broker_registration.h"
 #include "model/network/controller_channel.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -6,7 +6,7 @@
 #include "model/messages/any.h"
 #include "model/metadata/image_snapshot.h"
 #include "model/metadata/supported_features.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 #include "model/words/connection.h"
 #include "sim/ensure.h"
 

@@ -16,7 +16,7 @@
 #include "model/kraft/raft_client.h"
 #include "model/migration/kraft_migration_driver.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/server/broker_lifecycle.h"
 #include "model/server/metadata_loader.h"
 
@@ -33,7 +33,8 @@ public:
                     std::optional<Broker> broker,
                     std::optional<KRaftMigrationDriver> migration = std::nullopt);
 
-    // -- Inputs (sim/node.h) ------------------------------------------------------------------
+    // -- Inputs (sim/engine/node.h)
+    // ------------------------------------------------------------------
     void on_start(Env const& env, Out& out);
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);

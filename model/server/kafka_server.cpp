@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "model/messages/any.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 #include "model/words/connection.h"
 
 namespace odradek::kafka {

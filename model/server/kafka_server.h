@@ -21,7 +21,7 @@
 
 #include "model/broker/broker.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/server/controlled_shutdown.h"
 #include "model/server/kraft_registration.h"
 #include "model/server/zk_admin_manager.h"
@@ -39,7 +39,8 @@ public:
     KafkaServer(zookeeper::Client::Config zookeeper, KafkaController controller,
                 Broker::Config broker, std::optional<KRaftRegistration> kraft = std::nullopt);
 
-    // -- Inputs (sim/node.h) ------------------------------------------------------------------
+    // -- Inputs (sim/engine/node.h)
+    // ------------------------------------------------------------------
     void on_start(Env const& env, Out& out);
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/client_quota_entity.h"
-#include "model/metadata_version.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/server/kafka_server.h"
 #include "model/server/zk_requests.h"
+#include "model/versions/metadata_version.h"
 #include "model/words/kafka_server.h"
 
 namespace odradek::kafka {

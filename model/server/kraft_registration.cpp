@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/owners.h"
+#include "model/process/owners.h"
 
 namespace odradek::kafka {
 

@@ -8,7 +8,7 @@
 
 #include "model/kraft/raft_client.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/server/broker_lifecycle.h"
 
 namespace odradek::kafka {

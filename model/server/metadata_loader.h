@@ -8,7 +8,7 @@
 
 #include "model/metadata/image.h"
 #include "model/metadata/records.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/controller/placement.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

@@ -13,16 +13,16 @@
 
 #include "model/config/server_config.h"
 #include "model/controller/assignment.h"
-#include "model/message.h"
 #include "model/messages/alter_client_quotas.h"
 #include "model/messages/create_partitions.h"
 #include "model/messages/create_topics.h"
 #include "model/messages/delete_topics.h"
 #include "model/messages/incremental_alter_configs.h"
 #include "model/metadata/image.h"
-#include "model/out.h"
+#include "model/process/message.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "model/zookeeper/errand.h"
 
 namespace odradek::kafka {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/client_quota_entity.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/server/zk_requests.h"
 
 namespace odradek::kafka {

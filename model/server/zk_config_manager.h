@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/config/config_map.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/errand.h"
 
 namespace odradek::kafka {

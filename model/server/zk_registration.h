@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "model/metadata/zk_data.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/errand.h"
 
 namespace odradek::kafka {

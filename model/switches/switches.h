@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/messages/add_partitions_to_txn.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "model/messages/write_txn_markers.h"
-#include "model/metadata_version.h"
 #include "model/transaction/transaction_log.h"
+#include "model/versions/metadata_version.h"
 #include "model/words/transaction.h"
 #include "sim/ensure.h"
 

@@ -13,7 +13,7 @@
 #include "model/coordinator/coordinator_context.h"
 #include "model/messages/write_txn_markers.h"
 #include "model/network/batched_sender.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

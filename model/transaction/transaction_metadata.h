@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/observations/observation.h"
 #include "model/observations/transactions.h"
-#include "model/transaction_state.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "model/errors.h"
 #include "model/messages/add_partitions_to_txn.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "model/switches/switches.h"
 #include "model/transaction/transaction_metadata.h"
-#include "model/types.h"
 
 namespace odradek::kafka {
 

@@ -1,8 +1,8 @@
 // What every client says of the cluster that it looks for.
 #pragma once
 
-#include "sim/note.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 #include "model/words/matter.h"
 #include "model/words/name.h"
 

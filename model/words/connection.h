@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/connection.h"
-#include "sim/note.h"
+#include "sim/network/connection.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

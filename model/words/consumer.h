@@ -6,12 +6,12 @@
 #include <string_view>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "model/words/reset_reason.h"
 #include "model/words/topic_names.h"
-#include "sim/note.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

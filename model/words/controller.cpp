@@ -4,7 +4,7 @@
 
 #include "model/words/matter.h"
 #include "model/words/name.h"
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::kafka::words {
 

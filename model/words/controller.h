@@ -6,12 +6,12 @@
 #include <string_view>
 #include <vector>
 
-#include "model/directory_id.h"
-#include "model/errors.h"
-#include "model/types.h"
+#include "model/protocol/directory_id.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "model/words/partition.h"
-#include "sim/note.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

@@ -9,11 +9,11 @@
 #include <string_view>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/group_state.h"
-#include "model/types.h"
-#include "sim/note.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/group_state.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

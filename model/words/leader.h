@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
-#include "sim/note.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "model/types.h"
-#include "sim/disk.h"
-#include "sim/note.h"
+#include "model/protocol/types.h"
+#include "sim/disk/disk.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

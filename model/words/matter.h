@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka {
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/types.h"
-#include "sim/note.h"
+#include "model/protocol/types.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka {
 

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "model/types.h"
-#include "sim/note.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

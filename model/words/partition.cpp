@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/list_of_brokers.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/words/matter.h"
 #include "model/words/name.h"
 

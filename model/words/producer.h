@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <string_view>
 
-#include "model/errors.h"
-#include "model/types.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "model/words/topic_names.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
-#include "sim/note.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

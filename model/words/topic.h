@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "model/errors.h"
-#include "model/types.h"
+#include "model/protocol/errors.h"
+#include "model/protocol/types.h"
 #include "model/words/partition.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

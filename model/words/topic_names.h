@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "model/words/partition.h"
 
 namespace odradek::kafka::words {

@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "model/words/partition.h"
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

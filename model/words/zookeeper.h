@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sim/id.h"
-#include "sim/note.h"
 #include "sim/time.h"
+#include "sim/trace/note.h"
 
 namespace odradek::kafka::words {
 

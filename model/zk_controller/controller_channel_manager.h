@@ -11,7 +11,7 @@
 
 #include "model/network/channel_event.h"
 #include "model/network/network_client.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zk_controller/controller_event.h"
 
 namespace odradek::kafka {

@@ -17,7 +17,7 @@
 #include "model/metadata/image.h"
 #include "model/metadata/partition_set.h"
 #include "model/metadata/zk_data.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "model/zk_controller/leader_and_isr.h"
 
 namespace odradek::kafka {

@@ -10,7 +10,7 @@
 
 #include "model/messages/leader_and_isr.h"
 #include "model/messages/stop_replica.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::kafka {
 

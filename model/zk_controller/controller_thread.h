@@ -11,9 +11,9 @@
 
 #include "model/config/server_config.h"
 #include "model/observations/observation.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/switches/switches.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "model/words/partition.h"
 #include "model/zk_controller/controller_channel_manager.h"
 #include "model/zk_controller/controller_context.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/metadata/zk_data.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

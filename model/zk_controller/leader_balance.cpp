@@ -3,7 +3,7 @@
 #include <map>
 #include <vector>
 
-#include "model/list_of_brokers.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/words/partition.h"
 #include "model/zk_controller/controller_election.h"
 #include "model/zk_controller/partition_state_machine.h"

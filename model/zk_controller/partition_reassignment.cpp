@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "model/list_of_brokers.h"
 #include "model/observations/controller.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/words/name.h"
 #include "model/words/partition.h"
 #include "model/zk_controller/controller_request_batch.h"

@@ -4,9 +4,9 @@
 #include <string>
 #include <utility>
 
-#include "model/list_of_brokers.h"
 #include "model/metadata/zk_data.h"
-#include "model/metadata_version.h"
+#include "model/protocol/list_of_brokers.h"
+#include "model/versions/metadata_version.h"
 #include "model/words/partition.h"
 #include "model/words/topic.h"
 #include "model/zk_controller/controller_zk_client.h"

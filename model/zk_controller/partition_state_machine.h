@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/errors.h"
+#include "model/protocol/errors.h"
 #include "model/zk_controller/controller_request_batch.h"
 #include "model/zk_controller/controller_thread.h"
 #include "model/zk_controller/leader_election.h"

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "model/list_of_brokers.h"
+#include "model/protocol/list_of_brokers.h"
 #include "model/words/partition.h"
 #include "model/zk_controller/controller_zk_client.h"
 

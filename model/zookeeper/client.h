@@ -12,7 +12,7 @@
 
 #include "model/messages/zookeeper.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/words/zookeeper.h"
 #include "model/zookeeper/client_watches.h"
 

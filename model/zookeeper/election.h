@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/messages/zab.h"
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::zookeeper {
 

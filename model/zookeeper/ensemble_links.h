@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "model/out.h"
+#include "model/process/out.h"
 
 namespace odradek::zookeeper {
 

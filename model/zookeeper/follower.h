@@ -6,7 +6,7 @@
 #include <deque>
 #include <set>
 
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/ensemble_links.h"
 #include "model/zookeeper/replica.h"
 #include "model/zookeeper/server_config.h"

@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/replica.h"
 #include "model/zookeeper/request_preparer.h"
 #include "model/zookeeper/server_config.h"

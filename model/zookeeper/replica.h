@@ -4,7 +4,7 @@
 
 #include <deque>
 
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/client_connections.h"
 #include "model/zookeeper/data_tree.h"
 #include "model/zookeeper/transaction_log.h"

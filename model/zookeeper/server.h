@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/election.h"
 #include "model/zookeeper/ensemble_links.h"
 #include "model/zookeeper/follower.h"

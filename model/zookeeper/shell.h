@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/network/channel_event.h"
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/client.h"
 #include "model/zookeeper/errand.h"
 

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/out.h"
+#include "model/process/out.h"
 #include "model/zookeeper/data_tree.h"
 #include "model/zookeeper/snapshot.h"
 

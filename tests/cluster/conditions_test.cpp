@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
+#include "model/catalog/vocabulary.h"
 #include "model/cluster/steps/conditions.h"
 #include "model/observations/any.h"
-#include "model/vocabulary.h"
 
 namespace odradek::kafka::test {
 

@@ -1,4 +1,4 @@
-// Logs, files and judges put away what is old (sim/long_list.h). No run can tell.
+// Logs, files and judges put away what is old (sim/containers/long_list.h). No run can tell.
 #include <string>
 #include <vector>
 

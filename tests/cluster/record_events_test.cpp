@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "model/check/outcome_digest.h"
-#include "sim/words.h"
+#include "sim/random/words.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::tests::record_events_test {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "model/cluster/process.h"
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::test {

@@ -10,8 +10,8 @@
 #include <string_view>
 
 #include "model/check/history/reader.h"
-#include "model/name_pattern.h"
 #include "model/scenario/reader.h"
+#include "model/text/name_pattern.h"
 
 using namespace odradek::kafka;
 

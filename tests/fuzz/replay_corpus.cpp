@@ -13,7 +13,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size);
 

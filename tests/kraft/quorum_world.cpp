@@ -4,8 +4,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/owners.h"
-#include "sim/engine_impl.h"
+#include "model/process/owners.h"
+#include "sim/engine/engine_impl.h"
 
 template class odradek::sim::Engine<odradek::kafka::test::QuorumModel>;
 

@@ -13,9 +13,9 @@
 #include <string_view>
 #include <vector>
 
-#include "model/check/quorum.h"
+#include "model/check/metadata/quorum.h"
 #include "model/kraft/raft_client.h"
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 
 namespace odradek::kafka::test {
 

@@ -1,7 +1,7 @@
 // The rules of the quorum as tables: majorities, votes, changes of the voters.
 #include <doctest/doctest.h>
 
-#include "model/check/quorum.h"
+#include "model/check/metadata/quorum.h"
 #include "model/kraft/quorum_high_watermark.h"
 #include "model/kraft/raft_client.h"
 #include "model/messages/add_raft_voter.h"

@@ -1,11 +1,11 @@
-#include "model/client/accumulator.h"
+#include "model/client/producer/accumulator.h"
 
 #include <map>
 #include <set>
 
 #include <doctest/doctest.h>
 
-#include "model/record_size.h"
+#include "model/record/record_size.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::accumulator_test {

@@ -1,4 +1,4 @@
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/messages/create_topics.h"
 #include "model/messages/delete_records.h"
 #include "model/messages/elect_leaders.h"

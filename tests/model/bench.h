@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "model/cluster/process_names.h"
-#include "model/out.h"
-#include "sim/chance.h"
-#include "sim/disk.h"
+#include "model/process/out.h"
+#include "sim/disk/disk.h"
+#include "sim/random/chance.h"
 #include "sim/time.h"
 
 namespace odradek::kafka::test {

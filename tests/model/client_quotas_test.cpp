@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/client_quota_entity.h"
+#include "model/protocol/client_quota_entity.h"
 #include "model/replica/sampled_sum.h"
 
 namespace odradek::tests::client_quotas_test {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/client/reader.h"
+#include "model/client/consumer/reader.h"
 #include "model/messages/consumer_group_heartbeat.h"
 #include "model/messages/fetch.h"
 #include "model/messages/find_coordinator.h"

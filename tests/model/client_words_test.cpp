@@ -4,7 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/client/producer.h"
+#include "model/client/producer/producer.h"
 #include "model/messages/init_producer_id.h"
 #include "model/words/matter.h"
 #include "tests/model/member_bench.h"

@@ -16,8 +16,8 @@
 #include "model/cluster/process_names.h"
 #include "model/messages/metadata.h"
 #include "model/network/channel_event.h"
-#include "model/out.h"
-#include "sim/chance.h"
+#include "model/process/out.h"
+#include "sim/random/chance.h"
 
 namespace odradek::kafka::test {
 

@@ -12,7 +12,7 @@
 
 #include "model/config/values.h"
 #include "model/metadata/supported_features.h"
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 
 namespace odradek::kafka {
 

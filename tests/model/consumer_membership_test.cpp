@@ -1,6 +1,6 @@
 // What a consumer knows of its membership in a group of KIP-848. Rules of
 // ConsumerMembershipManagerTest and ConsumerHeartbeatRequestManagerTest in our words.
-#include "model/client/consumer_membership.h"
+#include "model/client/membership/consumer_membership.h"
 
 #include <doctest/doctest.h>
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/messages/offset_fetch.h"
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
 #include "tests/model/coordinator_bench.h"
 
 namespace odradek::tests::coordinator_runtime_test {

@@ -1,4 +1,4 @@
-#include "model/datetime.h"
+#include "model/text/datetime.h"
 
 #include <doctest/doctest.h>
 

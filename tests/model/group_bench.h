@@ -13,8 +13,8 @@
 #include "model/messages/offset_commit.h"
 #include "model/messages/offset_fetch.h"
 #include "model/messages/sync_group.h"
-#include "model/metadata_version.h"
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
+#include "model/versions/metadata_version.h"
 #include "tests/model/coordinator_bench.h"
 
 namespace odradek::kafka::test {

@@ -1,6 +1,6 @@
 // kafka-consumer-groups --reset-offsets: which offsets it comes to. Cases of Kafka's
 // ResetConsumerGroupOffsetTest: orders-0 has records from 10 to 100, and 40 is committed.
-#include "model/client/group_reset.h"
+#include "model/client/admin/group_reset.h"
 
 #include <doctest/doctest.h>
 

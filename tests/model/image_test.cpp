@@ -6,7 +6,7 @@
 #include <doctest/doctest.h>
 
 #include "sim/ensure.h"
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::image_test {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/record.h"
+#include "model/record/record.h"
 
 namespace odradek::kafka::test {
 

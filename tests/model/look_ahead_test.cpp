@@ -1,10 +1,10 @@
 // A producer that looks at the records to come, and can send nothing: it has no producer id yet.
-#include "model/client/look_ahead.h"
+#include "model/client/producer/look_ahead.h"
 
 #include <doctest/doctest.h>
 
-#include "sim/chance.h"
-#include "sim/words.h"
+#include "sim/random/chance.h"
+#include "sim/random/words.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::look_ahead_test {

@@ -2,10 +2,10 @@
 
 #include "model/metadata/records_bytes.h"
 #include "model/metadata/records_snapshot.h"
+#include "model/protocol/topic_uuid.h"
 #include "model/record_bytes/batch_reader.h"
 #include "model/record_bytes/control_record.h"
 #include "model/record_bytes/message_schema.h"
-#include "model/topic_uuid.h"
 
 namespace odradek::tests::metadata_bytes_test {
 

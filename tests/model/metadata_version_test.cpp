@@ -1,8 +1,8 @@
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 
 #include <doctest/doctest.h>
 
-#include "model/directory_id.h"
+#include "model/protocol/directory_id.h"
 
 namespace odradek::tests::metadata_version_test {
 

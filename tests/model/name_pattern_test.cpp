@@ -1,4 +1,4 @@
-#include "model/name_pattern.h"
+#include "model/text/name_pattern.h"
 
 #include <doctest/doctest.h>
 

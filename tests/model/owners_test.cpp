@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "model/network/channel_event.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 
 namespace odradek::tests::owners_test {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "model/client/producer.h"
-#include "model/client/reader.h"
+#include "model/client/consumer/reader.h"
+#include "model/client/producer/producer.h"
 #include "model/messages/add_partitions_to_txn.h"
 #include "model/messages/end_txn.h"
 #include "model/messages/fetch.h"

@@ -1,4 +1,4 @@
-#include "model/client/partitioner_class.h"
+#include "model/client/producer/partitioner_class.h"
 
 #include <set>
 

@@ -1,10 +1,10 @@
-#include "model/client/partitioner.h"
+#include "model/client/producer/partitioner.h"
 
 #include <map>
 
 #include <doctest/doctest.h>
 
-#include "model/murmur2.h"
+#include "model/protocol/murmur2.h"
 
 namespace odradek::tests::partitioner_test {
 

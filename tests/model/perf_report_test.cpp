@@ -1,4 +1,4 @@
-#include "model/client/perf_report.h"
+#include "model/client/producer/perf_report.h"
 
 #include <doctest/doctest.h>
 

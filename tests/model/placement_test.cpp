@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 
 namespace odradek::tests::placement_test {
 

@@ -1,4 +1,4 @@
-#include "model/client/producer.h"
+#include "model/client/producer/producer.h"
 #include "model/messages/init_producer_id.h"
 #include "model/messages/metadata.h"
 #include "model/messages/produce.h"
@@ -10,7 +10,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::producer_test {

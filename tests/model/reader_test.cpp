@@ -1,4 +1,4 @@
-#include "model/client/reader.h"
+#include "model/client/consumer/reader.h"
 #include "model/messages/fetch.h"
 #include "model/messages/list_offsets.h"
 #include "model/messages/metadata.h"

@@ -1,4 +1,4 @@
-#include "model/record.h"
+#include "model/record/record.h"
 
 #include <set>
 

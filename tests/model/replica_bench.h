@@ -16,8 +16,8 @@
 #include "model/messages/produce.h"
 #include "model/messages/write_txn_markers.h"
 #include "model/replica/replica_manager.h"
-#include "sim/chance.h"
-#include "sim/disk.h"
+#include "sim/disk/disk.h"
+#include "sim/random/chance.h"
 
 namespace odradek::kafka::test {
 

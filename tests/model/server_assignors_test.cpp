@@ -10,7 +10,7 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::kafka {
 

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::slot_index_test {
 

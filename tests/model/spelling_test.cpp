@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -1,7 +1,7 @@
 // What a transactional producer does after each error that a coordinator may answer, request by
 // request. Read in the classes of TransactionManager that extend TxnRequestHandler, 4.1.2
 // and 4.4.0.
-#include "model/client/transaction_manager.h"
+#include "model/client/producer/transaction_manager.h"
 #include "model/messages/add_offsets_to_txn.h"
 #include "model/messages/add_partitions_to_txn.h"
 #include "model/messages/end_txn.h"

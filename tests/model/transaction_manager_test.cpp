@@ -1,5 +1,5 @@
 // A producer's transactions without its network: the test hands on requests and answers.
-#include "model/client/transaction_manager.h"
+#include "model/client/producer/transaction_manager.h"
 #include "model/messages/add_offsets_to_txn.h"
 #include "model/messages/add_partitions_to_txn.h"
 #include "model/messages/end_txn.h"

@@ -8,7 +8,7 @@
 
 #include "model/messages/find_coordinator.h"
 #include "model/messages/group_heartbeat.h"
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 
 namespace odradek::tests::under_way_test {
 

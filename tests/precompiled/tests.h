@@ -11,4 +11,4 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "model/out.h"
+#include "model/process/out.h"

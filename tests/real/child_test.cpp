@@ -1,4 +1,4 @@
-#include "tools/real/child.h"
+#include "tools/real/host/child.h"
 
 #include <array>
 #include <csignal>
@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "tests/support/temporary_directory.h"
-#include "tools/real/real_clock.h"
+#include "tools/real/host/real_clock.h"
 #include "tools/text/user_error.h"
 #include "tools/text/whole_file.h"
 

@@ -1,4 +1,4 @@
-#include "tools/real/client_orders.h"
+#include "tools/real/workloads/client_orders.h"
 
 #include <string>
 
@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/reader.h"
-#include "tools/real/quota_identities.h"
+#include "tools/real/workloads/quota_identities.h"
 
 namespace odradek::tests::client_orders_test {
 

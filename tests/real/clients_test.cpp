@@ -1,6 +1,6 @@
 // Kafka's own clients on a real broker: $ODRADEK_KAFKA is a release, or a folder with Kafka's jars.
 // Skipped without it.
-#include "tools/real/clients.h"
+#include "tools/real/workloads/clients.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -16,10 +16,10 @@
 
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/client_orders.h"
-#include "tools/real/real_clock.h"
-#include "tools/real/relays.h"
-#include "tools/real/servers.h"
+#include "tools/real/host/real_clock.h"
+#include "tools/real/relay/relays.h"
+#include "tools/real/servers/servers.h"
+#include "tools/real/workloads/client_orders.h"
 
 namespace odradek::tests::clients_test {
 

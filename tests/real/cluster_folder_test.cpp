@@ -1,4 +1,4 @@
-#include "tools/real/cluster_folder.h"
+#include "tools/real/host/cluster_folder.h"
 
 #include <array>
 #include <csignal>

@@ -1,4 +1,4 @@
-#include "tools/real/demand.h"
+#include "tools/real/host/demand.h"
 
 #include <doctest/doctest.h>
 

@@ -1,11 +1,11 @@
-#include "tools/real/growing_log.h"
+#include "tools/real/logs/growing_log.h"
 
 #include <filesystem>
 #include <string>
 
 #include <doctest/doctest.h>
 
-#include "model/record.h"
+#include "model/record/record.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/text/whole_file.h"
 

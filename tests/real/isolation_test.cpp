@@ -10,11 +10,11 @@
 
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/kafka_home.h"
-#include "tools/real/network_faults.h"
-#include "tools/real/real_clock.h"
-#include "tools/real/relays.h"
-#include "tools/real/servers.h"
+#include "tools/real/host/kafka_home.h"
+#include "tools/real/host/real_clock.h"
+#include "tools/real/relay/relays.h"
+#include "tools/real/servers/servers.h"
+#include "tools/real/timeline/network_faults.h"
 
 namespace odradek::tests::isolation_test {
 

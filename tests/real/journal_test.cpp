@@ -1,4 +1,4 @@
-#include "tools/real/journal.h"
+#include "tools/real/verdict/journal.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -10,13 +10,13 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/process.h"
-#include "model/datetime.h"
 #include "model/scenario/reader.h"
-#include "sim/posix_backend.h"
+#include "model/text/datetime.h"
+#include "sim/storage/posix_backend.h"
 #include "tests/support/heard_clients.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/judged.h"
-#include "tools/real/judged_laws.h"
+#include "tools/real/verdict/judged.h"
+#include "tools/real/verdict/judged_laws.h"
 #include "tools/text/whole_file.h"
 
 namespace odradek::tests::journal_test {

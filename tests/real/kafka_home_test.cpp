@@ -1,4 +1,4 @@
-#include "tools/real/kafka_home.h"
+#include "tools/real/host/kafka_home.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -8,7 +8,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/temporary_directory.h"
-#include "tools/real/client_program.h"
+#include "tools/real/workloads/client_program.h"
 #include "tools/text/user_error.h"
 #include "tools/text/whole_file.h"
 

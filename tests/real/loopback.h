@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "tools/real/relay_socket.h"
+#include "tools/real/relay/relay_socket.h"
 
 namespace odradek::tests {
 

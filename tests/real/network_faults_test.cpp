@@ -1,4 +1,4 @@
-#include "tools/real/network_faults.h"
+#include "tools/real/timeline/network_faults.h"
 
 #include <doctest/doctest.h>
 

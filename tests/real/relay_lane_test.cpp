@@ -1,4 +1,4 @@
-#include "tools/real/relay_lane.h"
+#include "tools/real/relay/relay_lane.h"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "tools/real/relays.h"
+#include "tools/real/relay/relays.h"
 
 #include <doctest/doctest.h>
 

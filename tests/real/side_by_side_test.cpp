@@ -1,4 +1,4 @@
-#include "tools/real/side_by_side.h"
+#include "tools/real/comparison/side_by_side.h"
 
 #include <algorithm>
 #include <memory>
@@ -10,10 +10,10 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/reader.h"
-#include "tools/real/compared_figures.h"
-#include "tools/real/real_json.h"
-#include "tools/real/wellness.h"
-#include "tools/real/without_leader.h"
+#include "tools/real/comparison/compared_figures.h"
+#include "tools/real/comparison/real_json.h"
+#include "tools/real/comparison/without_leader.h"
+#include "tools/real/servers/wellness.h"
 #include "tools/run/load.h"
 
 namespace odradek::tests::side_by_side_test {

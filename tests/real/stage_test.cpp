@@ -1,6 +1,6 @@
 // The timeline of a scenario over a real cluster, without one: processes that only say what they
 // were told, and metadata made here.
-#include "tools/real/stage.h"
+#include "tools/real/timeline/stage.h"
 
 #include <memory>
 #include <string>
@@ -14,7 +14,7 @@
 #include "model/metadata/image.h"
 #include "model/observations/any.h"
 #include "model/scenario/reader.h"
-#include "tools/real/relays.h"
+#include "tools/real/relay/relays.h"
 
 namespace odradek::tests::stage_test {
 

@@ -1,6 +1,6 @@
 // What servers of ZooKeeper and KRaft controllers leave on their disks, written here as they write
 // it, is read as one history of the metadata.
-#include "tools/real/metadata_tail.h"
+#include "tools/real/logs/metadata_tail.h"
 
 #include <filesystem>
 #include <string>
@@ -10,11 +10,11 @@
 
 #include "model/metadata/records.h"
 #include "model/observations/any.h"
-#include "model/topic_uuid.h"
+#include "model/protocol/topic_uuid.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/controller_gaps.h"
-#include "tools/real/migration_course.h"
-#include "tools/real/znode_log.h"
+#include "tools/real/comparison/controller_gaps.h"
+#include "tools/real/comparison/migration_course.h"
+#include "tools/real/logs/znode_log.h"
 #include "tools/text/whole_file.h"
 
 namespace odradek::tests::zookeeper_test {

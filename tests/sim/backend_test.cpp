@@ -1,5 +1,5 @@
 // What every storage backend must do. A new one is one more row of `kinds`.
-#include "sim/backend.h"
+#include "sim/storage/backend.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -10,9 +10,9 @@
 #include <doctest/doctest.h>
 
 #include "sim/ensure.h"
-#include "sim/memory_backend.h"
-#include "sim/plugin_backend.h"
-#include "sim/posix_backend.h"
+#include "sim/storage/memory_backend.h"
+#include "sim/storage/plugin_backend.h"
+#include "sim/storage/posix_backend.h"
 #include "tests/sim/text_blob.h"
 #include "tests/support/temporary_directory.h"
 

@@ -1,4 +1,4 @@
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 
 #include <algorithm>
 #include <array>

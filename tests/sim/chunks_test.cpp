@@ -1,4 +1,4 @@
-#include "sim/chunks.h"
+#include "sim/containers/chunks.h"
 
 #include <cstddef>
 #include <string>

@@ -1,9 +1,9 @@
-#include "sim/clock.h"
+#include "sim/engine/clock.h"
 
 #include <doctest/doctest.h>
 
 #include "sim/ensure.h"
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::clock_test {
 

@@ -1,4 +1,4 @@
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 #include <optional>
 #include <string>
@@ -6,10 +6,10 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/fingerprint.h"
+#include "sim/trace/fingerprint.h"
 
+#include "sim/containers/ref.h"
 #include "sim/property.h"
-#include "sim/ref.h"
 
 namespace odradek::sim {
 namespace describe_test {

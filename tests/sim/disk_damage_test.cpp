@@ -6,9 +6,9 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/damage.h"
-#include "sim/disk.h"
-#include "sim/posix_backend.h"
+#include "sim/disk/damage.h"
+#include "sim/disk/disk.h"
+#include "sim/storage/posix_backend.h"
 #include "tests/sim/text_blob.h"
 #include "tests/support/temporary_directory.h"
 

@@ -8,8 +8,8 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/disk.h"
-#include "sim/words.h"
+#include "sim/disk/disk.h"
+#include "sim/random/words.h"
 #include "tests/sim/text_blob.h"
 
 namespace odradek::tests::disk_model_test {

@@ -1,4 +1,4 @@
-#include "sim/disk.h"
+#include "sim/disk/disk.h"
 
 #include <memory>
 #include <string>
@@ -7,9 +7,9 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/backend.h"
 #include "sim/ensure.h"
-#include "sim/memory_backend.h"
+#include "sim/storage/backend.h"
+#include "sim/storage/memory_backend.h"
 #include "tests/sim/text_blob.h"
 
 namespace odradek::tests::disk_test {

@@ -9,8 +9,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "sim/disk.h"
-#include "sim/words.h"
+#include "sim/disk/disk.h"
+#include "sim/random/words.h"
 #include "tests/sim/text_blob.h"
 
 namespace odradek::tests::disk_without_backend_test {

@@ -1,6 +1,6 @@
 // The engine with two small worlds that have nothing to do with Kafka: a token ring and a post
 // office.
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 
 #include <map>
 #include <string>

@@ -1,4 +1,4 @@
-#include "sim/fifo.h"
+#include "sim/containers/fifo.h"
 
 #include <doctest/doctest.h>
 

@@ -4,7 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/card.h"
+#include "sim/network/card.h"
 #include "tests/support/network_world.h"
 
 namespace odradek::tests::limits_test {

@@ -1,4 +1,4 @@
-#include "sim/link.h"
+#include "sim/network/link.h"
 
 #include <doctest/doctest.h>
 

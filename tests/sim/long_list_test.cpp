@@ -1,4 +1,4 @@
-#include "sim/long_list.h"
+#include "sim/containers/long_list.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -9,7 +9,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 #include "tests/support/short_packs.h"
 
 namespace odradek::tests::long_list_test {

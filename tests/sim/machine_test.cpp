@@ -1,5 +1,5 @@
 // Processes whose work takes time: what the engine promises them and asks their machines.
-#include "sim/machine.h"
+#include "sim/engine/machine.h"
 
 #include <algorithm>
 #include <string>
@@ -8,7 +8,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/engine_impl.h"
+#include "sim/engine/engine_impl.h"
 #include "tests/support/probe.h"
 
 namespace odradek::tests::machine_test {

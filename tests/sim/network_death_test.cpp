@@ -1,7 +1,7 @@
 // What becomes of connections and of what was sent when a process dies or its host loses power.
 #include <doctest/doctest.h>
 
-#include "sim/network.h"
+#include "sim/network/network.h"
 #include "tests/support/network_world.h"
 
 namespace odradek::tests::network_death_test {

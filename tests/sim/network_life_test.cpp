@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/network.h"
-#include "sim/words.h"
+#include "sim/network/network.h"
+#include "sim/random/words.h"
 #include "tests/support/network_world.h"
 
 namespace odradek::tests::network_life_test {

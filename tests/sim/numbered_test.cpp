@@ -1,4 +1,4 @@
-#include "sim/numbered.h"
+#include "sim/containers/numbered.h"
 
 #include <cstddef>
 #include <string>

@@ -1,13 +1,13 @@
 // What writers and readers feel of a page cache that is as large as a host's memory.
-#include "sim/page_cache.h"
+#include "sim/disk/page_cache.h"
 
 #include <cstdint>
 #include <string>
 
 #include <doctest/doctest.h>
 
-#include "sim/chance.h"
-#include "sim/disk.h"
+#include "sim/disk/disk.h"
+#include "sim/random/chance.h"
 
 namespace odradek::tests::page_cache_test {
 namespace {

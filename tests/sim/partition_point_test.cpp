@@ -1,4 +1,4 @@
-#include "sim/partition_point.h"
+#include "sim/containers/partition_point.h"
 
 #include <cstddef>
 #include <numeric>

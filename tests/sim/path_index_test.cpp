@@ -1,4 +1,4 @@
-#include "sim/path_index.h"
+#include "sim/disk/path_index.h"
 
 #include <cstdint>
 #include <map>
@@ -7,7 +7,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::path_index_test {
 

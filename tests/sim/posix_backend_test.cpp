@@ -1,5 +1,5 @@
 // The backend of real files: where they lie, what is synced, and what is refused.
-#include "sim/posix_backend.h"
+#include "sim/storage/posix_backend.h"
 
 #include <filesystem>
 #include <fstream>
@@ -8,8 +8,8 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/chance.h"
-#include "sim/disk.h"
+#include "sim/disk/disk.h"
+#include "sim/random/chance.h"
 #include "tests/sim/text_blob.h"
 #include "tests/support/temporary_directory.h"
 

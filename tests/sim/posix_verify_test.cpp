@@ -1,5 +1,5 @@
 // What a killed process leaves is told from what only damage leaves.
-#include "sim/posix_verify.h"
+#include "sim/storage/posix_verify.h"
 
 #include <filesystem>
 #include <fstream>
@@ -8,8 +8,8 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/posix_backend.h"
-#include "sim/posix_journal.h"
+#include "sim/storage/posix_backend.h"
+#include "sim/storage/posix_journal.h"
 #include "tests/sim/text_blob.h"
 #include "tests/support/temporary_directory.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 #include "tests/support/probe.h"
 
 namespace odradek::sim::probe {

@@ -1,4 +1,4 @@
-#include "sim/queue.h"
+#include "sim/engine/queue.h"
 
 #include <cstdint>
 #include <queue>
@@ -6,7 +6,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 #include "tests/support/allocations.h"
 
 namespace odradek::tests::queue_test {

@@ -6,10 +6,10 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/backend.h"
-#include "sim/disk.h"
+#include "sim/disk/disk.h"
 #include "sim/ensure.h"
-#include "sim/memory_backend.h"
+#include "sim/storage/backend.h"
+#include "sim/storage/memory_backend.h"
 #include "tests/sim/text_blob.h"
 
 namespace odradek::tests::rename_test {

@@ -1,4 +1,4 @@
-#include "sim/story.h"
+#include "sim/trace/story.h"
 
 #include <doctest/doctest.h>
 

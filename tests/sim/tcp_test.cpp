@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "sim/ensure.h"
-#include "sim/network.h"
+#include "sim/network/network.h"
 #include "tests/support/network_world.h"
 
 namespace odradek::tests::tcp_test {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/extent.h"
+#include "sim/disk/extent.h"
 
 namespace odradek::sim::test {
 

@@ -1,4 +1,4 @@
-#include "sim/timeline.h"
+#include "sim/engine/timeline.h"
 
 #include <string>
 #include <utility>

@@ -1,11 +1,11 @@
-#include "sim/timers.h"
+#include "sim/engine/timers.h"
 
 #include <cstdint>
 #include <map>
 
 #include <doctest/doctest.h>
 
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::timers_test {
 

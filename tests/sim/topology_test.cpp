@@ -1,4 +1,4 @@
-#include "sim/topology.h"
+#include "sim/network/topology.h"
 
 #include <doctest/doctest.h>
 

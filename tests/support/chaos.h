@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/engine.h"
-#include "sim/timeline.h"
+#include "sim/engine/engine.h"
+#include "sim/engine/timeline.h"
 
 namespace odradek::sim::test {
 

@@ -8,7 +8,7 @@
 
 #include "model/cluster/process.h"
 #include "model/observations/any.h"
-#include "sim/describe.h"
+#include "sim/trace/describe.h"
 
 namespace odradek::test {
 

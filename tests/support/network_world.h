@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/network.h"
+#include "sim/network/network.h"
 
 namespace odradek::test {
 

@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
-#include "sim/describe.h"
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
+#include "sim/trace/describe.h"
 #include "tests/support/remark.h"
 
 namespace odradek::sim::post {

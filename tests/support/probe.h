@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 #include "tests/support/remark.h"
 
 namespace odradek::sim::probe {

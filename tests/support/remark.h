@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/note.h"
+#include "sim/trace/note.h"
 
 namespace odradek::test {
 

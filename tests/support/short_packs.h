@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "sim/shelf.h"
+#include "sim/containers/shelf.h"
 
 namespace odradek::test {
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <variant>
 
-#include "sim/describe.h"
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
+#include "sim/trace/describe.h"
 #include "tests/support/remark.h"
 
 namespace odradek::sim::ring {

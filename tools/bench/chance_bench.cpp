@@ -3,7 +3,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 
 using namespace odradek::sim;
 using namespace odradek::sim::literals;

@@ -10,7 +10,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "sim/engine_impl.h"
+#include "sim/engine/engine_impl.h"
 
 using namespace odradek::sim;
 using namespace odradek::sim::literals;

@@ -11,8 +11,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "sim/posix_backend.h"
-#include "sim/posix_verify.h"
+#include "sim/storage/posix_backend.h"
+#include "sim/storage/posix_verify.h"
 
 using namespace odradek::sim;
 

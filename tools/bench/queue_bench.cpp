@@ -14,8 +14,8 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "sim/distribution.h"
-#include "sim/queue.h"
+#include "sim/engine/queue.h"
+#include "sim/random/distribution.h"
 
 using namespace odradek::sim;
 using namespace odradek::sim::literals;

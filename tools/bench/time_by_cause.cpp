@@ -22,7 +22,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 #include "model/scenario/reader.h"
 
 namespace {

@@ -12,7 +12,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/course/browser.h"
 #include "tools/course/lesson.h"
 #include "tools/course/lesson_site.h"

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/scenario/reader.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/report/reports_of_runs.h"
 #include "tools/report/written_reports.h"
 #include "tools/run/all_runs.h"

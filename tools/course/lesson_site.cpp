@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/course/lesson_html.h"
 #include "tools/course/web_address.h"
 #include "tools/report/page.h"

@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include "model/config/values.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/course/markdown.h"
 #include "tools/text/plain_text.h"
 #include "tools/text/user_error.h"

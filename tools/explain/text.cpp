@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/explain/report.h"
 #include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"

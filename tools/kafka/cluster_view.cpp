@@ -1,11 +1,11 @@
 #include "tools/kafka/cluster_view.h"
 
-#include "model/client_quota_entity.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/metadata/zk_data.h"
+#include "model/protocol/client_quota_entity.h"
 #include "tools/kafka/words.h"
-#include "tools/real/saved_real.h"
+#include "tools/real/logs/saved_real.h"
 
 namespace odradek::cli {
 

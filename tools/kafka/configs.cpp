@@ -8,7 +8,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/kafka/described_configs.h"
 #include "tools/kafka/described_group.h"
 #include "tools/kafka/described_quotas.h"

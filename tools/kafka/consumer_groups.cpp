@@ -12,8 +12,8 @@
 
 #include "model/cluster/process.h"
 #include "model/config/values.h"
-#include "model/name_pattern.h"
-#include "sim/one_line.h"
+#include "model/text/name_pattern.h"
+#include "sim/trace/one_line.h"
 #include "tools/kafka/consumer_groups_arguments.h"
 #include "tools/kafka/described_group.h"
 #include "tools/kafka/saved_cluster.h"

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/civil_date.h"
 #include "model/cluster/process.h"
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
+#include "model/text/civil_date.h"
 #include "tools/kafka/perf_cluster.h"
 #include "tools/kafka/words.h"
 #include "tools/text/user_error.h"

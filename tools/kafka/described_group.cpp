@@ -4,7 +4,7 @@
 
 #include "model/cluster/process.h"
 #include "model/coordinator/internal_topic.h"
-#include "tools/real/saved_real.h"
+#include "tools/real/logs/saved_real.h"
 
 namespace odradek::cli {
 

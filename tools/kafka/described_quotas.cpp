@@ -1,5 +1,5 @@
+#include "sim/trace/one_line.h"
 #include "tools/kafka/described_quotas.h"
-#include "sim/one_line.h"
 
 #include <algorithm>
 #include <utility>

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/client_quota_entity.h"
+#include "model/protocol/client_quota_entity.h"
 #include "tools/kafka/cluster_view.h"
 
 namespace odradek::cli {

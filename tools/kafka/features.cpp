@@ -8,7 +8,7 @@
 
 #include "model/cluster/situation.h"
 #include "model/metadata/supported_features.h"
-#include "model/metadata_version.h"
+#include "model/versions/metadata_version.h"
 #include "tools/kafka/saved_cluster.h"
 #include "tools/text/json_text.h"
 #include "tools/text/user_error.h"

@@ -7,7 +7,7 @@
 
 #include "model/config/values.h"
 #include "model/controller/placement.h"
-#include "sim/words.h"
+#include "sim/random/words.h"
 #include "tools/kafka/words.h"
 #include "tools/text/user_error.h"
 

@@ -10,11 +10,11 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "model/client/group_reset.h"
+#include "model/client/admin/group_reset.h"
 #include "model/config/values.h"
-#include "model/datetime.h"
 #include "model/messages/describe_groups.h"
 #include "model/messages/offset_fetch.h"
+#include "model/text/datetime.h"
 #include "tools/kafka/consumer_groups_arguments.h"
 #include "tools/kafka/saved_cluster.h"
 #include "tools/kafka/words.h"

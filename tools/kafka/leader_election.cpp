@@ -8,7 +8,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/messages/elect_leaders.h"
 #include "tools/kafka/reassignment_json.h"
 #include "tools/kafka/saved_cluster.h"

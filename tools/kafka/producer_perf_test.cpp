@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/client/perf_report.h"
+#include "model/client/producer/perf_report.h"
 #include "model/cluster/process.h"
 #include "model/observations/clients.h"
 #include "tools/kafka/perf_cluster.h"

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/admin_brokers.h"
-#include "model/types.h"
+#include "model/client/admin/admin_brokers.h"
+#include "model/protocol/types.h"
 
 namespace odradek::cli {
 

@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/cluster/cluster.h"
 #include "tools/kafka/cluster_view.h"
 #include "tools/options.h"
-#include "tools/real/saved_real.h"
+#include "tools/real/logs/saved_real.h"
 #include "tools/run/folder.h"
 
 namespace odradek::cli {

@@ -12,8 +12,8 @@
 
 #include "model/cluster/process.h"
 #include "model/coordinator/internal_topic.h"
-#include "model/name_pattern.h"
 #include "model/observations/transactions.h"
+#include "model/text/name_pattern.h"
 #include "tools/kafka/saved_cluster.h"
 #include "tools/kafka/words.h"
 #include "tools/text/json_text.h"

@@ -4,9 +4,9 @@
 
 #include <fmt/core.h>
 
-#include "model/datetime.h"
-#include "model/topic_uuid.h"
-#include "sim/one_line.h"
+#include "model/protocol/topic_uuid.h"
+#include "model/text/datetime.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {

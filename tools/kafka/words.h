@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/cluster/cluster.h"
-#include "model/name_pattern.h"
+#include "model/text/name_pattern.h"
 #include "tools/kafka/cluster_view.h"
 
 namespace odradek::cli {

@@ -9,7 +9,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/scenario/reader.h"
-#include "sim/story.h"
+#include "sim/trace/story.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/jobs.h"
 #include "tools/run/load.h"

@@ -7,7 +7,7 @@
 
 #include "model/scenario/json.h"
 #include "model/scenario/reader.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/load.h"
 #include "tools/text/user_error.h"

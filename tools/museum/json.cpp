@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "tools/build_version.h"
 #include "tools/museum/text.h"
 #include "tools/run/all_runs.h"

@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/laws.h"
+#include "model/catalog/laws.h"
 #include "sim/time.h"
 #include "tools/museum/text.h"
-#include "tools/real/demand.h"
-#include "tools/real/judged_laws.h"
+#include "tools/real/host/demand.h"
 #include "tools/real/refused.h"
+#include "tools/real/verdict/judged_laws.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/load.h"
 #include "tools/text/counted.h"

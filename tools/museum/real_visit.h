@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "tools/museum/museum.h"
-#include "tools/real/kafka_home.h"
+#include "tools/real/host/kafka_home.h"
 #include "tools/real/real_run.h"
 #include "tools/terminal/terminal.h"
 

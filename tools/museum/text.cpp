@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "sim/time.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/catalog/vocabulary.h"
 #include "model/scenario/reader.h"
-#include "model/vocabulary.h"
 #include "tools/museum/museum.h"
 
 namespace odradek::cli {

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "model/vocabulary.h"
+#include "model/catalog/vocabulary.h"
 #include "tools/build_version.h"
 #include "tools/museum/text.h"
 #include "tools/text/json_text.h"

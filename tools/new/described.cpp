@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/config/values.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/kafka/java_properties.h"
 #include "tools/text/plain_text.h"
 #include "tools/text/user_error.h"

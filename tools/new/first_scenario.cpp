@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/config/config_map.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/new/plan.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/config/keys.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "tools/new/described.h"
 
 namespace odradek::cli {

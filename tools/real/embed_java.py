@@ -13,7 +13,7 @@ def main(folder, output, depfile):
     names = sorted(name for name in os.listdir(folder) if name.endswith(".java"))
     with open(output, "w", encoding="utf-8") as out:
         out.write("// Made by tools/real/embed_java.py from tools/real/clients/.\n")
-        out.write('#include "tools/real/client_program.h"\n')
+        out.write('#include "tools/real/workloads/client_program.h"\n')
         out.write("\nnamespace odradek::cli {\n\n")
         out.write("std::vector<JavaFile> const& client_sources()\n{\n")
         out.write("    static std::vector<JavaFile> const all{\n")

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "model/scenario/scenario.h"
-#include "tools/real/cluster_on_disk.h"
-#include "tools/real/journal.h"
-#include "tools/real/judged.h"
+#include "tools/real/logs/cluster_on_disk.h"
+#include "tools/real/verdict/journal.h"
+#include "tools/real/verdict/judged.h"
 
 namespace odradek::cli {
 

@@ -8,7 +8,7 @@
 
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
-#include "tools/real/migration_course.h"
+#include "tools/real/comparison/migration_course.h"
 #include "tools/run/one_run.h"
 
 namespace odradek::cli {

@@ -8,9 +8,9 @@
 
 #include "model/scenario/json.h"
 #include "model/switches/switches.h"
-#include "tools/real/client_orders.h"
-#include "tools/real/quota_identities.h"
-#include "tools/real/real_metrics.h"
+#include "tools/real/verdict/real_metrics.h"
+#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/quota_identities.h"
 
 namespace odradek::cli {
 

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/config/keys.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/text/json_text.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {

@@ -10,8 +10,8 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "model/spelling.h"
-#include "model/version.h"
+#include "model/text/spelling.h"
+#include "model/versions/version.h"
 #include "tools/museum/exhibits.h"
 #include "tools/text/json_text.h"
 #include "tools/text/paragraph.h"

@@ -4,7 +4,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/run/load.h"
 #include "tools/terminal/terminal.h"
 #include "tools/text/counted.h"

@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/replay/more_steps.h"
 #include "tools/replay/narrow_text.h"
 #include "tools/replay/views.h"

@@ -6,7 +6,7 @@
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/machine/use.h"
-#include "sim/ratio.h"
+#include "sim/random/ratio.h"
 
 namespace odradek::report {
 

@@ -6,7 +6,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/observations/observation.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "tools/report/recorded_run.h"
 
 namespace odradek::report {

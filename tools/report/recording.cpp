@@ -11,7 +11,7 @@
 #include "model/cluster/process.h"
 #include "model/explain/chronicle.h"
 #include "model/observations/controller.h"
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "tools/explain/complaint.h"
 #include "tools/report/charts.h"
 #include "tools/report/groups_over_time.h"

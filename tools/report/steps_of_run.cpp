@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "model/utf8.h"
+#include "model/text/utf8.h"
 #include "model/words/matter.h"
 #include "tools/run/violation_causes.h"
 

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "model/words/name.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/risk/interval.h"
 #include "tools/text/csv_line.h"
 #include "tools/text/json_text.h"

@@ -8,7 +8,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/risk/answer.h"
 #include "tools/risk/doubts.h"
 #include "tools/run/jobs.h"

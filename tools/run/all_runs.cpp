@@ -6,7 +6,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 

@@ -8,8 +8,8 @@
 
 #include "model/config/server_config.h"
 #include "model/config/values.h"
-#include "sim/plugin_backend.h"
-#include "sim/posix_backend.h"
+#include "sim/storage/plugin_backend.h"
+#include "sim/storage/posix_backend.h"
 #include "tools/build_version.h"
 #include "tools/text/path_part.h"
 #include "tools/text/user_error.h"

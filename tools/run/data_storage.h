@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "sim/storage.h"
+#include "sim/storage/storage.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/arguments.h"
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/ratio.h"
+#include "sim/random/ratio.h"
 #include "tools/run/one_run.h"
 
 namespace odradek::cli {

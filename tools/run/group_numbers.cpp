@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/counted.h"
 
 namespace odradek::cli {

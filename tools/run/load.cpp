@@ -8,7 +8,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/folder_mark.h"
 #include "tools/text/user_error.h"

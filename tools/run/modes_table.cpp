@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::cli {
 

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/museum/exhibits.h"
 #include "tools/run/arguments.h"
 #include "tools/run/chosen_variants.h"

@@ -4,7 +4,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 namespace odradek::cli {
 
 std::vector<NoticeKind> notice_kinds(std::vector<RunRecord const*> const& runs)

@@ -10,7 +10,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
 #include "sim/ensure.h"
-#include "sim/story.h"
+#include "sim/trace/story.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {

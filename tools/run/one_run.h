@@ -13,9 +13,9 @@
 #include "model/cluster/result.h"
 #include "model/explain/cause.h"
 #include "model/scenario/scenario.h"
-#include "sim/storage.h"
-#include "sim/story.h"
+#include "sim/storage/storage.h"
 #include "sim/time.h"
+#include "sim/trace/story.h"
 
 namespace odradek::kafka {
 class Cluster;

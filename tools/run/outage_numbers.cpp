@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/words/name.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/counted.h"
 #include "tools/text/table.h"
 

@@ -13,7 +13,7 @@
 #include "model/check/outcome_digest.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::cli {
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "tools/build_version.h"
 #include "tools/run/counts.h"
 #include "tools/run/outage_numbers.h"

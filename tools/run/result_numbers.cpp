@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "sim/digest.h"
-#include "sim/one_line.h"
+#include "sim/trace/digest.h"
+#include "sim/trace/one_line.h"
 #include "tools/run/client_sum.h"
 #include "tools/run/group_numbers.h"
 #include "tools/run/outage_numbers.h"

@@ -4,9 +4,9 @@
 
 #include <fmt/core.h>
 
-#include "model/version.h"
-#include "sim/one_line.h"
+#include "model/versions/version.h"
 #include "sim/time.h"
+#include "sim/trace/one_line.h"
 #include "tools/report/headline.h"
 #include "tools/run/group_numbers.h"
 #include "tools/run/machines_table.h"

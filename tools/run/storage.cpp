@@ -5,8 +5,8 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/posix_verify.h"
-#include "sim/storage.h"
+#include "sim/storage/posix_verify.h"
+#include "sim/storage/storage.h"
 #include "tools/text/json_text.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"

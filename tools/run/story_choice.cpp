@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/kafka/described_group.h"
 #include "tools/terminal/signals.h"
 #include "tools/text/user_error.h"

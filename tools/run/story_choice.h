@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "model/cluster/cluster.h"
-#include "sim/story.h"
 #include "sim/time.h"
+#include "sim/trace/story.h"
 #include "tools/run/all_runs.h"
 
 namespace odradek::cli {

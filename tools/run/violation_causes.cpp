@@ -5,7 +5,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/terminal/signals.h"
 #include "tools/text/paragraph.h"
 

@@ -5,7 +5,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"

@@ -8,11 +8,11 @@
 
 #include <fmt/format.h>
 
+#include "model/catalog/vocabulary.h"
 #include "model/cluster/cluster.h"
 #include "model/explain/deed_words.h"
 #include "model/shrink/simpler.h"
 #include "model/switches/switches.h"
-#include "model/vocabulary.h"
 
 namespace odradek::cli {
 

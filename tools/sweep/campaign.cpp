@@ -6,7 +6,7 @@
 
 #include <fmt/core.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 namespace odradek::cli {
 
 Campaign::Campaign(std::vector<Sweep> sweeps, std::string command)

@@ -8,7 +8,7 @@
 #include <fmt/core.h>
 
 #include "model/scenario/json.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/run/failure_kinds.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/words.h"

@@ -4,7 +4,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "tools/build_version.h"
 #include "tools/run/client_sum.h"
 #include "tools/run/counts.h"

@@ -14,13 +14,13 @@
 #include <unistd.h>
 
 #include "model/scenario/reader.h"
-#include "sim/digest.h"
+#include "sim/trace/digest.h"
 #include "tools/build_version.h"
+#include "tools/run/folder.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/plan.h"
 #include "tools/text/json_text.h"
 #include "tools/text/path_part.h"
-#include "tools/run/folder.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 #include "tools/text/whole_file.h"

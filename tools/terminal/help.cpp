@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 #include "tools/app.h"
 #include "tools/text/paragraph.h"
 #include "tools/text/user_error.h"

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/json_text.h"
 
 namespace odradek::cli {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::cli {
 

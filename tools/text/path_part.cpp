@@ -4,7 +4,7 @@
 #include <cstring>
 #include <string_view>
 
-#include "sim/digest.h"
+#include "sim/trace/digest.h"
 
 namespace odradek::cli {
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "model/utf8.h"
+#include "model/text/utf8.h"
 
 namespace odradek::cli {
 

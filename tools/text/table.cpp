@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/config/values.h"
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/csv_line.h"
 #include "tools/text/markdown.h"
 #include "tools/text/paragraph.h"

@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "model/scenario/units.h"
-#include "model/spelling.h"
-#include "sim/one_line.h"
+#include "model/text/spelling.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "model/version.h"
+#include "model/versions/version.h"
 #include "tools/text/csv_line.h"
 #include "tools/text/json_text.h"
 #include "tools/text/values.h"

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/one_line.h"
+#include "sim/trace/one_line.h"
 #include "tools/text/paragraph.h"
 #include "tools/tune/table.h"
 

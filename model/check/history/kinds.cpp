@@ -1,6 +1,6 @@
 // What the kinds of anomalies are called, mean, and when they are no errors.
+#include "model/catalog/laws.h"
 #include "model/check/history/anomalies.h"
-#include "model/laws.h"
 
 namespace odradek::kafka::history {
 

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "model/check/history/json_cursor.h"
-#include "model/spelling.h"
+#include "model/text/spelling.h"
 
 namespace odradek::kafka::history {
 

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "model/check/history/text_table.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/id.h"
 
 namespace odradek::kafka::history {

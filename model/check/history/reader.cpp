@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "model/check/history/edn.h"
-#include "model/utf8.h"
+#include "model/text/utf8.h"
 
 namespace odradek::kafka::history {
 

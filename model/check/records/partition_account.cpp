@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/check/fates.h"
+#include "model/check/transactions/fates.h"
 
 namespace odradek::kafka::check {
 

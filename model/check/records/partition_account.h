@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <map>
 
-#include "model/check/ledger.h"
 #include "model/check/records/record_account.h"
 #include "model/check/records/removal_marker.h"
 #include "model/check/records/sent_batches.h"
+#include "model/check/replication/ledger.h"
 #include "model/check/verdicts.h"
 #include "model/log/offset_map.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/observations/clients.h"
-#include "model/search_near.h"
+#include "model/record/search_near.h"
 
 namespace odradek::kafka::check {
 

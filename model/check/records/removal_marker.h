@@ -5,8 +5,8 @@
 
 #include <optional>
 
-#include "model/check/ledger.h"
 #include "model/check/records/sent_batches.h"
+#include "model/check/replication/ledger.h"
 
 namespace odradek::kafka::check {
 

@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-#include "model/check/ledger.h"
+#include "model/check/replication/ledger.h"
 
 namespace odradek::kafka::check {
 

@@ -8,7 +8,7 @@
 #include "model/cluster/faults/host_faults.h"
 #include "model/cluster/faults/link_faults.h"
 #include "model/cluster/roster.h"
-#include "sim/timeline.h"
+#include "sim/engine/timeline.h"
 
 namespace odradek::kafka {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "model/cluster/engine.h"
+#include "model/protocol/types.h"
 #include "model/scenario/action.h"
-#include "model/types.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/cluster/engine.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

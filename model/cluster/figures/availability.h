@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "model/client/admin.h"
+#include "model/client/admin/admin.h"
 #include "model/cluster/result.h"
 #include "model/observations/observation.h"
 #include "sim/time.h"

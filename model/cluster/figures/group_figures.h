@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/check/clients/readers.h"
 #include "model/check/offset_ranges.h"
-#include "model/check/readers.h"
 #include "model/cluster/result.h"
 #include "model/observations/any.h"
 #include "sim/time.h"

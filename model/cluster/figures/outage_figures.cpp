@@ -11,9 +11,9 @@
 #include "model/cluster/figures/outages/write_path.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/script.h"
-#include "model/list_of_brokers.h"
 #include "model/observations/controller.h"
 #include "model/observations/replicas.h"
+#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -23,7 +23,7 @@
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
 #include "model/observations/observation.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

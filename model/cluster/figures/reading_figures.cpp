@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/datetime.h"
+#include "model/text/datetime.h"
 
 namespace odradek::kafka {
 

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "model/check/by_partition.h"
+#include "model/check/clients/readers.h"
 #include "model/check/offset_ranges.h"
-#include "model/check/readers.h"
 #include "model/cluster/result.h"
 #include "model/observations/observation.h"
-#include "model/types.h"
+#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

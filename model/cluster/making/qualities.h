@@ -6,8 +6,8 @@
 #include <map>
 
 #include "model/scenario/scenario.h"
-#include "sim/disk.h"
-#include "sim/network.h"
+#include "sim/disk/disk.h"
+#include "sim/network/network.h"
 
 namespace odradek::kafka {
 

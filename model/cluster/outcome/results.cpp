@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "model/client/perf_report.h"
+#include "model/client/producer/perf_report.h"
 #include "model/cluster/process.h"
 #include "model/log/offset_map.h"
-#include "model/name_pattern.h"
+#include "model/text/name_pattern.h"
 
 namespace odradek::kafka {
 

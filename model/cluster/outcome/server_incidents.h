@@ -9,7 +9,7 @@
 
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
-#include "sim/disk.h"
+#include "sim/disk/disk.h"
 
 namespace odradek::kafka {
 

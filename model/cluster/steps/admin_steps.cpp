@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "model/client_quota_entity.h"
 #include "model/cluster/process.h"
 #include "model/config/reconfiguration.h"
 #include "model/messages/add_raft_voter.h"
@@ -18,6 +17,7 @@
 #include "model/messages/remove_raft_voter.h"
 #include "model/messages/unregister_broker.h"
 #include "model/messages/update_features.h"
+#include "model/protocol/client_quota_entity.h"
 
 namespace odradek::kafka {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "model/client/admin.h"
-#include "model/client/group_reset.h"
+#include "model/client/admin/admin.h"
+#include "model/client/admin/group_reset.h"
 #include "model/cluster/situation.h"
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 
 namespace odradek::kafka {
 

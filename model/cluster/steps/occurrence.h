@@ -22,7 +22,7 @@ struct WorldEvent {
 
 class Occurrence {
 public:
-    // Its names are those of model/vocabulary.h.
+    // Its names are those of model/catalog/vocabulary.h.
     explicit Occurrence(EventCondition const& condition);
 
     bool is(Observation const& fact, Names const& names) const;

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/group_reset.h"
+#include "model/client/admin/group_reset.h"
 #include "model/cluster/names.h"
 #include "model/cluster/steps/orders.h"
 

@@ -10,7 +10,7 @@
 
 #include "model/cluster/engine.h"
 #include "model/scenario/scenario.h"
-#include "sim/timeline.h"
+#include "sim/engine/timeline.h"
 
 namespace odradek::kafka {
 

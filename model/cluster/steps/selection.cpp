@@ -4,7 +4,7 @@
 
 #include "model/cluster/process.h"
 #include "model/coordinator/internal_topic.h"
-#include "model/transaction_state.h"
+#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

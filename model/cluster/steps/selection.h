@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/cluster/situation.h"
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 
 namespace odradek::kafka {
 

@@ -1,4 +1,4 @@
-#include "model/check/client_history.h"
+#include "model/check/clients/client_history.h"
 #include "model/observations/clients.h"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-#include "model/check/ledger.h"
+#include "model/check/replication/ledger.h"
 #include "model/observations/replicas.h"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-#include "model/check/readers.h"
+#include "model/check/clients/readers.h"
 
 #include <string>
 #include <vector>

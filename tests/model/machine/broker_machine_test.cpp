@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/ref.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::tests::broker_machine_test {
 

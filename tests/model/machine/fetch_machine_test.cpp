@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "model/machine/broker_machine.h"
-#include "sim/ref.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::tests::fetch_machine_test {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/machine/broker_machine.h"
-#include "sim/ref.h"
+#include "sim/containers/ref.h"
 
 namespace odradek::tests::heap_test {
 

@@ -5,7 +5,7 @@
 #include "model/record_bytes/compression.h"
 #include "model/record_bytes/compression_model.h"
 #include "model/record_bytes/record_writer.h"
-#include "sim/words.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::compression_test {
 

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/packed_items.h"
+#include "sim/containers/packed_items.h"
 #include "tests/model/record_bytes/made_batches.h"
 
 namespace odradek::tests::packing_test {

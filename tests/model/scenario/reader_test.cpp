@@ -5,7 +5,7 @@
 
 #include "model/scenario/reader.h"
 #include "model/scenario/selector.h"
-#include "sim/distribution.h"
+#include "sim/random/distribution.h"
 
 namespace odradek::kafka {
 

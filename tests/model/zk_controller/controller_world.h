@@ -15,7 +15,7 @@
 #include "model/messages/any.h"
 #include "model/zk_controller/kafka_controller.h"
 #include "model/zookeeper/server.h"
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 
 namespace odradek::kafka::test {
 

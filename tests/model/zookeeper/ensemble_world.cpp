@@ -4,7 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/engine_impl.h"
+#include "sim/engine/engine_impl.h"
 
 template class odradek::sim::Engine<odradek::zookeeper::test::EnsembleModel>;
 

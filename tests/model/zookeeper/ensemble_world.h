@@ -10,12 +10,12 @@
 #include <variant>
 #include <vector>
 
-#include "model/check/ensemble.h"
+#include "model/check/metadata/ensemble.h"
 #include "model/check/verdicts.h"
-#include "model/owners.h"
+#include "model/process/owners.h"
 #include "model/zookeeper/client.h"
 #include "model/zookeeper/server.h"
-#include "sim/engine.h"
+#include "sim/engine/engine.h"
 
 namespace odradek::zookeeper::test {
 

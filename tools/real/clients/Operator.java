@@ -76,7 +76,7 @@ final class Operator {
             .execute(() -> Output.say(perform(step, order)));
     }
 
-    // Retries on the same errors as the simulated operator (model/client/admin.cpp). Kafka's Admin
+    // Retries on the same errors as the simulated operator (model/client/admin/admin.cpp). Kafka's Admin
     // does so for most requests, but not for all: electLeaders gives up on NOT_CONTROLLER.
     private Fact perform(Step step, JsonNode order) {
         long deadline = System.nanoTime() + API_TIMEOUT_MS * 1_000_000L;

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "model/types.h"
+#include "model/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/chance.h"
+#include "sim/random/chance.h"
 #include "tests/model/check/history/told.h"
 
 namespace odradek::kafka::history::test {

@@ -1,0 +1,173 @@
+#include "model/check/clients/key_order.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include <fmt/format.h>
+
+#include "model/check/transactions/fates.h"
+#include "model/observations/controller.h"
+#include "model/observations/groups.h"
+
+namespace odradek::kafka::check {
+
+bool KeyOrderLaws::FirstKeys::stays(std::uint32_t client, std::uint64_t key, std::int32_t partition)
+{
+    constexpr std::size_t watched = 1024;
+    std::uint16_t& last = last_[(key + std::uint64_t{101} * client) % last_.size()];
+    for (std::size_t at = last; at != 0; at = sent_[at - 1].before)
+        if (SentTo const& known = sent_[at - 1]; known.key == key && known.client == client)
+            return known.partition == partition;
+    if (sent_.size() < watched) {
+        sent_.push_back({key, client, partition, last});
+        last = static_cast<std::uint16_t>(sent_.size());
+    }
+    return true;
+}
+
+void KeyOrderLaws::see(Fact const& fact)
+{
+    if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
+        Given& known = polls_.of_client(given->client)[given->partition];
+        std::int64_t from = given->from.value;
+        auto const add = [&](std::int64_t to) {
+            if (from < to)
+                known.polls.push_back({from, to, {fact.time, fact.event}});
+        };
+        known.all.for_each(from, given->to.value, [&](std::int64_t begin, std::int64_t end) {
+            add(begin);
+            from = end;
+        });
+        add(given->to.value);
+        known.all.add(given->from.value, given->to.value);
+    } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
+        std::optional<std::uint64_t> const key = sent->batch->key(0);
+        if (key &&
+            !sent_to_[sent->partition.topic].stays(sent->client, *key, sent->partition.partition))
+            spread_.insert(sent->partition.topic);
+    } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
+        polls_.join(assigned->client, assigned->group);
+    } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
+        std::int32_t& known = partitions_[change->partition.topic];
+        if (change->partition.partition < known)
+            return;
+        known = change->partition.partition + 1;
+        if (sent_to_.contains(change->partition.topic))
+            spread_.insert(change->partition.topic);
+    }
+}
+
+std::optional<Moment> KeyOrderLaws::first_given(Polls const& polls, Record const& record)
+{
+    Given const* const known = polls.find(record.partition);
+    if (known == nullptr)
+        return std::nullopt;
+    std::vector<Poll> const& all = known->polls;
+    auto const behind =
+        std::upper_bound(all.begin(), all.end(), record.offset.value,
+                         [](std::int64_t offset, Poll const& poll) { return offset < poll.from; });
+    if (behind == all.begin() || record.offset.value >= std::prev(behind)->to)
+        return std::nullopt;
+    return std::prev(behind)->at;
+}
+
+// Of what everybody can read in the end.
+KeyOrderLaws::ByKey KeyOrderLaws::keys_of(TopicId topic, ClusterEnd const& end) const
+{
+    ByKey keys;
+    for (PartitionEnd const& partition : end.partitions) {
+        ReplicaEnd const* const leader = partition.partition.topic != topic
+                                             ? nullptr
+                                             : end.replica(partition.partition, partition.leader);
+        if (leader == nullptr)
+            continue;
+        for (auto const& [batch, fate] : fates_of(*leader))
+            for (std::int32_t place = 0; place < batch->record_count; ++place)
+                if (auto const key = batch->synthetic() ? batch->key(place) : std::nullopt;
+                    key && fate == Fate::committed)
+                    keys[{batch->client, *key}].push_back(
+                        {batch->record(place).number, partition.partition, batch->offset(place)});
+    }
+    for (auto& [key, records] : keys)
+        std::stable_sort(records.begin(), records.end(),
+                         [](Record const& a, Record const& b) { return a.number < b.number; });
+    return keys;
+}
+
+void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey const& keys,
+                         Names const& names, Verdicts& verdicts) const
+{
+    std::string const who =
+        reader.group.empty() ? names.client(reader.client) : "group " + reader.group;
+    for (auto const& [key, records] : keys) {
+        // The one that was given out last, of those that were sent before.
+        Record const* latest = nullptr;
+        Moment latest_at;
+        for (Record const& record : records) {
+            std::optional<Moment> const at = first_given(polls, record);
+            if (!at)
+                continue;
+            verdicts.exercised(law("key-order"));
+            bool const same = latest != nullptr && latest->partition == record.partition;
+            bool const later =
+                latest == nullptr || (same ? record.offset > latest->offset
+                                           : std::pair(at->time, at->event) >=
+                                                 std::pair(latest_at.time, latest_at.event));
+            if (later) {
+                latest = &record;
+                latest_at = *at;
+                continue;
+            }
+            auto const name = [&, client = key.first](Record const& one) {
+                return fmt::format("{} (offset {} of {})", names.record({client, one.number}),
+                                   one.offset.value, names.partition(one.partition));
+            };
+            verdicts.violated(
+                law("key-order"),
+                violation_of(record.partition, *at, 1,
+                             fmt::format("{} is given {} before {}, which was sent earlier "
+                                         "with the same key",
+                                         who, name(record), name(*latest)),
+                             {{*at, fmt::format("{} is given {}", who, name(record))},
+                              {latest_at, fmt::format("{} is given {}", who, name(*latest))}}),
+                {{key.first, record.number}, {key.first, latest->number}});
+        }
+    }
+}
+
+// Where a key stays in its partition, and its producer's batches lie there in order, nobody can be
+// given its records in another one.
+void KeyOrderLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
+{
+    polls_.for_each([](ReaderName const&, Polls& polls) {
+        polls.for_each([](TopicPartition, Given& given) {
+            auto const ascends = [](Poll const& a, Poll const& b) { return a.from < b.from; };
+            if (!std::is_sorted(given.polls.begin(), given.polls.end(), ascends))
+                std::sort(given.polls.begin(), given.polls.end(), ascends);
+        });
+    });
+    std::set<TopicId> doubtful = spread_;
+    for (PartitionEnd const& partition : end.partitions) {
+        ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
+        if (leader == nullptr || !sent_to_.contains(partition.partition.topic))
+            continue;
+        std::map<std::uint32_t, std::uint64_t> last;
+        for (BatchRef const& batch : leader->batches.one_by_one()) {
+            if (!batch->synthetic())
+                continue;
+            verdicts.exercised(law("key-order"));
+            std::uint64_t& before = last.try_emplace(batch->client, 0).first->second;
+            if (batch->first_number < before)
+                doubtful.insert(partition.partition.topic);
+            before = batch->first_number;
+        }
+    }
+    for (TopicId const topic : doubtful) {
+        ByKey const keys = keys_of(topic, end);
+        polls_.for_each([&](ReaderName const& reader, Polls const& polls) {
+            judge(reader, polls, keys, names, verdicts);
+        });
+    }
+}
+
+}  // namespace odradek::kafka::check

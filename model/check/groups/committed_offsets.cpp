@@ -1,0 +1,45 @@
+#include "model/check/groups/committed_offsets.h"
+
+#include "model/check/transactions/fates.h"
+#include "model/coordinator/coordinator_record.h"
+#include "model/group/group_records.h"
+#include "model/protocol/transaction_state.h"
+
+namespace odradek::kafka::check {
+
+CommittedOffsets::CommittedOffsets(ClusterEnd const& end, Names const& names)
+{
+    for (PartitionEnd const& partition : end.partitions) {
+        if (names.topic(partition.partition.topic) != consumer_offsets_topic_name)
+            continue;
+        ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
+        if (leader == nullptr || !leader->running) {
+            complete_ = false;
+            continue;
+        }
+        for (auto const& [batch, fate] : fates_of(*leader)) {
+            if (fate != Fate::committed)
+                continue;
+            for_each_coordinator_record(*batch, [&](CoordinatorRecord const& record) {
+                auto const key = offset_key_of(record);
+                if (!key)
+                    return;
+                Key const place{key->group, {names.topic_id(key->topic), key->partition}};
+                if (OffsetCommitValue const* const value = offset_of(record)) {
+                    offsets_[place] = value->is.offset;
+                } else {
+                    offsets_.erase(place);
+                    complete_ = false;
+                }
+            });
+        }
+    }
+}
+
+std::optional<Offset> CommittedOffsets::of(std::string const& group, TopicPartition partition) const
+{
+    auto const known = offsets_.find({group, partition});
+    return known != offsets_.end() ? std::optional(known->second) : std::nullopt;
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,231 @@
+// What a group has committed, and what became of the records before that.
+#include "model/check/groups/groups.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/words/reset_reason.h"
+
+namespace odradek::kafka::check {
+
+std::string GroupLaws::committer_text(std::string const& group, Commit const& commit,
+                                      Names const& names) const
+{
+    if (commit.member.empty())
+        return commit.transactional ? "a transaction" : "somebody who is not in the group";
+    auto const client = members_.find(commit.member);
+    return fmt::format("{} of {}",
+                       client == members_.end() ? commit.member : names.client(client->second),
+                       generation_text(group, commit.generation));
+}
+
+void GroupLaws::acknowledged(Fact const& fact, OffsetsAcknowledged const& now)
+{
+    for (CommitOffset const& one : now.offsets) {
+        Progress& progress = progress_[now.group][one.partition];
+        if (one.offset.value <= progress.acknowledged)
+            continue;
+        progress.acknowledged = one.offset.value;
+        progress.acknowledged_at = {fact.time, fact.event};
+    }
+}
+
+// What was acknowledged to the group, and what one of it is told now.
+std::vector<Proof> GroupLaws::against_what_it_knew(Fact const& fact, Progress const& progress,
+                                                   std::string const& where, std::string told)
+{
+    return {{progress.acknowledged_at,
+             fmt::format("the group is told that offset {} of {} is committed",
+                         progress.acknowledged, where)},
+            {{fact.time, fact.event}, std::move(told)}};
+}
+
+void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Names const& names,
+                        Verdicts& verdicts)
+{
+    Progress const& progress = progress_[now.group][now.partition];
+    verdicts.exercised(law("committed-offset-monotonic"));
+    // Who has stood still hears late what was right when it asked: others have gone on since.
+    auto const mine = progress.owners.find(now.client);
+    bool const outdated =
+        mine == progress.owners.end() || is_gone(now.group, mine->second) ||
+        std::any_of(progress.owners.begin(), progress.owners.end(), [&](auto const& owner) {
+            return owner.second.generation > mine->second.generation;
+        });
+    if (now.offset.value < progress.acknowledged && !offsets_given_up_ && !outdated) {
+        std::string const who = names.client(now.client);
+        std::string const where = names.partition(now.partition);
+        verdicts.violated(
+            law("committed-offset-monotonic"),
+            violation_at(fact, now.partition,
+                         fmt::format("group {}: {} goes on at offset {} of {}, although the commit "
+                                     "of {} was acknowledged",
+                                     now.group, who, now.offset.value, where,
+                                     progress.acknowledged),
+                         against_what_it_knew(
+                             fact, progress, where,
+                             fmt::format("{} is told that offset {} is", who, now.offset.value))));
+    }
+    begins_at(now.group, now.partition, now.offset.value, false);
+}
+
+void GroupLaws::begins_at(std::string const& group, TopicPartition partition, std::int64_t at,
+                          bool reset)
+{
+    Progress& progress = progress_[group][partition];
+    if (progress.start < 0 || at < progress.start)
+        progress.start = at;
+    if (!reset)
+        return;
+    // auto.offset.reset: what is before was never asked for, and commits may go back to there.
+    progress.processed.add(progress.start, at);
+    progress.committed = -1;
+    progress.acknowledged = -1;
+}
+
+// A member has found nothing committed, although its group was never without members since.
+void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names const& names,
+                          Verdicts& verdicts)
+{
+    std::string const& group = groups_[reset.client];
+    Progress const& progress = progress_[group][reset.partition];
+    if (reset.reason != words::ResetReason::nothing_committed)
+        return;
+    verdicts.exercised(law("committed-offset-monotonic"));
+    if (progress.acknowledged < 0 || offsets_given_up_)
+        return;
+    std::string const who = names.client(reset.client);
+    std::string const where = names.partition(reset.partition);
+    verdicts.violated(
+        law("committed-offset-monotonic"),
+        violation_at(
+            fact, reset.partition,
+            fmt::format("group {}: {} finds nothing committed of {} and begins at offset {}, "
+                        "although the commit of {} was acknowledged and the group has had members "
+                        "since",
+                        group, who, where, reset.to.value, progress.acknowledged),
+            against_what_it_knew(
+                fact, progress, where,
+                fmt::format("{} is told that nothing is committed of {}", who, where))));
+}
+
+// KIP-211, KAFKA-13636: whoever is in the group may need it; from when nobody is, it is kept for
+// the retention.
+void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const& names,
+                        Verdicts& verdicts)
+{
+    verdicts.exercised(law("offset-retention-kept"));
+    Progress const& progress = progress_[now.group][now.partition];
+    State const state = states_[now.group];
+    bool const empty = state.is == GroupState::empty;
+    Moment const since = empty ? state.since : progress.last_commit.at;
+    bool const rebalancing = !empty && state.is != GroupState::stable;
+    // Clocks of brokers differ.
+    constexpr sim::Duration slack{1'000'000'000};
+    bool const early = fact.time - since.time + slack < now.retention;
+    if (!rebalancing && !early && (empty || progress.owners.empty()))
+        return;
+    constexpr std::int64_t minute = 60'000'000'000;
+    std::string const where = names.partition(now.partition);
+    std::string why = early ? fmt::format("after {}", to_ms(fact.time - since.time))
+                            : std::string("while a member reads it");
+    if (rebalancing)
+        why = "while its members come together";
+    std::vector<Proof> proofs{
+        {progress.last_commit.at,
+         fmt::format("offset {} of {} is committed, by {}", progress.last_commit.offset, where,
+                     committer_text(now.group, progress.last_commit, names))},
+        {{fact.time, fact.event}, fmt::format("broker-{} forgets it", now.broker.value)}};
+    if (empty)
+        proofs.push_back({since, "the last member leaves the group"});
+    verdicts.violated(
+        law("offset-retention-kept"),
+        violation_at(fact, now.partition,
+                     fmt::format("group {}: its coordinator broker-{} forgets what is "
+                                 "committed of {} {}, with offsets.retention.minutes={}",
+                                 now.group, now.broker.value, where, why,
+                                 now.retention.ns / minute),
+                     std::move(proofs)));
+}
+
+void GroupLaws::processed(Fact const& fact, RecordsProcessed const& done, Names const& names,
+                          Verdicts& verdicts)
+{
+    Progress& progress = progress_[done.group][done.partition];
+    std::int64_t const again = progress.processed.add(done.from.value, done.to.value);
+    if (!at_most_once_[done.group])
+        return;
+    verdicts.exercised(law("double-processing"));
+    if (again == 0)
+        return;
+    verdicts.violated(
+        law("double-processing"),
+        violation_of(
+            done.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(again),
+            fmt::format("group {}, at most once: {} has worked on {} of {}, though somebody of the "
+                        "group had worked on {} of these before",
+                        done.group, names.client(done.client),
+                        offsets_text(done.from.value, done.to.value),
+                        names.partition(done.partition), again)));
+}
+
+void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names const& names,
+                          Verdicts& verdicts)
+{
+    Progress& progress = progress_[now.group][now.partition];
+    if (now.record_end != no_offset) {
+        // A new coordinator counts what the last one has counted already. What took its place in
+        // the log would be of a later epoch.
+        std::pair const record{now.record_epoch, now.record_end};
+        if (record <= progress.record)
+            return;
+        progress.record = record;
+    }
+    std::int64_t const offset = now.offset.value;
+    std::string const where = names.partition(now.partition);
+    Commit const before = std::exchange(
+        progress.last_commit,
+        {now.member, now.transactional, now.generation, offset, {fact.time, fact.event}});
+    auto const commits = [&](Commit const& commit) {
+        return Proof{commit.at, fmt::format("offset {} of {} is committed, by {}", commit.offset,
+                                            where, committer_text(now.group, commit, names))};
+    };
+    if (now.member.empty() && now.generation < 0 && !now.transactional) {
+        // By hand, while nobody is in the group: it begins anew from there.
+        progress.committed = progress.acknowledged = progress.start = offset;
+        progress.processed = {};
+        return;
+    }
+    verdicts.exercised(law("committed-offset-monotonic"));
+    if (offset < progress.committed && !offsets_given_up_)
+        verdicts.violated(
+            law("committed-offset-monotonic"),
+            violation_at(
+                fact, now.partition,
+                fmt::format("group {}: the committed offset of {} goes back from {} to {}, "
+                            "by {}",
+                            now.group, where, progress.committed, offset,
+                            committer_text(now.group, progress.last_commit, names)),
+                {commits(before), commits(progress.last_commit)}));
+    progress.committed = offset;
+    auto const pattern = at_most_once_.find(now.group);
+    if (pattern == at_most_once_.end() || pattern->second || progress.start < 0)
+        return;
+    verdicts.exercised(law("lost-processing"));
+    std::int64_t const done = progress.processed.end_from(progress.start);
+    if (offset > done) {
+        verdicts.violated(
+            law("lost-processing"),
+            violation_of(
+                now.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(offset - done),
+                fmt::format(
+                    "group {}: {} is committed up to offset {}, but nobody has worked on {}",
+                    now.group, where, offset, offsets_text(done, offset)),
+                {commits(progress.last_commit)}));
+    }
+    // Said once: what follows is judged by itself.
+    progress.processed.add(progress.start, offset);
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,134 @@
+#include "model/check/metadata/ensemble.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::check {
+
+using zookeeper::Transaction;
+using zookeeper::Verb;
+using zookeeper::ZnodeChange;
+
+namespace {
+
+Violation ensemble_violation(Fact const& fact, std::string what)
+{
+    return check::violation_at(fact, {metadata_topic, 0}, std::move(what));
+}
+
+std::string server_of(Fact const& fact)
+{
+    return fact.process != nullptr ? *fact.process : std::string("a server");
+}
+
+}  // namespace
+
+void EnsembleLaws::see(Fact const& fact, Verdicts& verdicts)
+{
+    if (auto const* const committed = get_if<ZnodesCommitted>(&fact.is))
+        on_committed(fact, *committed, verdicts);
+    else if (auto const* const read = get_if<ZnodesRead>(&fact.is))
+        on_read(fact, *read, verdicts);
+    else if (auto const* const leader = get_if<EnsembleLeaderEstablished>(&fact.is))
+        on_leader(fact, *leader, verdicts);
+}
+
+std::size_t EnsembleLaws::place_behind(std::int64_t zxid) const
+{
+    auto const at =
+        std::upper_bound(committed_.begin(), committed_.end(), zxid,
+                         [](std::int64_t one, Step const& step) { return one < (*step)->zxid; });
+    return static_cast<std::size_t>(at - committed_.begin());
+}
+
+void EnsembleLaws::on_committed(Fact const& fact, ZnodesCommitted const& committed,
+                                Verdicts& verdicts)
+{
+    verdicts.exercised(law("znodes-one-order"));
+    Step const step(static_cast<Transaction const*>(committed.transaction.get()));
+    std::size_t const behind = place_behind(committed.zxid);
+    if (behind == committed_.size() &&
+        (committed_.empty() || (*committed_.back())->zxid < committed.zxid))
+        return take(fact, step, verdicts);
+    if (behind == 0 || committed_[behind - 1] != step)
+        verdicts.violated(
+            law("znodes-one-order"),
+            ensemble_violation(fact,
+                               fmt::format("{} takes step {:#x} of the ensemble's history, and "
+                                           "others have taken another one there",
+                                           server_of(fact), committed.zxid)));
+}
+
+void EnsembleLaws::on_leader(Fact const& fact, EnsembleLeaderEstablished const& leader,
+                             Verdicts& verdicts)
+{
+    verdicts.exercised(law("znodes-committed-kept"));
+    std::vector<Step> history;
+    for (sim::Ref<sim::Blob> const& step : leader.history)
+        history.emplace_back(static_cast<Transaction const*>(step.get()));
+    auto at = history.begin();
+    std::uint64_t missing = 0;
+    std::int64_t first = 0;
+    for (std::size_t i = place_behind(leader.after); i < committed_.size(); ++i) {
+        at = std::find(at, history.end(), committed_[i]);
+        if (at != history.end())
+            continue;
+        if (missing++ == 0)
+            first = (*committed_[i])->zxid;
+        at = history.begin();
+    }
+    if (missing != 0)
+        verdicts.violated(
+            law("znodes-committed-kept"),
+            ensemble_violation(
+                fact,
+                fmt::format("{} leads epoch {} of the ensemble without {} that a "
+                            "majority had acknowledged, from {:#x} on",
+                            server_of(fact), leader.epoch,
+                            missing == 1 ? std::string("a step") : fmt::format("{} steps", missing),
+                            first)));
+    // What nobody had called committed is from now on.
+    for (Step const& step : history)
+        if (committed_.empty() || (*committed_.back())->zxid < (*step)->zxid)
+            take(fact, step, verdicts);
+}
+
+void EnsembleLaws::take(Fact const& fact, Step const& step, Verdicts& verdicts)
+{
+    committed_.push_back(step);
+    Transaction::Is const& is = **step;
+    for (ZnodeChange const& change : is.changes)
+        if (change.verb == Verb::create && change.ephemeral)
+            ephemerals_[is.session].insert(change.path);
+        else if (change.verb == Verb::remove)
+            for (auto& [session, paths] : ephemerals_)
+                paths.erase(change.path);
+    if (is.kind != Transaction::Kind::close_session)
+        return;
+    verdicts.exercised(law("session-takes-ephemerals"));
+    std::set<std::string> const left = ephemerals_[is.session];
+    ephemerals_.erase(is.session);
+    if (!left.empty())
+        verdicts.violated(
+            law("session-takes-ephemerals"),
+            ensemble_violation(fact, fmt::format("session {:#x} is over, and its ephemeral "
+                                                 "znode {} is still there",
+                                                 is.session, *left.begin())));
+}
+
+void EnsembleLaws::on_read(Fact const& fact, ZnodesRead const& read, Verdicts& verdicts)
+{
+    verdicts.exercised(law("znodes-never-older"));
+    std::int64_t& seen = seen_[read.session];
+    if (read.zxid < seen)
+        verdicts.violated(
+            law("znodes-never-older"),
+            ensemble_violation(fact,
+                               fmt::format("{} is answered with znodes as they were after step "
+                                           "{:#x}, and had seen step {:#x} before",
+                                           server_of(fact), read.zxid, seen)));
+    seen = std::max(seen, read.zxid);
+}
+
+}  // namespace odradek::kafka::check

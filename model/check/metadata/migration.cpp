@@ -1,0 +1,151 @@
+#include "model/check/metadata/migration.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/check/metadata/state_path.h"
+#include "model/messages/zab.h"
+#include "model/zookeeper/data_tree.h"
+
+namespace odradek::kafka::check {
+
+namespace {
+
+// A change is written and told within moments where nothing is broken.
+constexpr sim::Duration written_within{10'000'000'000};
+
+std::string described(BrokerId leader, Epoch epoch, std::vector<BrokerId> const& isr)
+{
+    std::string members;
+    for (BrokerId const member : isr)
+        members += (members.empty() ? "" : ", ") + std::to_string(member.value);
+    return fmt::format("leader {}, leader epoch {}, ISR [{}]", leader.value, epoch.value, members);
+}
+
+}  // namespace
+
+bool MigrationLaws::Committed::is(TopicPartitionStateZNode const& state) const
+{
+    return state.leader == leader && state.leader_epoch == leader_epoch && state.isr == isr;
+}
+
+void MigrationLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
+{
+    if (auto const* const change = get_if<PartitionChanged>(&fact.is))
+        return on_committed(fact, *change);
+    auto const* const written = get_if<ZnodesCommitted>(&fact.is);
+    if (written == nullptr || written->zxid <= seen_)
+        return;
+    seen_ = written->zxid;
+    auto const& transaction = static_cast<zookeeper::Transaction const&>(*written->transaction);
+    for (zookeeper::ZnodeChange const& change : transaction->changes) {
+        if (change.verb != zookeeper::Verb::create && change.verb != zookeeper::Verb::set_data)
+            continue;
+        if (change.path == ControllerZNode::path()) {
+            bool const is_kraft =
+                read<ControllerZNode>(change.data).kraft_controller_epoch != no_epoch;
+            if (is_kraft != is_taken_over_)
+                taken_over_ = {fact.time, fact.event};
+            is_taken_over_ = is_kraft;
+        } else if (StatePath const state(change.path); state.partition >= 0) {
+            auto const topic = topics_.find(state.topic);
+            if (topic != topics_.end())
+                on_state(fact, {topic->second, state.partition},
+                         read<TopicPartitionStateZNode>(change.data), names, verdicts);
+        } else if (change.path.starts_with(TopicZNode::parent() + "/") && change.data &&
+                   change.path.find('/', TopicZNode::parent().size() + 1) == std::string::npos) {
+            topics_[change.path.substr(TopicZNode::parent().size() + 1)] =
+                read<TopicZNode>(change.data).topic;
+        }
+    }
+}
+
+void MigrationLaws::on_committed(Fact const& fact, PartitionChanged const& change)
+{
+    if (!is_taken_over_)
+        return;
+    changed_ = {fact.time, fact.event};
+    committed_[change.partition].push_back(
+        {changed_, change.leader, change.leader_epoch, change.isr});
+}
+
+void MigrationLaws::on_state(Fact const& fact, TopicPartition partition,
+                             TopicPartitionStateZNode const& state, Names const& names,
+                             Verdicts& verdicts)
+{
+    std::deque<Committed>& committed = committed_[partition];
+    if (!is_taken_over_) {  // From there the log goes on.
+        committed = {{{fact.time, fact.event}, state.leader, state.leader_epoch, state.isr}};
+        return;
+    }
+    verdicts.exercised(law("log-before-zookeeper"));
+    auto const found = std::find_if(committed.begin(), committed.end(),
+                                    [&](Committed const& one) { return one.is(state); });
+    if (found != committed.end()) {
+        committed.erase(committed.begin(), found);
+        return;
+    }
+    std::vector<Proof> proofs;
+    if (!committed.empty())
+        proofs.push_back({committed.back().at,
+                          "the metadata log says " + described(committed.back().leader,
+                                                               committed.back().leader_epoch,
+                                                               committed.back().isr)});
+    verdicts.violated(
+        law("log-before-zookeeper"),
+        violation_at(fact, partition,
+                     fmt::format("{} is written to ZooKeeper with {}, which the metadata log does "
+                                 "not say, or not any more",
+                                 names.partition(partition),
+                                 described(state.leader, state.leader_epoch, state.isr)),
+                     std::move(proofs)));
+}
+
+void MigrationLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
+{
+    if (!is_taken_over_ || end.znodes == nullptr || end.settled_for < written_within ||
+        end.time - changed_.time < written_within)
+        return;
+    MetadataImage image;
+    for (NodeEnd const& node : end.nodes)
+        if (node.running && node.reads_log && node.image.end_offset() >= image.end_offset())
+            image = node.image;
+    if (image.zk_migration() != ZkMigrationState::migration)
+        return;
+    verdicts.exercised(law("zookeeper-agrees-with-log"));
+    auto const violated = [&](TopicPartition partition, std::string what) {
+        verdicts.violated(law("zookeeper-agrees-with-log"),
+                          violation_of(partition, {end.time, 0}, 1, std::move(what)));
+    };
+    for (TopicView const& topic : image.topics()) {
+        for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
+            PartitionRegistration const& is = topic.partition(i);
+            zookeeper::Znode const* const node =
+                end.znodes->find(TopicPartitionStateZNode::path(topic.name(), i));
+            TopicPartition const partition{topic.id(), i};
+            std::string const says = described(is.leader, is.leader_epoch, is.isr);
+            if (node == nullptr) {
+                violated(partition, fmt::format("ZooKeeper has nothing of {}, and the metadata log "
+                                                "says {}",
+                                                names.partition(partition), says));
+                continue;
+            }
+            auto const& state = read<TopicPartitionStateZNode>(node->data);
+            if (std::string const has = described(state.leader, state.leader_epoch, state.isr);
+                has != says)
+                violated(partition,
+                         fmt::format("of {} ZooKeeper has {}, and the metadata log says {}",
+                                     names.partition(partition), has, says));
+        }
+    }
+    if (zookeeper::Znode const* const topics = end.znodes->find(TopicZNode::parent()))
+        for (auto const& [name, node] : topics->children)
+            if (!image.topic(name))
+                violated({names.topic_id(name), 0},
+                         fmt::format("ZooKeeper has the topic {}, which the metadata log has not",
+                                     name));
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,144 @@
+#include "model/check/metadata/zookeeper.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/check/metadata/state_path.h"
+#include "model/messages/zab.h"
+
+namespace odradek::kafka::check {
+
+namespace {
+
+// By then a controller has been elected, and has told everybody.
+constexpr sim::Duration told_within{25'000'000'000};
+
+}  // namespace
+
+void ZooKeeperLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
+{
+    auto const* const committed = get_if<ZnodesCommitted>(&fact.is);
+    if (committed == nullptr || committed->zxid <= seen_)
+        return;
+    seen_ = committed->zxid;
+    auto const& transaction = static_cast<zookeeper::Transaction const&>(*committed->transaction);
+    BrokerId elected = no_broker;
+    Epoch kraft_epoch = no_epoch;
+    bool is_new_epoch = false;
+    for (zookeeper::ZnodeChange const& change : transaction->changes) {
+        bool const is_state = StatePath(change.path).partition >= 0;
+        if (change.verb == zookeeper::Verb::remove) {
+            leader_epochs_.erase(change.path);
+        } else if (change.verb != zookeeper::Verb::create &&
+                   change.verb != zookeeper::Verb::set_data) {
+            continue;
+        } else if (change.path.starts_with(DeleteTopicZNode::parent() + "/")) {
+            deleted_.insert(
+                names.topic_id(change.path.substr(DeleteTopicZNode::parent().size() + 1)));
+        } else if (change.path == ControllerZNode::path()) {
+            auto const controller = read<ControllerZNode>(change.data);
+            elected = controller.broker;
+            kraft_epoch = controller.kraft_controller_epoch;
+        } else if (change.path == ControllerEpochZNode::path()) {
+            epoch_ = read<ControllerEpochZNode>(change.data).epoch;
+            is_new_epoch = true;
+        } else if (is_state) {
+            on_state(fact, change.path, read<TopicPartitionStateZNode>(change.data), names,
+                     verdicts);
+        }
+    }
+    if (elected != no_broker || is_new_epoch)
+        // A KRaft controller writes its own, unless that is mended (KAFKA-20488).
+        states_epoch_ = kraft_epoch == no_epoch ? epoch_ : std::min(epoch_, kraft_epoch);
+    if (elected != no_broker && is_new_epoch)
+        on_elected(fact, elected, verdicts);
+}
+
+void ZooKeeperLaws::on_elected(Fact const& fact, BrokerId broker, Verdicts& verdicts)
+{
+    verdicts.exercised(law("controller-epoch-once"));
+    auto const [known, is_new] = controllers_.emplace(epoch_, broker);
+    if (!is_new && known->second != broker)
+        verdicts.violated(
+            law("controller-epoch-once"),
+            violation_at(fact, {metadata_topic, 0},
+                         fmt::format("broker-{} was elected controller in epoch {}, "
+                                     "which was that of broker-{}",
+                                     broker.value, epoch_.value, known->second.value)));
+    elected_ = {fact.time, fact.event};
+}
+
+void ZooKeeperLaws::on_state(Fact const& fact, std::string const& path,
+                             TopicPartitionStateZNode const& state, Names const& names,
+                             Verdicts& verdicts)
+{
+    StatePath const place(path);
+    TopicPartition const partition{names.topic_id(std::string{place.topic}), place.partition};
+    std::string const name = names.partition(partition);
+    verdicts.exercised(law("deposed-controller-fenced"));
+    if (state.controller_epoch < states_epoch_)
+        verdicts.violated(
+            law("deposed-controller-fenced"),
+            violation_at(fact, partition,
+                         fmt::format("the controller of epoch {} changes {}, and that of epoch {} "
+                                     "has been elected",
+                                     state.controller_epoch.value, name, states_epoch_.value),
+                         {{elected_, fmt::format("the controller of epoch {} is elected",
+                                                 states_epoch_.value)}}));
+    verdicts.exercised(law("partition-state-forward"));
+    auto const [known, is_new] = leader_epochs_.emplace(path, state.leader_epoch);
+    if (!is_new && state.leader_epoch < known->second)
+        verdicts.violated(
+            law("partition-state-forward"),
+            violation_at(fact, partition,
+                         fmt::format("the leader epoch of {} goes from {} back to {}", name,
+                                     known->second.value, state.leader_epoch.value)));
+    known->second = state.leader_epoch;
+}
+
+void ZooKeeperLaws::look_for_deleted(ClusterEnd const& end, Names const& names,
+                                     Verdicts& verdicts) const
+{
+    if (!deleted_.empty())
+        verdicts.exercised(law("deleted-topic-gone"));
+    for (PartitionEnd const& partition : end.partitions)
+        if (partition.partition.partition == 0 && deleted_.contains(partition.partition.topic))
+            verdicts.violated(law("deleted-topic-gone"),
+                              violation_of(partition.partition, {end.time, 0}, 1,
+                                           fmt::format("{} was to be deleted, and is there",
+                                                       names.partition(partition.partition))));
+}
+
+void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
+{
+    if (seen_ == 0 || end.settled_for < told_within || end.controller.empty())
+        return;
+    look_for_deleted(end, names, verdicts);
+    for (NodeEnd const& node : end.nodes) {
+        // A KRaft controller knows no partitions before they are copied (KIP-866), and nothing at
+        // all before it has heard from a leader: that is for others to judge.
+        if (!node.running || node.image.zk_migration() == ZkMigrationState::pre_migration ||
+            (node.reads_log && node.image.end_offset() == Offset{0}))
+            continue;
+        verdicts.exercised(law("metadata-cache-agrees"));
+        for (PartitionEnd const& partition : end.partitions) {
+            PartitionRegistration const* const known = node.image.partition(partition.partition);
+            if (known != nullptr && known->leader == partition.leader)
+                continue;
+            std::string const name = names.partition(partition.partition);
+            verdicts.violated(
+                law("metadata-cache-agrees"),
+                violation_of(partition.partition, {end.time, 0}, 1,
+                             known == nullptr
+                                 ? fmt::format("{} does not know {}", node.name, name)
+                                 : fmt::format("{} has broker {} as the leader of {}, and the "
+                                               "controller has broker {}",
+                                               node.name, known->leader.value, name,
+                                               partition.leader.value)));
+            break;
+        }
+    }
+}
+
+}  // namespace odradek::kafka::check

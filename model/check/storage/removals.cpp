@@ -1,0 +1,56 @@
+#include "model/check/storage/removals.h"
+
+#include <algorithm>
+
+#include "model/observations/replicas.h"
+
+namespace odradek::kafka::check {
+
+namespace {
+
+// Adds the offsets in [from, to) at which `kept` has no record.
+void add_gaps(OffsetRanges& gaps, std::vector<BatchRef> const& kept, Offset from, Offset to)
+{
+    auto const keep = [&](Offset begin, Offset end) {
+        if (from < begin && gaps.end_from(from.value) < begin.value)
+            gaps.add(from.value, begin.value);
+        from = std::max(from, end);
+    };
+    for (BatchRef const& batch : kept)
+        if (!batch->kept)
+            keep(batch->base_offset, batch->end_offset());
+        else
+            for (std::int32_t place = 0; place < batch->record_count; ++place)
+                keep(batch->offset(place), batch->offset(place) + 1);
+    keep(to, to);
+}
+
+}  // namespace
+
+void Removals::see(Fact const& fact)
+{
+    if (auto const* compacted = get_if<LogCompacted>(&fact.is)) {
+        Partition& partition = partitions_[compacted->partition];
+        partition.compacted = true;
+        add_gaps(partition.removed, compacted->batches, compacted->from, compacted->to);
+    } else if (auto const* recovered = get_if<LogRecovered>(&fact.is)) {
+        // Recovery completes a cleaning that a crash interrupted; no LogCompacted reports that.
+        auto const known = partitions_.find(recovered->partition);
+        if (known != partitions_.end() && known->second.compacted)
+            add_gaps(known->second.removed, recovered->batches, recovered->log_start,
+                     recovered->log_end);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        partitions_[segment->partition].removed.add(0, segment->to.value);
+    } else if (auto const* raised = get_if<LogStartRaised>(&fact.is)) {
+        partitions_[raised->partition].removed.add(0, raised->to.value);
+    }
+}
+
+OffsetRanges const& Removals::of(TopicPartition partition) const
+{
+    static OffsetRanges const none;
+    auto const known = partitions_.find(partition);
+    return known != partitions_.end() ? known->second.removed : none;
+}
+
+}  // namespace odradek::kafka::check

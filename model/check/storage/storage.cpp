@@ -1,0 +1,183 @@
+#include "model/check/storage/storage.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/check/batch_words.h"
+
+namespace odradek::kafka::check {
+
+void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
+{
+    if (auto const* flushed = get_if<LogFlushed>(&fact.is)) {
+        Durable& durable = durable_[{flushed->broker, flushed->partition}];
+        if (flushed->end > durable.end) {
+            durable.end = flushed->end;
+            durable.at = {fact.time, fact.event};
+        }
+    } else if (auto const* cut = get_if<LogTruncated>(&fact.is)) {
+        Durable& durable = durable_[{cut->broker, cut->partition}];
+        durable.end = std::min(durable.end, cut->to);
+        durable.cut = std::min(durable.cut.value_or(cut->to), cut->to);
+    } else if (auto const* gone = get_if<ReplicaDeleted>(&fact.is)) {
+        durable_.erase({gone->broker, gone->partition});
+        refused_.erase({gone->broker, gone->partition});
+        started_.erase({gone->broker, gone->partition});
+    } else if (auto const* raised = get_if<LogStartRaised>(&fact.is)) {
+        Offset& started = started_[{raised->broker, raised->partition}];
+        started = std::max(started, raised->to);
+    } else if (auto const* log = get_if<LogRecovered>(&fact.is)) {
+        refused_.erase({log->broker, log->partition});
+        recovered(fact, *log, names, verdicts);
+        check_epochs(fact, *log, names, verdicts);
+    } else if (auto const* refused = get_if<AppendFailed>(&fact.is)) {
+        verdicts.exercised(law("nothing-behind-failed-append"));
+        refused_.emplace(std::pair(refused->broker, refused->partition),
+                         Moment{fact.time, fact.event});
+    } else if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
+        if (!refused_.empty())
+            check_fenced(fact, *appended, names, verdicts);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        deleted(fact, *segment, names, verdicts);
+    }
+}
+
+void StorageLaws::recovered(Fact const& fact, LogRecovered const& log, Names const& names,
+                            Verdicts& verdicts)
+{
+    std::optional<Offset> cut;
+    if (auto const at = durable_.find({log.broker, log.partition}); at != durable_.end()) {
+        verdicts.exercised(law("flushed-kept"));
+        cut = std::exchange(at->second.cut, std::nullopt);
+        if (log.log_end < at->second.end) {
+            std::string const who = fmt::format("broker-{}", log.broker.value);
+            verdicts.violated(
+                law("flushed-kept"),
+                violation_at(fact, log.partition,
+                             fmt::format("{}: the log of {} ends at {} after its recovery, but "
+                                         "everything before {} had been flushed",
+                                         names.partition(log.partition), who, log.log_end.value,
+                                         at->second.end.value),
+                             {{at->second.at, fmt::format("{} has flushed everything before {}",
+                                                          who, at->second.end.value)},
+                              {{fact.time, fact.event},
+                               fmt::format("{} has read back its log, which ends at {}", who,
+                                           log.log_end.value)}}));
+        }
+        at->second.end = std::min(at->second.end, log.log_end);
+    }
+    verdicts.exercised(law("recovery-point-durable"));
+    if (log.recovery_point <= log.log_end || (cut && *cut <= log.log_end))
+        return;
+    verdicts.violated(
+        law("recovery-point-durable"),
+        violation_at(
+            fact, log.partition,
+            fmt::format(
+                "{}: broker-{} has read back its log at {}, and it ends at {}, although the "
+                "checkpoint says that all before the recovery point {} is durable",
+                names.partition(log.partition), log.broker.value, to_string(fact.time),
+                log.log_end.value, log.recovery_point.value)));
+}
+
+void StorageLaws::check_epochs(Fact const& fact, LogRecovered const& log, Names const& names,
+                               Verdicts& verdicts) const
+{
+    if (log.batches.empty())
+        return;
+    verdicts.exercised(law("leader-epochs-recovered"));
+    auto const raised = started_.find({log.broker, log.partition});
+    Offset const start =
+        raised == started_.end() ? log.log_start : std::max(log.log_start, raised->second);
+    std::size_t known = 0;
+    Epoch seen = no_epoch;
+    for (BatchRef const& batch : log.batches) {
+        if (batch->leader_epoch == seen || batch->leader_epoch == no_epoch ||
+            batch->end_offset() <= start)
+            continue;
+        seen = batch->leader_epoch;
+        while (known < log.epochs.size() && log.epochs[known].epoch < seen)
+            ++known;
+        if (known < log.epochs.size() && log.epochs[known].epoch == seen &&
+            log.epochs[known].start <= std::max(batch->base_offset, start))
+            continue;
+        verdicts.violated(
+            law("leader-epochs-recovered"),
+            violation_at(
+                fact, log.partition,
+                fmt::format("{}: broker-{} has read back its log, with a batch of epoch {} "
+                            "at offset {}, and does not know where that epoch began",
+                            names.partition(log.partition), log.broker.value, seen.value,
+                            batch->base_offset.value)));
+        return;
+    }
+}
+
+void StorageLaws::check_fenced(Fact const& fact, RecordsAppended const& appended,
+                               Names const& names, Verdicts& verdicts) const
+{
+    auto const at = refused_.find({appended.broker, appended.partition});
+    if (at == refused_.end())
+        return;
+    Violation violation = violation_at(
+        fact, appended.partition,
+        fmt::format("{}: broker-{} appends a batch at offset {} although its disk has refused one "
+                    "before it",
+                    names.partition(appended.partition), appended.broker.value,
+                    appended.batch->base_offset.value),
+        {{at->second, fmt::format("the disk of broker-{} refuses a batch of {}",
+                                  appended.broker.value, names.partition(appended.partition))},
+         {{fact.time, fact.event},
+          fmt::format("broker-{} appends {} at offset {}", appended.broker.value,
+                      records_text(*appended.batch, names), appended.batch->base_offset.value)}});
+    verdicts.violated(law("nothing-behind-failed-append"), std::move(violation));
+}
+
+void StorageLaws::deleted(Fact const& fact, SegmentDeleted const& segment, Names const& names,
+                          Verdicts& verdicts) const
+{
+    Violation violation;
+    violation.partition = segment.partition;
+    violation.time = fact.time;
+    violation.events = {fact.event};
+    std::string const who =
+        fmt::format("{}: broker-{} deletes the segment of {} ({})",
+                    names.partition(segment.partition), segment.broker.value,
+                    offsets_text(segment.from.value, segment.to.value), to_string(segment.reason));
+    if (segment.reason == DeletionReason::time) {
+        verdicts.exercised(law("retention-not-early"));
+        if (segment.wall - segment.largest_timestamp <= segment.retention) {
+            Violation early = violation;
+            early.what = fmt::format(
+                "{}, but its latest record is {} old by its clock, and retention.ms is {}", who,
+                to_string(segment.wall - segment.largest_timestamp), to_string(segment.retention));
+            verdicts.violated(law("retention-not-early"), std::move(early));
+        }
+    }
+    verdicts.exercised(law("retention-below-hw"));
+    if (segment.to <= segment.high_watermark)
+        return;
+    violation.what =
+        fmt::format("{}, but its high watermark was {}", who, segment.high_watermark.value);
+    verdicts.violated(law("retention-below-hw"), std::move(violation));
+}
+
+void StorageLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
+{
+    for (ReplicaEnd const& replica : end.replicas) {
+        verdicts.exercised(law("indexes-agree"), replica.index_entries);
+        if (replica.disagreement.empty())
+            continue;
+        Violation violation;
+        violation.partition = replica.partition;
+        violation.what = fmt::format("{}, broker-{}: {}", names.partition(replica.partition),
+                                     replica.broker.value, replica.disagreement);
+        violation.time = end.time;
+        verdicts.violated(law("indexes-agree"), std::move(violation));
+    }
+}
+
+}  // namespace odradek::kafka::check

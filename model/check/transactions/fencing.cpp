@@ -1,0 +1,236 @@
+#include "model/check/transactions/fencing.h"
+
+#include <fmt/format.h>
+
+#include "model/coordinator/internal_topic.h"
+#include "model/record_bytes/control_record.h"
+
+namespace odradek::kafka::check {
+
+void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
+{
+    if (auto const* loaded = get_if<CoordinatorLoaded>(&fact.is)) {
+        if (names.topic(loaded->partition.topic) == transaction_state_topic_name)
+            ++loads_[loaded->partition.partition];
+    } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
+        held_[ready->transactional_id] = {ready->client, false, {}, 0, false};
+        ids_[ready->client] = ready->transactional_id;
+        producers_[ready->producer_id] = ready->client;
+    } else if (held_.empty()) {
+        return;
+    } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
+        // With transaction.version 2 it may have got the new epoch by aborting, too.
+        if (auto const held = held_.find(began->transactional_id); held != held_.end())
+            held->second = {held->second.client, false, {}, 0, held->second.given_away};
+    } else if (auto const* ending = get_if<TransactionEnding>(&fact.is)) {
+        auto const id = ids_.find(ending->client);
+        if (id != ids_.end() && held_[id->second].client == ending->client)
+            held_[id->second].aborts = !ending->commit;
+    } else if (auto const* change = get_if<TransactionStateChanged>(&fact.is)) {
+        auto const held = held_.find(change->transactional_id);
+        if (change->to == TransactionState::prepare_epoch_fence) {
+            if (held != held_.end())
+                held->second.fencing = true;
+            return;
+        }
+        on_change(fact, *change, verdicts);
+        if (held != held_.end() &&
+            (change->to == TransactionState::empty || change->to == TransactionState::dead))
+            held->second.given_away = true;
+        // Who is deposed while it writes an abort states nothing: the next one reads it.
+        bool const stated = aborting_.erase(change->transactional_id) != 0;
+        if (change->to == TransactionState::prepare_abort)
+            aborting_.insert(change->transactional_id);
+        bool const aborted = change->to == TransactionState::prepare_abort ||
+                             (change->to == TransactionState::complete_abort && !stated);
+        if (held != held_.end() && aborted && !held->second.aborts && !held->second.fenced) {
+            held->second.fenced = Moment{fact.time, fact.event};
+            held->second.coordinator_epoch = change->coordinator_epoch;
+        }
+    } else if (auto const* ended = get_if<TransactionEnded>(&fact.is)) {
+        on_ended(fact, *ended, names, verdicts);
+    } else if (auto const* end = get_if<EndRefused>(&fact.is)) {
+        on_end_refused(fact, *end, names, verdicts);
+    } else if (auto const* refused = get_if<BatchRefused>(&fact.is)) {
+        on_refused(fact, *refused, names, verdicts);
+    } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
+        Epoch& latest = leader_epochs_[leader->partition];
+        if (leader->leader_epoch < latest)
+            return;  // It hears late of an epoch that is over.
+        latest = leader->leader_epoch;
+        // Of what it does not have nothing is remembered.
+        std::erase_if(markers_, [&](auto const& known) {
+            return known.first.first == leader->partition && known.second.offset >= leader->log_end;
+        });
+    } else if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
+        if (appended->as_leader && appended->batch->control && appended->batch->transactional)
+            on_marker(fact, *appended, names, verdicts);
+    }
+}
+
+// A coordinator is at most one epoch ahead of what it has written: of the step that is under way,
+// or of one fence that could not be written (TransactionMetadata.prepareTransitionTo,
+// hasFailedEpochFence). What its successor loads may have that one more.
+void FencingLaws::on_change(Fact const& fact, TransactionStateChanged const& change,
+                            Verdicts& verdicts)
+{
+    LastEpoch const now{change.producer_id,
+                        change.producer_epoch,
+                        change.coordinator_epoch,
+                        loads_[change.state_partition],
+                        {fact.time, fact.event}};
+    auto const [known, first] = epochs_.try_emplace(change.transactional_id, now);
+    // A deposed one acts on what was replicated in the end.
+    if (now.coordinator_epoch < known->second.coordinator_epoch)
+        return;
+    LastEpoch const before = std::exchange(known->second, now);
+    if (first || before.producer_id != now.producer_id)
+        return;
+    verdicts.exercised(law("epochs-not-wasted"));
+    auto const unseen = static_cast<std::int64_t>(now.loads - before.loads);
+    if (now.epoch - before.epoch <= 1 + unseen)
+        return;
+    auto const takes = [&](std::int16_t epoch) {
+        return fmt::format("the coordinator of {} has producer {} in epoch {}",
+                           change.transactional_id, now.producer_id.value, epoch);
+    };
+    verdicts.violated(
+        law("epochs-not-wasted"),
+        violation_at(fact, {},
+                     fmt::format("transactional id {}: broker-{}, its coordinator, goes from epoch "
+                                 "{} of producer {} to epoch {} in one step, where {} would do",
+                                 change.transactional_id, change.broker.value, before.epoch,
+                                 now.producer_id.value, now.epoch, before.epoch + 1 + unseen),
+                     {{before.at, takes(before.epoch)}, {now.at, takes(now.epoch)}}));
+}
+
+void FencingLaws::on_ended(Fact const& fact, TransactionEnded const& ended, Names const& names,
+                           Verdicts& verdicts)
+{
+    auto const id = ids_.find(ended.client);
+    if (id == ids_.end())
+        return;
+    verdicts.exercised(law("fenced-for-a-reason"));
+    Held const& held = held_[id->second];
+    bool const put_out =
+        ended.error == Error::producer_fenced || ended.error == Error::invalid_producer_id_mapping;
+    if (!put_out || held.client != ended.client || held.fenced || held.fencing || held.given_away)
+        return;
+    verdicts.violated(
+        law("fenced-for-a-reason"),
+        violation_at(
+            fact, {},
+            fmt::format("{} has failed for good with {}, but nobody else has asked for its "
+                        "transactional id {}, and no coordinator has fenced it",
+                        names.client(ended.client), to_string(ended.error), id->second),
+            {{{fact.time, fact.event},
+              fmt::format("transaction {} of {} ends with {}", ended.number,
+                          names.client(ended.client), to_string(ended.error))}}));
+}
+
+// By who has aborted it, or who came after.
+void FencingLaws::on_end_refused(Fact const& fact, EndRefused const& refused, Names const& names,
+                                 Verdicts& verdicts)
+{
+    auto const held = held_.find(refused.transactional_id);
+    if (held == held_.end() || !held->second.fenced ||
+        refused.coordinator_epoch < held->second.coordinator_epoch)
+        return;
+    verdicts.exercised(law("fenced-is-told"));
+    if (refused.error != Error::invalid_txn_state &&
+        refused.error != Error::invalid_producer_id_mapping)
+        return;
+    std::string const who =
+        fmt::format("{} (producer {}, epoch {})", names.client(held->second.client),
+                    refused.producer_id.value, refused.producer_epoch);
+    verdicts.violated(
+        law("fenced-is-told"),
+        violation_at(
+            fact, {},
+            fmt::format("{} asks broker-{} to end a transaction of {} that was aborted without it, "
+                        "and is told {}, not that it is fenced",
+                        who, refused.broker.value, refused.transactional_id,
+                        to_string(refused.error)),
+            {{*held->second.fenced, fmt::format("the coordinator of {} aborts its transaction",
+                                                refused.transactional_id)},
+             {{fact.time, fact.event},
+              fmt::format("broker-{} refuses to end the transaction of {} with {}",
+                          refused.broker.value, who, to_string(refused.error))}}));
+}
+
+// A leader that has a marker of a later epoch knows that the batch's producer is fenced.
+void FencingLaws::on_refused(Fact const& fact, BatchRefused const& refused, Names const& names,
+                             Verdicts& verdicts)
+{
+    auto const known = markers_.find({refused.partition, refused.producer_id});
+    if (known == markers_.end() || refused.producer_epoch >= known->second.producer_epoch)
+        return;
+    verdicts.exercised(law("fenced-is-told"));
+    if (refused.error != Error::invalid_txn_state)
+        return;
+    auto const client = producers_.find(refused.producer_id);
+    std::string const who =
+        fmt::format("{}producer {} epoch {}",
+                    client == producers_.end() ? "" : names.client(client->second) + ", ",
+                    refused.producer_id.value, refused.producer_epoch);
+    std::string const where = names.partition(refused.partition);
+    verdicts.violated(
+        law("fenced-is-told"),
+        violation_at(
+            fact, refused.partition,
+            fmt::format("{}: broker-{} refuses a batch of {}, with {}, although the marker at "
+                        "offset {} is of epoch {}: the producer is fenced, and is not told so",
+                        where, refused.broker.value, who, to_string(refused.error),
+                        known->second.offset.value, known->second.producer_epoch),
+            {{known->second.at,
+              fmt::format("a marker of producer {} epoch {} is appended to {} at offset {}",
+                          refused.producer_id.value, known->second.producer_epoch, where,
+                          known->second.offset.value)},
+             {{fact.time, fact.event},
+              fmt::format("broker-{} refuses a batch of {} with {}", refused.broker.value, who,
+                          to_string(refused.error))}}));
+}
+
+void FencingLaws::on_marker(Fact const& fact, RecordsAppended const& appended, Names const& names,
+                            Verdicts& verdicts)
+{
+    RecordBatch const& batch = *appended.batch;
+    EndTransactionMarker const* const marker = end_marker_of(batch);
+    if (marker == nullptr)
+        return;
+    // A leader that does not know yet that it is deposed writes what nobody will keep.
+    Epoch& latest = leader_epochs_[appended.partition];
+    if (batch.leader_epoch < latest)
+        return;
+    latest = batch.leader_epoch;
+    LastMarker const written{marker->coordinator_epoch(),
+                             batch.base_offset,
+                             batch.producer_epoch,
+                             {fact.time, fact.event}};
+    auto const [known, first] =
+        markers_.try_emplace({appended.partition, batch.producer_id}, written);
+    verdicts.exercised(law("coordinator-epoch-regress"));
+    if (!first && written.coordinator_epoch < known->second.coordinator_epoch) {
+        auto const appended_by = [&](LastMarker const& one) {
+            return fmt::format("a marker of the coordinator of epoch {} is appended at offset {}",
+                               one.coordinator_epoch, one.offset.value);
+        };
+        verdicts.violated(
+            law("coordinator-epoch-regress"),
+            violation_at(
+                fact, appended.partition,
+                fmt::format("{}: broker-{} appends a marker for producer {} at offset {} that was "
+                            "decided in coordinator epoch {}, although the one before it, at "
+                            "offset {}, was decided in epoch {}",
+                            names.partition(appended.partition), appended.broker.value,
+                            batch.producer_id.value, batch.base_offset.value,
+                            written.coordinator_epoch, known->second.offset.value,
+                            known->second.coordinator_epoch),
+                {{known->second.at, appended_by(known->second)},
+                 {written.at, appended_by(written)}}));
+        return;
+    }
+    known->second = written;
+}
+
+}  // namespace odradek::kafka::check

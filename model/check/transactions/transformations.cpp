@@ -1,0 +1,279 @@
+#include "model/check/transactions/transformations.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/check/groups/committed_offsets.h"
+#include "model/check/transactions/fates.h"
+#include "model/observations/clients.h"
+#include "model/observations/groups.h"
+
+namespace odradek::kafka::check {
+
+std::size_t TransformationLaws::group(std::string const& name)
+{
+    auto const known = std::find_if(groups_.begin(), groups_.end(),
+                                    [&](Group const& group) { return group.name == name; });
+    if (known != groups_.end())
+        return static_cast<std::size_t>(known - groups_.begin());
+    groups_.push_back({name});
+    return groups_.size() - 1;
+}
+
+void TransformationLaws::see(Fact const& fact, Removals const& removals)
+{
+    if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
+        members_[assigned->client] = group(assigned->group);
+        groups_[members_[assigned->client]].at_most_once = assigned->at_most_once;
+    } else if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
+        if (auto const member = members_.find(given->client); member != members_.end())
+            for (BatchRef const& batch : given->batches)
+                add_records(groups_[member->second].inputs[given->partition], *batch, given->from,
+                            given->to);
+    } else if (auto const* now = get_if<RecordsTransformed>(&fact.is)) {
+        std::size_t const of = group(now->group);
+        groups_[of].exactly_once = now->exactly_once;
+        Outputs& outputs = made_[now->client];
+        std::uint64_t number = now->first_number;
+        Made* last = nullptr;
+        for (BatchRef const& batch : now->batches)
+            for (std::int32_t place = 0; place < batch->record_count; ++place) {
+                Offset const offset = batch->offset(place);
+                if (offset < now->from || offset >= now->to)
+                    continue;
+                if (last != nullptr &&
+                    offset == last->first + static_cast<std::int64_t>(last->count))
+                    ++last->count;
+                else
+                    last = &(
+                        outputs[number] = {of, now->partition, offset, 1, {fact.time, fact.event}});
+                ++number;
+            }
+    } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
+        if (made_.contains(sent->client))
+            outputs_.insert(sent->partition);
+    } else if (!made_.empty()) {
+        see_progress(fact, removals);
+        see_output(fact);
+    }
+}
+
+void TransformationLaws::see_progress(Fact const& fact, Removals const& removals)
+{
+    if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
+        Progress& progress = groups_[group(commit->group)].progress[commit->partition];
+        bool const by_operator =
+            commit->member.empty() && commit->generation < 0 && !commit->transactional;
+        if (by_operator)
+            progress.unavailable.add(progress.committed.value, commit->offset.value);
+        removals.copy(commit->partition, progress.committed, commit->offset, progress.unavailable);
+        progress.committed = commit->offset;
+    } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
+        auto const member = members_.find(reset->client);
+        if (member == members_.end() || reset->reason != words::ResetReason::out_of_range)
+            return;
+        Progress& progress = groups_[member->second].progress[reset->partition];
+        if (removals.of(reset->partition).has(progress.committed.value))
+            progress.unavailable.add(progress.committed.value, reset->to.value);
+    }
+}
+
+void TransformationLaws::see_output(Fact const& fact)
+{
+    if (auto const* acknowledged = get_if<RecordsAcknowledged>(&fact.is)) {
+        if (made_.contains(acknowledged->client))
+            writers_[acknowledged->client].batches.push_back(
+                {acknowledged->partition, acknowledged->base_offset, acknowledged->batch});
+    } else if (auto const* failed = get_if<RecordsFailed>(&fact.is)) {
+        if (!failed->definite && made_.contains(failed->client))
+            writers_[failed->client].batches.push_back(
+                {failed->partition, no_offset, failed->batch});
+    } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
+        Writer& writer = writers_[began->client];
+        writer.before_transaction = writer.batches.size();
+    } else if (auto const* ended = get_if<TransactionEnded>(&fact.is)) {
+        Writer& writer = writers_[ended->client];
+        if (ended->outcome == TransactionOutcome::aborted)
+            writer.batches.resize(writer.before_transaction);
+    }
+}
+
+std::optional<std::pair<TransformationLaws::Input, Moment>>
+TransformationLaws::origin_of(RecordId record) const
+{
+    auto const client = made_.find(record.client);
+    if (client == made_.end())
+        return std::nullopt;
+    auto const next = client->second.upper_bound(record.number);
+    if (next == client->second.begin())
+        return std::nullopt;
+    auto const& [first_number, made] = *std::prev(next);
+    std::uint64_t const behind = record.number - first_number;
+    if (behind >= made.count)
+        return std::nullopt;
+    return std::pair{Input{made.group, made.from, made.first + static_cast<std::int64_t>(behind)},
+                     made.at};
+}
+
+std::set<TransformationLaws::Input>
+TransformationLaws::with_removed_output(Removals const& removals) const
+{
+    std::set<Input> inputs;
+    for (TopicPartition const partition : outputs_) {
+        if (!removals.any(partition))
+            continue;
+        OffsetRanges const& removed = removals.of(partition);
+        for (auto const& [client, writer] : writers_)
+            for (Written const& written : writer.batches) {
+                if (written.partition != partition)
+                    continue;
+                for (std::int32_t place = 0; place < written.batch->record_count; ++place)
+                    if (written.base == no_offset || removed.has(written.base.value + place))
+                        if (auto const origin = origin_of(written.batch->record(place)))
+                            inputs.insert(origin->first);
+            }
+    }
+    return inputs;
+}
+
+std::map<TransformationLaws::Input, std::vector<TransformationLaws::Output>>
+TransformationLaws::match(ClusterEnd const& end) const
+{
+    std::map<Input, std::vector<Output>> matched;
+    for (TopicPartition const partition : outputs_) {
+        auto const known = std::find_if(
+            end.partitions.begin(), end.partitions.end(),
+            [&](PartitionEnd const& candidate) { return candidate.partition == partition; });
+        ReplicaEnd const* const leader =
+            known != end.partitions.end() ? end.replica(partition, known->leader) : nullptr;
+        if (leader == nullptr || !leader->running)
+            continue;
+        for (auto const& [batch, fate] : fates_of(*leader)) {
+            if (fate != Fate::committed || !batch->synthetic() || !made_.contains(batch->client))
+                continue;
+            for (std::int32_t place = 0; place < batch->record_count; ++place) {
+                RecordId const record = batch->record(place);
+                if (auto const origin = origin_of(record))
+                    matched[origin->first].push_back(
+                        {record, partition, batch->offset(place), origin->second});
+            }
+        }
+    }
+    return matched;
+}
+
+bool TransformationLaws::outputs_have_leaders(ClusterEnd const& end) const
+{
+    return std::all_of(outputs_.begin(), outputs_.end(), [&](TopicPartition partition) {
+        return std::any_of(end.replicas.begin(), end.replicas.end(), [&](ReplicaEnd const& one) {
+            return one.partition == partition && one.leads && one.running;
+        });
+    });
+}
+
+void TransformationLaws::count(CommittedOffsets const& committed,
+                               std::map<Input, std::vector<Output>> const& matched)
+{
+    std::set<std::size_t> transforming;
+    for (auto const& [client, outputs] : made_)
+        for (auto const& [number, made] : outputs)
+            transforming.insert(made.group);
+    for (std::size_t const of : transforming)
+        for (auto const& [partition, records] : groups_[of].inputs) {
+            auto const done = committed.of(groups_[of].name, partition);
+            if (!done)
+                continue;
+            Delivery& delivery = deliveries_[groups_[of].name];
+            delivery.by_results = true;
+            OffsetRanges accounted = groups_[of].progress[partition].unavailable;
+            for (auto at = matched.lower_bound({of, partition, Offset{0}});
+                 at != matched.end() && at->first < Input{of, partition, *done}; ++at) {
+                ++(at->second.size() == 1 ? delivery.once : delivery.repeated);
+                accounted.add(at->first.offset.value, at->first.offset.value + 1);
+            }
+            records.for_each(0, done->value, [&](std::int64_t from, std::int64_t to) {
+                delivery.lost += static_cast<std::uint64_t>(to - from - accounted.count(from, to));
+            });
+        }
+}
+
+void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals, Names const& names,
+                                Verdicts& verdicts)
+{
+    if (made_.empty())
+        return;
+    std::map<Input, std::vector<Output>> const matched = match(end);
+    auto const makes = [&names](Input const& input, RecordId record, Moment at) {
+        return Proof{at, fmt::format("{} makes {} of offset {} of {}", names.client(record.client),
+                                     names.record(record), input.offset.value,
+                                     names.partition(input.partition))};
+    };
+    for (auto const& [input, outputs] : matched) {
+        Group const& group = groups_[input.group];
+        if (!group.exactly_once && !group.at_most_once)
+            continue;
+        verdicts.exercised(law("double-processing"));
+        if (outputs.size() < 2)
+            continue;
+        auto const place = [&](Output const& output) {
+            return fmt::format("{} at offset {} of {}", names.record(output.record),
+                               output.offset.value, names.partition(output.partition));
+        };
+        verdicts.violated(
+            law("double-processing"),
+            violation_of(input.partition, {end.time, 0}, 1,
+                         fmt::format("group {}: offset {} of {} is worked on twice: {}, "
+                                     "and {}",
+                                     group.name, input.offset.value,
+                                     names.partition(input.partition), place(outputs[0]),
+                                     place(outputs[1])),
+                         {makes(input, outputs[0].record, outputs[0].made),
+                          makes(input, outputs[1].record, outputs[1].made)}),
+            {outputs[0].record, outputs[1].record});
+    }
+    if (!outputs_have_leaders(end))
+        return;
+    CommittedOffsets const committed(end, names);
+    // A coordinator that died may never have reported the last commit.
+    for (Group& group : groups_)
+        for (auto const& input : group.inputs)
+            if (auto const done = committed.of(group.name, input.first)) {
+                Progress& progress = group.progress[input.first];
+                removals.copy(input.first, progress.committed, *done, progress.unavailable);
+            }
+    std::set<Input> const removed_output = with_removed_output(removals);
+    if (removed_output.empty())
+        count(committed, matched);
+    std::set<Input> said;
+    for (auto const& [client, outputs] : made_)
+        for (auto const& [number, made] : outputs) {
+            Group& group = groups_[made.group];
+            auto const done = committed.of(group.name, made.from);
+            if (group.at_most_once || !done)
+                continue;
+            for (std::uint64_t i = 0; i < made.count; ++i) {
+                Offset const offset = made.first + static_cast<std::int64_t>(i);
+                if (offset >= *done)
+                    break;
+                verdicts.exercised(law("lost-processing"));
+                Input const input{made.group, made.from, offset};
+                if (matched.contains(input) || removed_output.contains(input) ||
+                    group.progress[made.from].unavailable.has(offset.value) ||
+                    !said.insert(input).second)
+                    continue;
+                verdicts.violated(
+                    law("lost-processing"),
+                    violation_of(made.from, {end.time, 0}, 1,
+                                 fmt::format("group {}: {} is committed up to offset {}, but what "
+                                             "was made of offset {} is in no topic: {} was the "
+                                             "last try",
+                                             group.name, names.partition(made.from), done->value,
+                                             offset.value, names.record({client, number + i})),
+                                 {makes(input, {client, number + i}, made.at)}),
+                    {{client, number + i}});
+            }
+        }
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,99 @@
+// Applications that consume, transform and produce (`transform` workloads): each record of the
+// input is matched with what was made of it, wherever that is visible to read_committed consumers
+// in the end. What a group promises is its pattern: one output each, one at least, or one at most.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/check/groups/committed_offsets.h"
+#include "model/check/groups/delivery.h"
+#include "model/check/offset_ranges.h"
+#include "model/check/storage/removals.h"
+#include "model/check/verdicts.h"
+
+namespace odradek::kafka::check {
+
+class TransformationLaws {
+public:
+    void see(Fact const& fact, Removals const& removals);
+    void finish(ClusterEnd const& end, Removals const& removals, Names const& names,
+                Verdicts& verdicts);
+    // Of each group, when all is judged; none of those of whose results something is not there any
+    // more.
+    std::map<std::string, Delivery> const& deliveries() const { return deliveries_; }
+
+private:
+    struct Progress {
+        Offset committed{0};
+        // Input that the group could not read again after a failed attempt: it was removed before
+        // the group's commit passed it, or an offset reset skipped it.
+        OffsetRanges unavailable;
+    };
+    // A batch of output that a leader may have appended.
+    struct Written {
+        TopicPartition partition;
+        Offset base;  // no_offset: the producer was not told.
+        BatchRef batch;
+    };
+    struct Writer {
+        std::vector<Written> batches;  // Without those of aborted transactions.
+        std::size_t before_transaction{0};
+    };
+    struct Group {
+        std::string name;
+        bool exactly_once{false};
+        bool at_most_once{false};
+        std::map<TopicPartition, OffsetRanges> inputs{};  // Which records it was given.
+        std::map<TopicPartition, Progress> progress{};
+    };
+    // Consecutive records of a partition, made into records with consecutive numbers.
+    struct Made {
+        std::size_t group{0};
+        TopicPartition from;
+        Offset first;
+        std::uint64_t count{0};
+        Moment at;
+    };
+    using Outputs = std::map<std::uint64_t, Made>;  // By the number of the first record.
+    struct Input {
+        std::size_t group{0};
+        TopicPartition partition;
+        Offset offset;
+
+        auto operator<=>(Input const&) const = default;
+    };
+    struct Output {
+        RecordId record;
+        TopicPartition partition;
+        Offset offset;
+        Moment made;
+    };
+
+    std::size_t group(std::string const& name);
+    // Where each input has its outputs.
+    std::map<Input, std::vector<Output>> match(ClusterEnd const& end) const;
+    void see_progress(Fact const& fact, Removals const& removals);
+    void see_output(Fact const& fact);
+    // The input of an output record, and when it was processed.
+    std::optional<std::pair<Input, Moment>> origin_of(RecordId record) const;
+    // Inputs whose output was written and then removed by compaction, retention or an operator.
+    std::set<Input> with_removed_output(Removals const& removals) const;
+    bool outputs_have_leaders(ClusterEnd const& end) const;
+    void count(CommittedOffsets const& committed,
+               std::map<Input, std::vector<Output>> const& matched);
+
+    std::vector<Group> groups_;
+    std::map<std::uint32_t, Outputs> made_;         // By client.
+    std::set<TopicPartition> outputs_;              // Where they were sent to.
+    std::map<std::uint32_t, std::size_t> members_;  // Clients: of which group.
+    std::map<std::uint32_t, Writer> writers_;       // By client.
+    std::map<std::string, Delivery> deliveries_;
+};
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,96 @@
+// What an admin client asks, and what the parts of it share while a handler runs. Who is told of
+// the answers: Admin::Answers.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "model/client/under_way.h"
+#include "model/messages/delete_records.h"
+#include "model/messages/describe_groups.h"
+#include "model/messages/describe_log_dirs.h"
+#include "model/messages/find_coordinator.h"
+#include "model/messages/list_offsets.h"
+#include "model/messages/metadata.h"
+#include "model/network/network_client.h"
+#include "model/process/out.h"
+
+namespace odradek::kafka {
+
+namespace asked {
+
+// `call`: for which call of the admin client. What comes for one that is over does not count.
+
+// Of the controller, or of one leader: what the call says.
+struct OfOne {
+    using Request = Message;
+    std::uint32_t call{0};
+};
+
+// -- Of brokers (admin_brokers.h); `keys`: for which of its partitions, or brokers.
+struct WhoLeads {
+    using Request = MetadataRequest;
+    std::uint32_t call{0};
+};
+struct DeleteRecords {
+    using Request = DeleteRecordsRequest;
+    std::uint32_t call{0};
+    std::vector<std::size_t> keys;
+};
+struct OffsetsOfTimes {
+    using Request = ListOffsetsRequest;
+    std::uint32_t call{0};
+    std::vector<std::size_t> keys;
+};
+struct DescribeLogDirs {
+    using Request = DescribeLogDirsRequest;
+    std::uint32_t call{0};
+    std::vector<std::size_t> keys;
+};
+struct ListGroups {
+    using Request = ListGroupsRequest;
+    std::uint32_t call{0};
+    std::vector<std::size_t> keys;
+};
+
+// -- Of a group's coordinator (admin_groups.h)
+struct WhoCoordinates {
+    using Request = FindCoordinatorRequest;
+    std::uint32_t call{0};
+};
+struct OfCoordinator {
+    using Request = Message;
+    std::uint32_t call{0};
+};
+
+}  // namespace asked
+
+using AdminRequests = UnderWay<asked::OfOne, asked::WhoLeads, asked::DeleteRecords,
+                               asked::OffsetsOfTimes, asked::DescribeLogDirs, asked::ListGroups,
+                               asked::WhoCoordinates, asked::OfCoordinator>;
+
+struct AdminTurn {
+    Env const& env;
+    Out& out;
+    NetworkClient& network;
+    AdminRequests& requests;
+    std::uint32_t call{0};  // That is under way.
+    Duration retry_backoff;
+    Duration retry_backoff_max;
+
+    // When to ask again, after so many failures before.
+    Instant retry_at(sim::Site site, int failures) const
+    {
+        return env.now + exponential_backoff(env, site, retry_backoff, retry_backoff_max, failures);
+    }
+
+    template <class Asked>
+    void send(NodeId node, typename Asked::Request request, Asked asked) const
+    {
+        requests.send(network, env, node, std::move(request), std::move(asked), out);
+    }
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,158 @@
+// A Kafka consumer, and the application that uses it. Outside any group: assign() of partitions of
+// its topics, positions by auto.offset.reset or by seek(). In a group (consumer_coordinator.h): the
+// partitions that the group gives it, positions by what the group has committed. Source:
+// org.apache.kafka.clients.consumer.internals.ClassicKafkaConsumer.
+//
+// reader_turn.h           | what it asks brokers
+// positions.h             | the partitions that it has, and where it reads each
+// fetch_request_manager.h | what it fetches, and gives out by poll()
+// polled_work.h           | what its application does with that
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/client/consumer/fetch_request_manager.h"
+#include "model/client/consumer/polled_work.h"
+#include "model/client/consumer/positions.h"
+#include "model/client/consumer/reader_turn.h"
+#include "model/client/membership/consumer_coordinator.h"
+#include "model/client/metadata.h"
+#include "model/config/client_config.h"
+#include "model/messages/offset_commit.h"
+#include "model/network/network_client.h"
+#include "model/process/out.h"
+#include "model/scenario/scenario.h"
+
+namespace odradek::kafka {
+
+class Reader {
+public:
+    // Reads from `start` to `stop` (never() for a reader without end) by the process's own clock.
+    Reader(std::uint32_t client, std::string name, ConsumerConfig config, ReaderWorkload workload,
+           Instant start, Instant stop, std::vector<NodeId> bootstrap,
+           ProtocolSwitches const& switches = {});
+
+    // A new consumer instance; without a group nothing of an earlier life is known, so that every
+    // partition starts by auto.offset.reset again.
+    void on_start(Env const& env, Out& out);
+    void on_channel(Env const& env, ChannelEvent const& event, Out& out);
+    void on_timer(Env const& env, Timer which, Out& out);
+    void on_shutdown(Env const& env, Out& out);
+
+    // -- For an application in the same process (client/transformer.h) that works on what poll()
+    // gives out, instead of only taking its time.
+    void serve() { served_ = true; }
+    // Null while there is nothing to work on.
+    std::vector<GivenOut> const* work() const
+    {
+        return stage_ == Stage::handed_over ? &work_.given() : nullptr;
+    }
+    // It is done: commits, when its pattern says so, and polls again.
+    void done(Env const& env, Out& out);
+    // It counts for nothing: seek() to what is committed, and poll() from there.
+    void rewind(Env const& env, Out& out);
+    void close(Env const& env, words::StopReason why, Out& out);
+
+    // -- What its application does besides
+    // So long it works on each poll from here on, or on each record.
+    void set_processing(std::optional<DurationSpec> const& processing, bool per_record)
+    {
+        work_.set_processing(processing, per_record);
+    }
+    // pause() or resume() of all that it has, and will be given.
+    void set_paused(Env const& env, bool paused, Out& out);
+    void seek(Env const& env, std::string const& topic, std::optional<std::int32_t> partition,
+              SeekTo to, Out& out);
+
+    ReaderStatistics const& statistics() const { return statistics_; }
+    std::string const& name() const { return name_; }
+    // The next offset that poll() gives out of a partition; nothing while it is not known.
+    std::optional<Offset> position(TopicPartition partition) const;
+    bool finished() const { return stage_ == Stage::finished; }
+    // Null: it is in no group.
+    ConsumerCoordinator const* group() const { return group_ ? &*group_ : nullptr; }
+
+private:
+    // What the application does: polls; works on what it got, here or elsewhere; waits for
+    // commitSync, before its work or behind it; or closes the consumer, which leaves its group
+    // first and ends its fetch sessions then.
+    enum class Stage : std::uint8_t {
+        polling,
+        processing,
+        handed_over,
+        committing,
+        committing_first,
+        closing,
+        ending_sessions,
+        finished,
+    };
+    // When its application does something, by the process's own clock.
+    struct Active {
+        Instant from;
+        Instant until;
+    };
+    class Group;
+    friend class Group;
+    struct Answers;
+
+    // -- reader.cpp: lives, and the end of every handler
+    ReaderTurn turn(Env const& env, Out& out)
+    {
+        return {env,       out,       client_,    config_,    network_,
+                requests_, metadata_, positions_, statistics_};
+    }
+    void run(Env const& env, Out& out);
+    void assign(ReaderTurn const& at);
+    void stop(Env const& env, words::StopReason why, Out& out);
+    bool stopped() const { return stage_ >= Stage::ending_sessions; }
+    void end_sessions(Env const& env, Out& out);
+    void finish(Out& out);
+    void arm_wake(Env const& env, Out& out);
+    void wake_at(Env const& env, Instant when, Out& out);
+    // -- reader_group.cpp: what is different in a group
+    void poll_group(Env const& env, Out& out);
+    bool call_waits(ConsumerCoordinator::Call const& at);
+    void after_poll(ConsumerCoordinator::Call const& at);
+    void go_on(ConsumerCoordinator::Call const& at);
+    void finish_handed(ConsumerCoordinator::Call const& at);
+    void commit(ConsumerCoordinator::Call const& at, std::vector<OffsetCommitPartition> offsets);
+    void commit_behind(ConsumerCoordinator::Call const& at);
+    void drop_work();
+    void begin_close(ConsumerCoordinator::Call const& at, words::StopReason why);
+    std::vector<OffsetCommitPartition> consumed() const;
+
+    std::uint32_t client_;
+    std::string name_;
+    ConsumerConfig config_;
+    ReaderWorkload workload_;
+    Active active_;
+    std::vector<NodeId> bootstrap_;
+    Metadata::Config metadata_config_;
+    ReaderStatistics statistics_;
+    // One life.
+    NetworkClient network_;
+    ReaderRequests requests_;
+    Metadata metadata_;
+    Positions positions_;
+    FetchRequestManager fetcher_;
+    PolledWork work_;
+    std::optional<ConsumerCoordinator> group_;
+    std::uint64_t metadata_seen_{0};
+    Stage stage_{Stage::polling};
+    bool served_{false};  // Its application is elsewhere.
+    bool exits_{false};   // The process, once the consumer is closed.
+    words::StopReason stop_reason_{};
+    Instant close_until_{Instant::never()};
+    Instant busy_until_;  // The application processes what the last poll returned.
+    struct PollCall {
+        Instant ends{Instant::never()};  // Never: none is under way.
+        bool waits{false};               // For something else than records.
+    };
+    PollCall call_;
+    Instant wake_armed_{Instant::never()};
+};
+
+}  // namespace odradek::kafka

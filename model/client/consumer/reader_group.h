@@ -1,0 +1,52 @@
+// A consumer as its part in the group sees it, while a handler runs.
+#pragma once
+
+#include "model/client/consumer/reader.h"
+#include "model/messages/offset_fetch.h"
+#include "model/observations/groups.h"
+
+namespace odradek::kafka {
+
+class Reader::Group final : public ConsumerInGroup {
+public:
+    Group(Reader& reader, Env const& env, Out& out) : reader_(reader), at_(reader.turn(env, out)) {}
+
+    ConsumerCoordinator::Call call() { return {at_.env, at_.metadata, *this, at_.out}; }
+
+    std::vector<OffsetCommitPartition> consumed() const override { return reader_.consumed(); }
+    void assign(std::vector<TopicPartition> const& partitions) override
+    {
+        at_.positions.assign(at_.env.now, partitions);
+        reader_.fetcher_.drop_lost(at_.positions);
+        reader_.work_.keep_only(at_.positions);
+    }
+    void stop_fetching(std::vector<TopicPartition> const& partitions) override
+    {
+        for (TopicPartition const id : partitions)
+            if (AssignedPartition* const mine = at_.positions.change(id))
+                mine->pending_revocation = true;
+    }
+    void on_committed(FetchedOffset const& committed) override
+    {
+        AssignedPartition* const mine = at_.positions.change(committed.partition);
+        if (mine == nullptr || mine->state != AssignedPartition::State::initializing)
+            return;
+        if (committed.offset == no_offset) {
+            if (!at_.positions.await_reset(at_, *mine, words::ResetReason::nothing_committed))
+                reader_.stop(at_.env, words::StopReason::throws, at_.out);
+            return;
+        }
+        at_.positions.go_on_at(at_, *mine, committed.offset, committed.leader_epoch);
+        std::string const& group = reader_.group_->group();
+        at_.out.note(
+            words::PositionCommitted{at_.named(committed.partition), committed.offset, group});
+        at_.out.observe(
+            PositionFromCommitted{at_.client, group, committed.partition, committed.offset});
+    }
+
+private:
+    Reader& reader_;
+    ReaderTurn at_;
+};
+
+}  // namespace odradek::kafka

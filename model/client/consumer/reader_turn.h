@@ -1,0 +1,89 @@
+// What the parts of a consumer share while a handler runs, and what it asks brokers. Who is told of
+// the answers: Reader::Answers.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "model/client/consumer/assigned_partition.h"
+#include "model/client/metadata.h"
+#include "model/client/under_way.h"
+#include "model/config/client_config.h"
+#include "model/messages/fetch.h"
+#include "model/messages/list_offsets.h"
+#include "model/messages/offsets_for_leader_epoch.h"
+#include "model/network/network_client.h"
+#include "model/process/out.h"
+#include "model/words/partition.h"
+
+namespace odradek::kafka {
+
+class Positions;
+
+struct ReaderStatistics {
+    std::uint64_t polls{0};  // That returned records.
+    std::uint64_t records{0};
+    std::uint64_t bytes{0};  // Of the batches they came in, in proportion.
+    std::uint64_t fetches{0};
+    std::uint64_t resets{0};
+    std::uint64_t truncations{0};  // Found by asking a new leader (KIP-320).
+    std::uint64_t errors{0};       // Of partitions in responses.
+    std::uint64_t discarded{0};    // Responses for a position that was no longer current.
+
+    bool operator==(ReaderStatistics const&) const = default;
+};
+
+namespace asked {
+
+struct Fetch {
+    using Request = FetchRequest;
+    NodeId node;
+};
+// It ends the session.
+struct LastFetch {
+    using Request = FetchRequest;
+};
+struct ListOffsets {
+    using Request = ListOffsetsRequest;
+    std::vector<TopicPartition> partitions;
+};
+struct EpochEnds {
+    using Request = OffsetsForLeaderEpochRequest;
+    std::vector<TopicPartition> partitions;
+    std::vector<FetchPosition> positions;  // As they were then.
+};
+
+}  // namespace asked
+
+using ReaderRequests =
+    UnderWay<Metadata::Asked, asked::Fetch, asked::LastFetch, asked::ListOffsets, asked::EpochEnds>;
+
+struct ReaderTurn {
+    Env const& env;
+    Out& out;
+    std::uint32_t client;
+    ConsumerConfig const& config;
+    NetworkClient& network;
+    ReaderRequests& requests;
+    Metadata& metadata;
+    Positions& positions;
+    ReaderStatistics& statistics;
+
+    template <class Asked>
+    void send(NodeId node, typename Asked::Request&& request, Asked asked) const
+    {
+        requests.send(network, env, node, std::move(request), std::move(asked), out);
+    }
+    LeaderAndEpoch leader_of(TopicPartition partition) const
+    {
+        ClusterView::Partition const& known = metadata.view().partition(partition);
+        return {known.leader, known.leader_epoch};
+    }
+    words::Partition named(TopicPartition partition) const
+    {
+        return {metadata.view().topic_name(partition.topic), partition.partition};
+    }
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,99 @@
+// A member of a classic group: it joins a generation together with all others, and gives back what
+// it has for that, or what others are to have.
+//
+// state                 | from                        | until
+// unjoined              | start, lost membership      | poll() sends JoinGroup
+// preparing_rebalance   | JoinGroup sent              | it is answered
+// completing_rebalance  | JoinGroup answered          | SyncGroup answered
+// stable                | SyncGroup answered          | poll(), when the group rebalances
+//
+// Source: org.apache.kafka.clients.consumer.internals.{AbstractCoordinator, ConsumerCoordinator,
+// Heartbeat}; KIP-62, KIP-345, KIP-394, KIP-429, KIP-881.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/client/membership/group_leader.h"
+#include "model/client/membership/group_membership.h"
+#include "model/messages/join_group.h"
+#include "model/messages/sync_group.h"
+
+namespace odradek::kafka {
+
+class AbstractCoordinator final : public GroupMembership {
+public:
+    void start(GroupTurn const& at) override;
+    bool stable() const override { return state_ == State::stable && !rejoin_needed_; }
+    bool holds_poll(GroupTurn const& at, bool lacks_positions) const override;
+    void consider(NextOf& next) const override;
+    // Topics that were deleted and created again are others of the same name.
+    void follow_topics(GroupTurn const& at);
+
+    // Who is no member has nothing to commit (CommitFailedException), and who is about to join
+    // waits for its generation (RebalanceInProgressException).
+    Error may_commit() const override;
+    void on_commit_refused(GroupTurn const& at, MemberIdentity const& sent, Error error) override;
+    // A member of the generation whose assignment it has taken last, also when it is one no more.
+    GroupMetadata committer(GroupMetadata /*now*/) const override { return joined_as_; }
+
+    // -- Answers; `sent`: as what it has asked.
+    void on_join(GroupTurn const& at, MemberIdentity const& sent,
+                 JoinGroupResponse const& response);
+    void on_sync(GroupTurn const& at, MemberIdentity const& sent,
+                 SyncGroupResponse const& response);
+    void on_heartbeat(GroupTurn const& at, MemberIdentity const& sent, Error error);
+    void fail_heartbeat(GroupTurn const& at);
+
+private:
+    enum class State : std::uint8_t {
+        unjoined,
+        preparing_rebalance,
+        completing_rebalance,
+        stable,
+    };
+    using Why = words::MembershipReason;
+
+    // -- abstract_coordinator.cpp: polls, heartbeats and the end
+    void on_poll(GroupTurn const& at) override;
+    void on_beat(GroupTurn const& at, NextOf& next) override;
+    void on_other_topics(GroupTurn const& at) override;
+    void leave(GroupTurn const& at) override;
+    bool commits_at_end() const override { return in_group(); }
+    bool is_joining() const
+    {
+        return state_ == State::preparing_rebalance || state_ == State::completing_rebalance;
+    }
+    void send_heartbeat(GroupTurn const& at);
+    void leave_group(GroupTurn const& at, Why why);
+    void request_rejoin(GroupTurn const& at, Why why);
+    void reset_generation(GroupTurn const& at, Why why, bool keep_member);
+
+    // -- abstract_coordinator_joins.cpp: how it comes to its assignment
+    bool prepare_join(GroupTurn const& at);
+    void give_back_unsubscribed(GroupTurn const& at);
+    bool has_fresh_metadata(GroupTurn const& at);
+    void send_join(GroupTurn const& at);
+    void send_sync(GroupTurn const& at, JoinGroupResponse const& response);
+    void complete_join(GroupTurn const& at);
+    std::vector<GroupProtocol> protocols(ConsumerConfig const& config) const;
+
+    State state_{State::unjoined};
+    GroupMetadata joined_as_;
+    bool rejoin_needed_{true};
+    Why rejoin_why_{Why::is_new};
+    bool prepared_{false};                               // onJoinPrepare is done.
+    std::optional<std::vector<TopicPartition>> joined_;  // An assignment that poll() is to take.
+    std::vector<std::string> joined_topics_;             // What it subscribed to then.
+    std::vector<TopicPartition> remembered_;             // What the sticky assignor was given last.
+    std::int32_t remembered_generation_{no_generation};
+    bool leads_{false};
+    GroupLeader leader_;
+    // With a pattern it looks at all topics anew before it joins: which answer it waits for.
+    std::optional<std::uint64_t> metadata_awaited_;
+    bool metadata_asked_{false};
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,82 @@
+#include "model/client/membership/consumer_coordinator.h"
+
+#include <utility>
+
+namespace odradek::kafka {
+
+ConsumerCoordinator::ConsumerCoordinator(ConsumerConfig config, GroupPlan plan)
+    : config_(std::move(config)), plan_(std::move(plan)), coordinator_(config_)
+{
+    if (config_.consumer_protocol)
+        member_.emplace<ConsumerMembershipManager>();
+}
+
+void ConsumerCoordinator::start(Call const& call)
+{
+    GroupStatistics const so_far = statistics_;
+    *this = ConsumerCoordinator(config_, plan_);
+    statistics_ = so_far;
+    member().start(turn(call));
+}
+
+GroupMembership& ConsumerCoordinator::member()
+{
+    if (auto* const classic = std::get_if<AbstractCoordinator>(&member_))
+        return *classic;
+    return std::get<ConsumerMembershipManager>(member_);
+}
+
+GroupTurn ConsumerCoordinator::turn(Call const& call)
+{
+    return {call.env,    call.metadata, call.consumer, call.out, config_, plan_,
+            statistics_, coordinator_,  commits_,      member(), member_};
+}
+
+// -- The application ----------------------------------------------------------------------------
+void ConsumerCoordinator::follow_topics(Call const& call)
+{
+    if (auto* const classic = std::get_if<AbstractCoordinator>(&member_))
+        classic->follow_topics(turn(call));
+}
+
+void ConsumerCoordinator::commit_sync(Call const& call, std::vector<OffsetCommitPartition> offsets)
+{
+    commits_.commit_sync(turn(call), std::move(offsets));
+}
+
+void ConsumerCoordinator::commit_async(Call const& call, std::vector<OffsetCommitPartition> offsets)
+{
+    commits_.commit_async(turn(call), std::move(offsets));
+}
+
+bool ConsumerCoordinator::fetch_committed(Call const& call,
+                                          std::vector<TopicPartition> const& partitions)
+{
+    return commits_.fetch(turn(call), partitions);
+}
+
+Instant ConsumerCoordinator::wake_at(Instant now) const
+{
+    NextOf next{now};
+    commits_.consider(next);
+    member().consider(next);
+    if (!coordinator_.known())
+        next.consider(coordinator_.looks_at());
+    return next.at;
+}
+
+GroupMetadata ConsumerCoordinator::group_metadata() const
+{
+    return member().committer({plan_.group, generation(), member_id(), config_.group_instance_id});
+}
+
+// -- The end ------------------------------------------------------------------------------------
+void ConsumerCoordinator::close_connections(Out& out)
+{
+    coordinator_.close(out);
+    out.cancel(timer(TimerKind::group_heartbeat));
+    out.cancel(
+        timer(TimerKind::network_client, static_cast<std::uint32_t>(Channel::group_coordinator)));
+}
+
+}  // namespace odradek::kafka

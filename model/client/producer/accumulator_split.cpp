@@ -1,0 +1,70 @@
+// A batch that was too large for its topic is sent again in smaller ones. Source:
+// org.apache.kafka.clients.producer.internals.RecordAccumulator.splitAndReenqueue,
+// ProducerBatch.split.
+#include <algorithm>
+
+#include "model/client/producer/accumulator.h"
+#include "model/record/record_size.h"
+
+namespace odradek::kafka {
+
+std::vector<BatchId> Accumulator::split(BatchId big, Arrivals const& arrivals, bool again_in_halves)
+{
+    std::vector<BatchId> parts;
+    ProducerBatch source = pool_[big];
+    CompressionRatio& ratio = topics_[queues_[source.queue].topic].ratio;
+    if (source.codec != Codec::none)
+        ratio.millionths = std::max(CompressionRatio::one, source.close().millionths);
+    std::int32_t sequence = source.base_sequence;
+    Instant const first_due = arrivals.due_of(source.first_number, source.arrivals);
+    for (std::int32_t i = 0; i < source.records; ++i) {
+        Arrivals::Record record;
+        record.number = source.number(i);
+        record.due = arrivals.due_of(record.number, source.arrivals);
+        record.value_bytes = source.shape->value_bytes(record.number);
+        arrivals.measure(record);
+        if (!source.keys.empty())
+            record.key = source.keys[static_cast<std::size_t>(i)];
+        // What it was when the record was appended, but for records that waited for memory.
+        Instant const timestamp = source.base_timestamp + (record.due - first_due);
+        if (parts.empty() ||
+            pool_[parts.back()].size_bytes + bytes_in(pool_[parts.back()], record, timestamp) >
+                pool_[parts.back()].limit_bytes) {
+            BatchId const id = pool_.acquire();
+            parts.push_back(id);
+            ProducerBatch& part = pool_[id];
+            part.queue = source.queue;
+            part.size_bytes = static_cast<std::uint32_t>(batch_header_bytes);
+            part.codec = source.codec;
+            part.ratio = ratio;
+            part.limit_bytes = source.is_part && again_in_halves
+                                   ? std::max(source.size_bytes / 2, record.batch_bound)
+                                   : allocation(record);
+            part.is_part = true;
+            part.created = source.created;
+            part.last_attempt = source.created;
+            part.maybe_kept = source.maybe_kept;
+            ++incomplete_;
+        }
+        ProducerBatch& part = pool_[parts.back()];
+        part.add(arrivals, record, bytes_in(part, record, timestamp), timestamp);
+        part.arrivals = source.arrivals;
+    }
+    for (BatchId const id : parts) {
+        ProducerBatch& part = pool_[id];
+        part.closed = true;
+        if (source.has_sequence()) {
+            part.set_producer(source.producer_id, source.producer_epoch, sequence);
+            sequence = next_sequence(sequence, part.records);
+        }
+        // As old as the batch they come from.
+        auto const at = std::find_if(by_age_.begin(), by_age_.end(), [&](Expiry const& other) {
+            return pool_.generation(other.id) == other.generation &&
+                   pool_[other.id].created > part.created;
+        });
+        by_age_.insert(at, {id, pool_.generation(id)});
+    }
+    return parts;
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,360 @@
+#include "model/client/producer/look_ahead.h"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+
+#include "model/record/record_size.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// How many arrivals are looked at ahead; waking up once more after that many changes nothing.
+constexpr std::size_t look_ahead_max = 2048;
+
+bool can_send_to(Sender const& sender, Env const& env, Accumulator::Queue const& queue)
+{
+    return sender.may_send() && sender.reachable(env, queue) &&
+           (sender.transactions() == nullptr ||
+            sender.transactions()->may_send_to(queue.partition));
+}
+
+bool can_send(Sender const& sender, Env const& env)
+{
+    std::vector<Accumulator::Queue> const& queues = sender.accumulator().queues();
+    return sender.may_send() &&
+           std::any_of(queues.begin(), queues.end(), [&](Accumulator::Queue const& queue) {
+               return can_send_to(sender, env, queue);
+           });
+}
+
+// The first record for one of these makes the Sender ask who leads it.
+bool any_would_ask(Sender const& sender)
+{
+    ClusterView const& view = sender.metadata().view();
+    std::vector<Accumulator::Queue> const& queues = sender.accumulator().queues();
+    return std::any_of(queues.begin(), queues.end(), [&](Accumulator::Queue const& queue) {
+        return queue.batches.empty() && !view.leader_node(queue.partition);
+    });
+}
+
+// When the last record comes that is looked at, or the last of all, if that is before `horizon`.
+Instant end_of_sight(LookAhead::Now const& now, Instant horizon)
+{
+    Arrivals::Record record;
+    for (std::size_t ahead = std::clamp<std::size_t>(now.arrivals.drawn(), 1, look_ahead_max) - 1;
+         now.arrivals.peek(now.env, ahead, record); ++ahead) {
+        Instant const due = std::max(record.due, now.last_return);
+        if (due >= horizon || ahead + 1 == look_ahead_max || now.arrivals.is_last(record.number))
+            return std::min(due, horizon);
+    }
+    return horizon;
+}
+
+}  // namespace
+
+// Nothing can be sent. Would all that are looked at only fill batches, whichever keys they have?
+bool LookAhead::all_find_room(Now const& now, bool asks_metadata)
+{
+    Accumulator const& accumulator = now.sender.accumulator();
+    Arrivals::Record record;
+    if (!now.env.reckons || now.config.compression != Codec::none || now.plain != SIZE_MAX ||
+        !now.arrivals.peek(now.env, 0, record) || !now.arrivals.all_alike() ||
+        record.batch_bound > static_cast<std::uint32_t>(now.config.max_request_size) ||
+        !accumulator.knows(record.topic) || !accumulator.queue_for(record) ||
+        now.sender.has_forgotten(now.config, now.last_sent[record.topic]) ||
+        (asks_metadata && any_would_ask(now.sender)))
+        return false;
+    std::uint64_t const allocation = accumulator.allocation(record);
+    std::uint64_t const least_in_batch =
+        (allocation - batch_header_bytes) / (record.batch_bound - batch_header_bytes);
+    std::uint64_t const batches = accumulator.queues().size() + look_ahead_max / least_in_batch;
+    return static_cast<std::int64_t>(batches * allocation) <= accumulator.memory_free();
+}
+
+// Is what was seen still to come, or in its batches? Nothing can be sent.
+bool LookAhead::goes_on(Now const& now, bool asks_metadata) const
+{
+    Accumulator const& accumulator = now.sender.accumulator();
+    if (!stands_ || rearranged_ != accumulator.rearranged() || wall_offset_ != now.wall_offset ||
+        to_ < now.arrivals.next_number())
+        return false;
+    if (std::any_of(now.last_sent.begin(), now.last_sent.end(),
+                    [&](Instant const last) { return now.sender.has_forgotten(now.config, last); }))
+        return false;
+    return !asks_metadata || !any_would_ask(now.sender);
+}
+
+void LookAhead::begin(Now const& now)
+{
+    Accumulator const& accumulator = now.sender.accumulator();
+    ++look_;
+    tails_.resize(accumulator.queues().size());
+    stuck_.assign(now.last_sent.size(), 0);
+    memory_ = accumulator.memory_free();
+    to_ = now.arrivals.next_number();
+    due_ = {};
+    rearranged_ = accumulator.rearranged();
+    wall_offset_ = now.wall_offset;
+}
+
+LookAhead::Tail& LookAhead::tail_of(Now const& now, std::uint32_t queue)
+{
+    Tail& tail = tails_[queue];
+    if (tail.look == look_)
+        return tail;
+    Accumulator const& accumulator = now.sender.accumulator();
+    Accumulator::Queue const& is = accumulator.queues()[queue];
+    tail.look = look_;
+    tail.can_send = can_send_to(now.sender, now.env, is);
+    tail.batches = is.batches.size();
+    tail.open = false;
+    if (is.batches.empty())
+        return tail;
+    ProducerBatch const& last = accumulator.pool()[is.batches.back()];
+    tail.open = !last.full();
+    tail.records = last.records;
+    tail.size_bytes = last.size_bytes;
+    tail.raw_bytes = last.raw_bytes;
+    tail.ratio = last.ratio;
+    tail.limit_bytes = last.limit_bytes;
+    tail.base_ms = last.base_timestamp.ms();
+    return tail;
+}
+
+// The same for records with keys whose gaps are drawn. Of these a producer that reaches nobody has
+// all before it, again and again.
+void LookAhead::pass_drawn(Now const& now, Instant horizon, Arrivals::Record const& like)
+{
+    std::uint64_t const next = now.arrivals.next_number();
+    std::uint64_t const left = next + std::min(look_ahead_max, now.plain) - to_;
+    std::span<Arrivals::Drawn const> records = now.arrivals.drawn_alike(to_ - next);
+    records = records.first(std::min<std::size_t>(records.size(), left));
+    std::span<std::uint32_t const> const queues = now.sender.accumulator().queues_of(like.topic);
+    Instant const until = std::min(horizon, now.arrivals.stop());
+    Instant const last_return = now.last_return;
+    Duration const wall_offset = now.wall_offset;
+    Instant seen = due_;
+    std::size_t passed = 0;
+    for (Arrivals::Drawn const& record : records) {
+        Instant const due = std::max(record.due, last_return);
+        Tail& tail = tails_[queues[static_cast<std::uint32_t>(record.key_hash) %
+                                   static_cast<std::uint32_t>(queues.size())]];
+        if (due >= until || tail.look != look_ || !tail.open)
+            break;
+        std::uint32_t const bytes =
+            Arrivals::record_size(like, tail.records, (due + wall_offset).ms() - tail.base_ms);
+        if (tail.size_bytes + bytes >= tail.limit_bytes)
+            break;
+        ++tail.records;
+        tail.raw_bytes += bytes;
+        tail.size_bytes += bytes;
+        seen = due;
+        ++passed;
+    }
+    to_ += passed;
+    due_ = seen;
+}
+
+// The same for records without keys that come equally far apart, run by run.
+void LookAhead::pass_run(Now const& now, Instant horizon, Arrivals::Record const& like, Tail& tail)
+{
+    std::uint64_t const next = now.arrivals.next_number();
+    std::uint64_t const end = next + std::min(look_ahead_max, now.plain);
+    std::int64_t& stuck = stuck_[like.topic];
+    std::int64_t const stays_for = now.sender.accumulator().sticky(like.topic).stays_for();
+    while (to_ < end && tail.open) {
+        Arrivals::Run run = now.arrivals.run_alike(to_ - next, end - to_);
+        if (run.count == 0 || run.first < now.last_return)
+            return;
+        std::uint32_t const bytes = Arrivals::record_size(
+            like, tail.records, (run.first + now.wall_offset).ms() - tail.base_ms);
+        run.cut_to_room(bytes, std::min(std::int64_t{tail.limit_bytes} - 1 - tail.size_bytes,
+                                        stays_for - stuck));
+        run.cut(horizon);
+        std::uint64_t const joining = run.count;
+        Arrivals::cut_to_one_size(run, tail.records, tail.base_ms, now.wall_offset);
+        if (run.count == 0)
+            return;
+        auto const all_bytes = static_cast<std::uint32_t>(bytes * run.count);
+        stuck += all_bytes;
+        tail.records += static_cast<std::int32_t>(run.count);
+        tail.raw_bytes += all_bytes;
+        tail.size_bytes += all_bytes;
+        due_ = run.last();
+        to_ += run.count;
+        if (run.count == joining)
+            return;
+    }
+}
+
+// Goes on to the first record that does more than join a batch with room; `record` has just done so
+// in that queue. Most records are like it.
+void LookAhead::pass_joining(Now const& now, Instant horizon, Arrivals::Record record,
+                             std::uint32_t queue)
+{
+    if (now.config.compression != Codec::none)
+        return;
+    Accumulator const& accumulator = now.sender.accumulator();
+    Arrivals const& arrivals = now.arrivals;
+    Instant const last_return = now.last_return;
+    Duration const wall_offset = now.wall_offset;
+    std::uint64_t const next = arrivals.next_number();
+    std::uint64_t const end = next + std::min(look_ahead_max, now.plain);
+    bool const sticks = accumulator.sticks(record);
+    if (!sticks)
+        pass_drawn(now, horizon, record);
+    else if (now.env.reckons)
+        pass_run(now, horizon, record, tails_[queue]);
+    for (; to_ < end && arrivals.peek_alike(to_ - next, record); ++to_) {
+        Instant const due = std::max(record.due, last_return);
+        Tail& tail = tails_[sticks ? queue : accumulator.queue_of_key(record)];
+        if (due >= horizon || tail.look != look_ || !tail.open)
+            return;
+        std::uint32_t const bytes =
+            Arrivals::record_size(record, tail.records, (due + wall_offset).ms() - tail.base_ms);
+        if (tail.size_bytes + bytes >= tail.limit_bytes)
+            return;
+        if (sticks) {
+            std::int64_t const stuck = stuck_[record.topic] + bytes;
+            if (accumulator.sticky(record.topic).switches(stuck, false))
+                return;
+            stuck_[record.topic] = stuck;
+        }
+        due_ = due;
+        ++tail.records;
+        tail.raw_bytes += bytes;
+        tail.size_bytes += bytes;
+    }
+}
+
+Instant LookAhead::next_change(Now const& now, Instant horizon)
+{
+    ProducerConfig const& config = now.config;
+    Accumulator const& accumulator = now.sender.accumulator();
+    ClusterView const& view = now.sender.metadata().view();
+    TransactionManager const* const transactions = now.sender.transactions();
+    std::vector<Accumulator::Queue> const& queues = accumulator.queues();
+    bool const asks_metadata = now.sender.may_send() && !now.sender.metadata().update_wanted();
+    bool const only_fills = now.arrivals.keyed() && !config.partitioner_ignore_keys &&
+                            transactions == nullptr && !can_send(now.sender, now.env);
+    std::uint64_t const next = now.arrivals.next_number();
+    // The next record opens the batch that expires first, whether it can be sent or not.
+    Arrivals::Record record;
+    if (now.sender.may_send() && accumulator.incomplete() == 0 &&
+        now.arrivals.peek(now.env, 0, record))
+        horizon =
+            std::min(horizon, std::max(record.due, now.last_return) + config.delivery_timeout);
+    if (only_fills && all_find_room(now, asks_metadata)) {
+        stands_ = false;
+        return end_of_sight(now, horizon);
+    }
+    if (!only_fills || !goes_on(now, asks_metadata))
+        begin(now);
+    else if (due_ >= horizon)
+        return horizon;
+    stands_ = false;
+    auto const uneventful = [&](Instant until) {
+        stands_ = only_fills;
+        return until;
+    };
+    // It waits for memory, or for a partition to be chosen. If nothing can be sent before some
+    // other event, this call, or its batch, has its deadlines all the same. In a transaction more
+    // comes of a record than being sent: it adds its partition, or is the last. And a record that
+    // is not like this one may be too large.
+    auto const waits = [&] {
+        return transactions != nullptr || !now.arrivals.all_alike() || can_send(now.sender, now.env)
+                   ? due_
+                   : std::min(horizon, due_ + std::min(config.max_block, config.delivery_timeout));
+    };
+    // Records mostly come one like the other: what only their topic, key and size decide is looked
+    // up for the first of them.
+    Arrivals::Record alike;
+    Tail* tail_of_alike = nullptr;
+    std::uint32_t queue_of_alike = 0;
+    bool sticks = false;
+    while (to_ < next + look_ahead_max) {
+        std::size_t const ahead = to_ - next;
+        if (!now.arrivals.peek(now.env, ahead, record))
+            return uneventful(horizon);
+        due_ = std::max(record.due, now.last_return);
+        if (due_ >= horizon)
+            return uneventful(horizon);
+        if (ahead >= now.plain || now.arrivals.is_last(record.number))
+            return due_;
+        if (tail_of_alike == nullptr || record.topic != alike.topic ||
+            record.key_hash != alike.key_hash || record.batch_bound != alike.batch_bound) {
+            std::uint32_t const bound = record.batch_bound;
+            if (bound > static_cast<std::uint32_t>(config.max_request_size) ||
+                static_cast<std::int64_t>(bound) > config.buffer_memory ||
+                !accumulator.knows(record.topic) ||
+                now.sender.has_forgotten(config, now.last_sent[record.topic]))
+                return due_;
+            std::optional<std::uint32_t> const queue = accumulator.queue_for(record);
+            if (!queue)
+                return asks_metadata ? due_ : waits();
+            if (transactions != nullptr && !transactions->knows(queues[*queue].partition))
+                return due_;  // It becomes part of the transaction.
+            alike = record;
+            tail_of_alike = &tail_of(now, *queue);
+            queue_of_alike = *queue;
+            sticks = accumulator.sticks(record);
+        }
+        Tail& tail = *tail_of_alike;
+        std::int64_t const timestamp_ms = (due_ + now.wall_offset).ms();
+        std::uint32_t bytes = Arrivals::record_size(record, tail.records,
+                                                    tail.open ? timestamp_ms - tail.base_ms : 0);
+        std::uint32_t before = tail.size_bytes;
+        if (!tail.open || tail.size_bytes + bytes > tail.limit_bytes) {
+            // It needs a batch of its own.
+            if (tail.open && tail.can_send)
+                return due_;  // The last one is full now.
+            if (sticks && accumulator.sticky(record.topic).switches(stuck_[record.topic], true) &&
+                tail.batches > 0)
+                return waits();
+            std::uint32_t const allocation = accumulator.allocation(record);
+            memory_ -= allocation;
+            if (memory_ < 0)
+                return waits();
+            if (tail.batches == 0) {
+                if (tail.can_send)
+                    horizon = std::min(horizon, due_ + config.linger);
+                else if (asks_metadata && !view.leader_node(queues[queue_of_alike].partition))
+                    return due_;
+                if (horizon <= due_)
+                    return due_;
+            } else if (tail.can_send) {
+                return due_;  // Two batches: the first is ready.
+            }
+            bytes = Arrivals::record_size(record, 0, 0);
+            before = 0;
+            ++tail.batches;
+            tail.records = 0;
+            tail.raw_bytes = 0;
+            tail.ratio = accumulator.ratio(record.topic);
+            tail.limit_bytes = allocation;
+            tail.base_ms = timestamp_ms;
+        }
+        ++tail.records;
+        tail.raw_bytes += bytes;
+        tail.size_bytes = static_cast<std::uint32_t>(
+            batch_header_bytes +
+            estimated_records_bytes(config.compression, tail.ratio, tail.raw_bytes));
+        bool const full = tail.size_bytes >= tail.limit_bytes;
+        tail.open = !full;
+        if (full && tail.can_send)
+            return due_;
+        if (sticks) {
+            stuck_[record.topic] += std::int64_t{tail.size_bytes} - std::int64_t{before};
+            if (accumulator.sticky(record.topic).switches(stuck_[record.topic], full))
+                return waits();
+        }
+        ++to_;
+        if (!now.arrivals.is_out_of_sight(to_ - next, horizon))
+            pass_joining(now, horizon, record, queue_of_alike);
+    }
+    return uneventful(due_);
+}
+
+}  // namespace odradek::kafka

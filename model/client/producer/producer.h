@@ -1,0 +1,198 @@
+// A Kafka producer with the application in front of it: KafkaProducer's send(), driven by a
+// synthetic workload; what happens behind it is in sender.h. With a transactional.id the
+// application sends in transactions. Source: org.apache.kafka.clients.producer.KafkaProducer;
+// KIP-98, KIP-360.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/client/producer/arrivals.h"
+#include "model/client/producer/look_ahead.h"
+#include "model/client/producer/producer_statistics.h"
+#include "model/client/producer/sender.h"
+#include "model/client/producer/transaction_manager.h"
+#include "model/config/client_config.h"
+#include "model/observations/transactions.h"
+#include "model/process/out.h"
+#include "model/scenario/scenario.h"
+
+namespace odradek::kafka {
+
+class Producer : private Sender::Application {
+public:
+    // `client` is the index among the cluster's clients that every record bears. Records are sent
+    // from `start` until `stop` by the process's own clock; `bootstrap` are the nodes of
+    // bootstrap.servers.
+    Producer(std::uint32_t client, std::string name, ProducerConfig config,
+             ProducerWorkload workload, Instant start, Instant stop, std::vector<NodeId> bootstrap,
+             ProtocolSwitches const& switches = {});
+
+    // A new producer instance. What survives the death of the process is what an application keeps
+    // of its own: the number of the next record and the statistics. Records that were not settled
+    // stay so.
+    void on_start(Env const& env, Out& out);
+    void on_channel(Env const& env, ChannelEvent const& event, Out& out);
+    void on_timer(Env const& env, Timer which, Out& out);
+    // close(): nothing new is sent, what is there is flushed, then the process exits.
+    void on_shutdown(Env const& env, Out& out);
+
+    // From now on; nothing is as fast as the producer accepts. The next record comes one gap from
+    // now.
+    void set_rate(Env const& env, std::optional<Rate> rate, Out& out);
+
+    // It does not wake for records that only join a batch. Before it is killed or stands still, or
+    // its clock is changed, it takes those that were due before now; false: it has none.
+    bool is_behind(Instant now) const;
+    void take_overdue(Env const& env, Out& out);
+    // How large records are depends on their times. Before its clock is changed it is told to look
+    // ahead anew, which it does at once after that.
+    bool looks_ahead() const;
+    void look_again(Env const& env, Out& out);
+
+    // -- For an application in the same process (client/transformer.h), which says by itself what
+    // is sent and when a transaction begins and ends. Each of these is one of KafkaProducer's
+    // calls; whether it has returned is asked below. Before anything else. `channel`: of its
+    // connections.
+    void serve(Channel channel);
+    void begin_transaction(Env const& env, Out& out);
+    // send() of a record for each key, one after the other.
+    void send(Env const& env, std::vector<std::uint64_t> const& keys, Out& out);
+    void send_offsets(Env const& env, GroupMetadata const& group,
+                      std::vector<OffsetCommitPartition> const& offsets, Out& out);
+    void end_transaction(Env const& env, bool commit, Out& out);
+    void flush(Env const& env, Out& out);
+    // close(Duration.ZERO): what it has not settled stays so.
+    void close(Out& out);
+    // initTransactions() has returned; without a transactional.id there is nothing to wait for.
+    bool ready() const;
+    bool in_transaction() const { return transactions_.open.has_value(); }
+    std::uint64_t transaction() const
+    {
+        return transactions_.open ? transactions_.open->number : transactions_.next;
+    }
+    // A call of send(), sendOffsetsToTransaction() or flush() has yet to return.
+    bool busy() const;
+    // The transaction can only be aborted, or the producer only be closed.
+    bool must_abort() const;
+    bool failed() const { return transactions_.fatal != Error::none; }
+    // How the last transaction has ended.
+    TransactionOutcome last_outcome() const { return transactions_.last_outcome; }
+    // Records whose callbacks said failure, so far.
+    std::uint64_t failures() const
+    {
+        return statistics_.records_failed + statistics_.records_unknown;
+    }
+
+    ProducerStatistics const& statistics() const { return statistics_; }
+    // Records before it were handed to send() at least.
+    std::uint64_t next_number() const { return arrivals_.next_number(); }
+    std::string const& name() const { return name_; }
+    // Of its application's thread, if that has a machine.
+    std::optional<Duration> time_of_send() const { return config_.send_call; }
+    // No record is left to send and none is unsettled.
+    bool finished() const { return finished_; }
+    // For tests: it does not look ahead at all, and wakes up for every record. Slow, and must make
+    // no difference to a producer that is alone.
+    void wake_for_every_record(bool every) { every_record_ = every; }
+
+private:
+    // A call of send() that has not returned: it waits for metadata or for memory.
+    struct Call {
+        Arrivals::Record record;
+        Instant at;
+        bool waited{false};
+        bool for_memory{false};
+        std::uint64_t awaits{0};  // How many answers there must have been to ask for metadata.
+    };
+    // When its application does something, by the process's own clock.
+    struct Active {
+        Instant from;
+        Instant until;
+    };
+    struct OpenTransaction {
+        std::uint64_t number{0};
+        std::int64_t records{0};  // Given to send().
+        Instant begun;
+        bool ending{false};
+        bool commit{false};
+    };
+    // As the application sees them.
+    struct Transactions {
+        TransactionsSpec spec;
+        std::optional<OpenTransaction> open{};
+        std::uint64_t next{0};
+        Instant new_instance_at{Instant::never()};  // After a fatal error.
+        Error fatal{Error::none};
+        TransactionOutcome last_outcome{TransactionOutcome::unknown};
+    };
+    // -- producer.cpp: lives and calls of send()
+    Channel channel() const { return served_.value_or(Channel::client); }
+    Sender::Turn turn(Env const& env, Out& out);
+    Sender new_sender() const;
+    void run(Env const& env, Out& out);
+    void work(Env const& env, Out& out);
+    void learn_topics();
+    bool catch_up(Env const& env, Out& out);
+    bool accept(Env const& env, Out& out);
+    void send_alike(Env const& env, Arrivals::Record record);
+    void fail_call(Error error, words::SendFails::Because why, Out& out);
+    bool sending_over(Env const& env) const;
+    void finish_if_done(Env const& env, Out& out);
+    void on_fatal(Error error, Out& out) override;
+    // -- producer_transactions.cpp
+    void begin(Env const& env, Out& out);
+    // What the application does between its calls of send().
+    void drive_transactions(Env const& env, Out& out);
+    void maybe_end_transaction(Env const& env, Out& out);
+    // May the application call send() now? Begins a transaction when it is time for one.
+    bool may_call_send(Env const& env, Out& out);
+    void end_transaction(bool commit, Out& out);
+    void on_transaction_ended(Out& out) override;
+    void tell_end(TransactionOutcome outcome, Error error, Out& out);
+    void on_transaction_failed(Env const& env, Out& out);
+    // Changes with every step of a transaction.
+    std::pair<TransactionManager::State, std::uint64_t> transaction_progress() const;
+    // -- producer_wake.cpp: when to wake up
+    void arm_wake(Env const& env, Out& out);
+    Instant next_wake(Env const& env);
+    Instant wake_for_batches(Env const& env, Instant next);
+    // Where nothing is reckoned (Env::reckons), each record has an event besides.
+    void arm_record(Env const& env, Out& out);
+    void on_record(Env const& env, Out& out);
+    bool hurries() const { return flushing_ || (call_ && call_->for_memory); }
+
+    std::uint32_t client_;
+    std::string name_;
+    ProducerConfig config_;
+    std::vector<std::string> topics_;
+    Active active_;
+    std::vector<NodeId> bootstrap_;
+    ChosenPartitioner chooses_;
+    ProtocolSwitches switches_;
+    Duration behind_;  // How much earlier than send() a record's CreateTime is.
+    // Its application is elsewhere; then it has connections of its own channel.
+    std::optional<Channel> served_;
+    bool every_record_{false};
+    // What the application remembers from one life to the next.
+    Arrivals arrivals_;
+    ProducerStatistics statistics_;
+    bool lived_{false};
+    Transactions transactions_;
+    // One life.
+    Sender sender_;
+    std::optional<Call> call_;
+    Instant last_return_;             // Of send().
+    std::vector<Instant> last_sent_;  // By topic.
+    std::uint64_t metadata_seen_{0};
+    bool flushing_{false};
+    bool shutting_down_{false};
+    bool finished_{false};
+    Instant wake_armed_{Instant::never()};
+    LookAhead look_ahead_;
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,56 @@
+#include "model/versions/missing_features.h"
+
+#include <algorithm>
+#include <vector>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka {
+
+namespace {
+
+struct Feature {
+    std::string_view what;
+    std::string_view source;
+    std::vector<std::string_view> names;  // Or how they begin.
+};
+
+std::vector<Feature> const& features()
+{
+    static std::vector<Feature> const all{
+        {"share groups", "KIP-932, Kafka 4.2", {"share", "group.share."}},
+        {"streams groups", "KIP-1071, Kafka 4.2", {"streams", "group.streams."}},
+        {"records that a share group gave up", "KIP-1191, Kafka 4.4", {"errors.deadletterqueue."}},
+        {"transactions that an outside coordinator decides",
+         "KIP-939, Kafka 4.1",
+         {"transaction.two.phase.commit.enable"}},
+        {"controllers that join the voters themselves",
+         "KIP-1186, Kafka 4.2",
+         {"controller.quorum.auto.join.enable"}},
+        {"directories that take no new replicas", "KIP-1066, Kafka 4.3", {"cordoned.log.dirs"}},
+        {"fetches of a quorum that are limited",
+         "KIP-1219, Kafka 4.3",
+         {"controller.quorum.fetch."}},
+        {"producers that prefer leaders in their own rack",
+         "KIP-1123, Kafka 4.4",
+         {"partitioner.rack.aware"}},
+        {"quotas of what controllers change", "KIP-599", {"controller_mutation_rate"}},
+        {"batches whose memory grows",
+         "KIP-1332, Kafka 4.4",
+         {"buffer.memory.allocation.strategy"}},
+    };
+    return all;
+}
+
+}  // namespace
+
+std::string missing_feature(std::string_view name)
+{
+    for (Feature const& feature : features())
+        if (std::any_of(feature.names.begin(), feature.names.end(),
+                        [&](std::string_view begin) { return name.starts_with(begin); }))
+            return fmt::format("{}: {}", feature.what, feature.source);
+    return {};
+}
+
+}  // namespace odradek::kafka

@@ -1,5 +1,0 @@
-#include "sim/budget.h"
-
-namespace odradek::sim {
-
-}  // namespace odradek::sim

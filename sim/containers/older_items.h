@@ -1,0 +1,165 @@
+// The part of a long list (long_list.h) that is put away: packs of as many items each, of which
+// those are open that somebody has looked at.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "sim/containers/packed_items.h"
+#include "sim/containers/rare.h"
+#include "sim/containers/shelf.h"
+
+namespace odradek::sim {
+
+template <class T>
+class OlderItems {
+public:
+    std::size_t size() const { return size_; }
+    std::size_t pack_size() const { return std::size_t{1} << bits_; }
+    std::size_t open_packs() const { return open_.size(); }
+
+    // Its pack is open from here on.
+    T& at(std::size_t index, bool changes)
+    {
+        Pack& pack = packs_[index >> bits_];
+        if (!pack.open) {
+            std::vector<T> items;
+            items.reserve(pack_size());
+            ItemUnpacker::unpack(pack.packed, pack_size(), items);
+            pack.open.get().items = std::move(items);
+            open_.push_back(index >> bits_);
+        }
+        pack.open->looked_at = ++looks_;
+        pack.open->changed = pack.open->changed || changes;
+        return pack.open->items[index & (pack_size() - 1)];
+    }
+    // For who opens nothing. Null: its pack is closed ...
+    T const* if_open(std::size_t index) const
+    {
+        Pack const& pack = packs_[index >> bits_];
+        return pack.open ? &pack.open->items[index & (pack_size() - 1)] : nullptr;
+    }
+    // ... and is read from its first item on.
+    void begin_pack(std::size_t index, std::optional<ItemUnpacker>& unpacker) const
+    {
+        unpacker.emplace(packs_[index >> bits_].packed);
+    }
+    std::size_t packed_alike(OlderItems const& other) const
+    {
+        auto const alike = [](Pack const& a, Pack const& b) {
+            return a.packed == b.packed && !a.open && !b.open;
+        };
+        auto const parting = std::mismatch(packs_.begin(), packs_.end(), other.packs_.begin(),
+                                           other.packs_.end(), alike);
+        return static_cast<std::size_t>(parting.first - packs_.begin()) << bits_;
+    }
+    // False may also be said of equal ones.
+    bool is_copy_of(OlderItems const& other) const
+    {
+        auto const alike = [](Pack const& a, Pack const& b) {
+            return !a.is_changed() && !b.is_changed() && a.packed.is_copy_of(b.packed);
+        };
+        return bits_ == other.bits_ && std::ranges::equal(packs_, other.packs_, alike);
+    }
+
+    // An empty list of blobs begins with the packs of one that has a blob in each item, up to the
+    // first that was changed.
+    template <class Item>
+    void share_blobs_of(OlderItems<Item> const& other)
+    {
+        bits_ = other.bits_;
+        for (auto const& pack : other.packs_) {
+            if (pack.is_changed())
+                break;
+            ENSURE(pack.packed.blobs && pack.packed.blobs->size() == pack_size(),
+                   "blobs are shared with a list that has one in each item");
+            packs_.push_back({{{}, pack.packed.blobs}, {}});
+        }
+        size_ = packs_.size() << bits_;
+    }
+
+    // Takes whole packs from the front of `items`, and leaves it at least so many. What nobody has
+    // looked at since the last time is closed.
+    void take_from(std::vector<T>& items, std::size_t left)
+    {
+        close_before(taken_at_ + 1);
+        taken_at_ = looks_;
+        std::size_t taken = 0;
+        for (; items.size() - taken >= left + pack_size(); taken += pack_size())
+            packs_.push_back({packed({&items[taken], pack_size()}), {}});
+        items.erase(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(taken));
+        size_ += taken;
+    }
+    // The pack that has that one, and all behind it, go to the front of `items`.
+    void give_back(std::size_t index, std::vector<T>& items)
+    {
+        std::size_t const left = index >> bits_ << bits_;
+        std::vector<T> all;
+        for (Pack const& one : std::span(packs_).subspan(left >> bits_))
+            if (one.open)
+                all.insert(all.end(), one.open->items.begin(), one.open->items.end());
+            else
+                ItemUnpacker::unpack(one.packed, pack_size(), all);
+        all.insert(all.end(), std::make_move_iterator(items.begin()),
+                   std::make_move_iterator(items.end()));
+        items = std::move(all);
+        packs_.resize(left >> bits_);
+        std::erase_if(open_, [this](std::size_t number) { return number >= packs_.size(); });
+        size_ = left;
+    }
+    // So many stay open: those that were looked at last.
+    void close_all_but(std::size_t count)
+    {
+        std::sort(open_.begin(), open_.end(), [this](std::size_t a, std::size_t b) {
+            return packs_[a].open->looked_at > packs_[b].open->looked_at;
+        });
+        close_before(packs_[open_[count]].open->looked_at + 1);
+    }
+
+private:
+    template <class Item>
+    friend class OlderItems;
+
+    struct Open {
+        std::vector<T> items;
+        std::uint64_t looked_at{0};
+        bool changed{false};
+    };
+    struct Pack {
+        PackedItems packed;
+        Rare<Open> open;
+
+        bool is_changed() const { return open && open->changed; }
+    };
+
+    PackedItems packed(std::span<T const> items) const
+    {
+        return ItemPacker::pack(items, packs_.empty() ? PackedItems{} : packs_.back().packed);
+    }
+    void close_before(std::uint64_t look)
+    {
+        std::erase_if(open_, [&](std::size_t number) {
+            Pack& one = packs_[number];
+            if (one.open->looked_at >= look)
+                return false;
+            if (one.open->changed)
+                one.packed = packed(one.open->items);
+            one.open = {};
+            return true;
+        });
+    }
+
+    std::size_t size_{0};
+    unsigned bits_{shelving.pack_bits};
+    std::vector<Pack> packs_;
+    std::vector<std::size_t> open_;  // Of packs_.
+    std::uint64_t looks_{0};
+    std::uint64_t taken_at_{0};  // Of looks_.
+};
+
+}  // namespace odradek::sim

@@ -1,0 +1,158 @@
+// Items that are much like each other, in few bytes: of each field what it is more than in the item
+// before. The fields are those of DESCRIBE, so none is forgotten.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "sim/containers/packed_blobs.h"
+#include "sim/containers/packing.h"
+#include "sim/containers/ref.h"
+#include "sim/containers/shelf.h"
+#include "sim/disk/extent.h"
+#include "sim/ensure.h"
+#include "sim/trace/describe.h"
+
+namespace odradek::sim {
+
+// Either is null where the items have none. Two that are equal are of equal items.
+struct PackedItems {
+    Ref<ShelvedBytes> numbers;
+    Ref<PackedBlobs> blobs;
+
+    bool operator==(PackedItems const&) const = default;
+    // The same holds of these, whose numbers were packed twice.
+    bool is_copy_of(PackedItems const& other) const
+    {
+        return blobs == other.blobs &&
+               (numbers == other.numbers ||
+                (numbers && other.numbers && numbers->bytes() == other.numbers->bytes()));
+    }
+};
+
+// The numbers of the item before, field by field.
+using PackedColumns = std::array<std::int64_t, 16>;
+
+class ItemPacker {
+public:
+    // `like`: another pack of the list.
+    template <class T>
+    static PackedItems pack(std::span<T const> items, PackedItems const& like = {})
+    {
+        ItemPacker packer;
+        packer.add(items);
+        return {packer.numbers_.finish(), PackedBlobs::of(packer.blobs_, like.blobs.get())};
+    }
+
+private:
+    // Within an item. Not members, which every byte that is written might change.
+    struct Place {
+        char* byte;
+        std::size_t column;
+    };
+
+    template <class T>
+    [[gnu::flatten]] void add(std::span<T const> items)
+    {
+        for (T const& item : items) {
+            Place at{numbers_.room_for(columns_.size()), 0};
+            field(item, at);
+            numbers_.written_to(at.byte);
+        }
+    }
+    template <class T>
+    void field(T const& value, Place& at)
+    {
+        if constexpr (std::is_same_v<T, Extent>) {
+            blobs_.push_back(value.blob.get());
+            field(value.blob->size() - value.valid, at);
+        } else if constexpr (detail::is_ref<T>) {
+            blobs_.push_back(value.get());
+        } else if constexpr (Described<T>) {
+            describe_fields(value, [&](char const*, auto const& one) { field(one, at); });
+        } else if constexpr (detail::is_id<T>) {
+            field(value.value, at);
+        } else if constexpr (std::is_same_v<T, Instant>) {
+            field(value.ns, at);
+        } else {
+            auto const now = static_cast<std::int64_t>(value);
+            auto const last = static_cast<std::uint64_t>(std::exchange(columns_[at.column++], now));
+            at.byte = Packer::write(
+                at.byte, static_cast<std::int64_t>(static_cast<std::uint64_t>(now) - last));
+        }
+    }
+
+    Packer numbers_;
+    std::vector<Blob const*> blobs_;
+    PackedColumns columns_{};
+};
+
+class ItemUnpacker {
+public:
+    explicit ItemUnpacker(PackedItems const& packed) : numbers_(packed.numbers)
+    {
+        if (packed.blobs)
+            blobs_.emplace(packed.blobs);
+    }
+
+    // Appends so many.
+    template <class T>
+    static void unpack(PackedItems const& packed, std::size_t count, std::vector<T>& items)
+    {
+        for (ItemUnpacker unpacker(packed); count != 0; --count)
+            unpacker.item(items.emplace_back());
+    }
+    // Becomes the next one.
+    template <class T>
+    void item(T& value)
+    {
+        std::size_t column = 0;
+        field(value, column);
+    }
+
+private:
+    Blob const* blob()
+    {
+        ENSURE(blobs_, "items are unpacked as what they were");
+        return blobs_->next();
+    }
+    template <class T>
+    void field(T& value, std::size_t& column)
+    {
+        if constexpr (std::is_same_v<T, Extent>) {
+            value.blob = {};
+            value.blob = Ref<Blob>(blob());
+            std::uint64_t missing = 0;
+            field(missing, column);
+            value.valid = value.blob->size() - missing;
+        } else if constexpr (detail::is_ref<T>) {
+            value = {};
+            value = T(static_cast<decltype(value.get())>(blob()));
+        } else if constexpr (Described<T>) {
+            // DESCRIBE shows fields as constant; these are not.
+            describe_fields(value, [&]<class Field>(char const*, Field const& one) {
+                field(const_cast<Field&>(one), column);
+            });
+        } else if constexpr (detail::is_id<T>) {
+            field(value.value, column);
+        } else if constexpr (std::is_same_v<T, Instant>) {
+            field(value.ns, column);
+        } else {
+            std::int64_t& last = columns_[column++];
+            last = numbers_.sum(last);
+            value = static_cast<T>(last);
+        }
+    }
+
+    Unpacker numbers_;
+    std::optional<PackedBlobs::Reader> blobs_;
+    PackedColumns columns_{};
+};
+
+}  // namespace odradek::sim

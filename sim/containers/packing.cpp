@@ -1,0 +1,29 @@
+#include "sim/containers/packing.h"
+
+#include <algorithm>
+
+namespace odradek::sim {
+
+void Packer::thing(Shared const* kept)
+{
+    // What many items refer to is among the last ones.
+    constexpr std::size_t looked_at = 32;
+    std::size_t place = things_.size() - std::min(things_.size(), looked_at);
+    while (place < things_.size() && things_[place].get() != kept)
+        ++place;
+    if (place == things_.size())
+        things_.emplace_back(kept);
+    number(static_cast<std::int64_t>(place));
+}
+
+Ref<ShelvedBytes> Packer::finish()
+{
+    if (used_ == 0)
+        return {};
+    bytes_.resize(used_ + packed_number::room);
+    return shelve(bytes_);
+}
+
+void Packer::grow() { bytes_.resize(std::max<std::size_t>(2 * bytes_.size(), 4096)); }
+
+}  // namespace odradek::sim

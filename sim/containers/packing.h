@@ -1,0 +1,150 @@
+// Numbers in as few bytes as they take: what long lists (long_list.h) make of their older items.
+// The bytes never leave the process that made them, and are no format.
+#pragma once
+
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "sim/containers/ref.h"
+#include "sim/containers/shelf.h"
+
+namespace odradek::sim {
+
+// What packed bytes refer to.
+using PackedThings = std::vector<Ref<Shared>>;
+
+// A number is zigzagged, and written with the count of its further bytes in its lowest three bits:
+// so the reader has no branch to guess. One that takes more than seven bytes follows a 7.
+namespace packed_number {
+constexpr unsigned count_bits = 3;
+constexpr unsigned whole_word = 7;
+constexpr std::size_t room = 16;  // That is touched, however short it is.
+
+constexpr std::uint64_t lowest_first(std::uint64_t word)
+{
+    return std::endian::native == std::endian::little ? word : __builtin_bswap64(word);
+}
+}  // namespace packed_number
+
+class Packer {
+public:
+    [[gnu::always_inline]] void number(std::int64_t value)
+    {
+        written_to(write(room_for(1), value));
+    }
+    // The same in three steps, for several: where so many are written, each behind the one before.
+    [[gnu::always_inline]] char* room_for(std::size_t numbers)
+    {
+        while (used_ + numbers * packed_number::room > bytes_.size())
+            grow();
+        return bytes_.data() + used_;
+    }
+    [[gnu::always_inline]] static char* write(char* at, std::int64_t value)
+    {
+        auto word =
+            static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63);
+        if (word >> (8 - packed_number::count_bits) == 0) {  // As most fields are, item after item.
+            *at = static_cast<char>(word << packed_number::count_bits);
+            return at + 1;
+        }
+        std::size_t further = packed_number::whole_word;
+        if (word >> (8 * packed_number::whole_word - packed_number::count_bits) == 0) {
+            word <<= packed_number::count_bits;
+            further = static_cast<std::size_t>(std::bit_width(word | 1) - 1) / 8;
+            word |= further;
+        } else {
+            *at++ = packed_number::whole_word;
+        }
+        word = packed_number::lowest_first(word);
+        std::memcpy(at, &word, sizeof word);
+        return at + further + 1;
+    }
+    void written_to(char const* end) { used_ = static_cast<std::size_t>(end - bytes_.data()); }
+    [[gnu::always_inline]] void difference(std::int64_t value, std::int64_t before)
+    {
+        number(static_cast<std::int64_t>(static_cast<std::uint64_t>(value) -
+                                         static_cast<std::uint64_t>(before)));
+    }
+    // As it is in memory; it has no padding.
+    template <class Plain>
+    void plain(Plain const& value)
+    {
+        static_assert(std::has_unique_object_representations_v<Plain> &&
+                      sizeof value <= packed_number::room);
+        if (used_ + sizeof value > bytes_.size())
+            grow();
+        std::memcpy(bytes_.data() + used_, &value, sizeof value);
+        used_ += sizeof value;
+    }
+    // It stays as it is; may be null.
+    void thing(Shared const* kept);
+
+    // Null: nothing was packed.
+    Ref<ShelvedBytes> finish();
+    PackedThings take_things() { return std::move(things_); }
+
+private:
+    void grow();
+
+    std::string bytes_;
+    std::size_t used_{0};
+    PackedThings things_;
+};
+
+// Is asked for what the Packer was told, in the same order.
+class Unpacker {
+public:
+    // `things` outlive it.
+    explicit Unpacker(Ref<ShelvedBytes> const& packed, PackedThings const* things = nullptr)
+        : things_(things), bytes_(packed ? packed->bytes() : std::string())
+    {
+    }
+
+    [[gnu::always_inline]] std::int64_t number()
+    {
+        std::uint64_t word = next_word();
+        std::size_t const further = word & packed_number::whole_word;
+        if (further == packed_number::whole_word) {
+            ++at_;
+            word = next_word();
+        } else {
+            word = (word & ((std::uint64_t{256} << 8 * further) - 1)) >> packed_number::count_bits;
+        }
+        at_ += further + 1;
+        return static_cast<std::int64_t>(word >> 1 ^ (0 - (word & 1)));
+    }
+    [[gnu::always_inline]] std::int64_t sum(std::int64_t before)
+    {
+        return static_cast<std::int64_t>(static_cast<std::uint64_t>(before) +
+                                         static_cast<std::uint64_t>(number()));
+    }
+    template <class Plain>
+    Plain plain()
+    {
+        Plain value;
+        std::memcpy(&value, bytes_.data() + at_, sizeof value);
+        at_ += sizeof value;
+        return value;
+    }
+    Shared const* thing() { return (*things_)[static_cast<std::size_t>(number())].get(); }
+
+private:
+    std::uint64_t next_word() const
+    {
+        std::uint64_t word = 0;
+        std::memcpy(&word, bytes_.data() + at_, sizeof word);
+        return packed_number::lowest_first(word);
+    }
+
+    PackedThings const* things_;
+    std::string bytes_;
+    std::size_t at_{0};
+};
+
+}  // namespace odradek::sim

@@ -1,0 +1,122 @@
+#include "sim/disk/page_cache.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "sim/network/link.h"
+#include "sim/wide.h"
+
+namespace odradek::sim {
+
+namespace {
+
+constexpr std::uint64_t piece = 131'072;  // Bytes; Linux reads ahead so many.
+constexpr Duration about_the_same{10'000'000};
+
+std::uint64_t moved_in(Duration time, std::uint64_t bandwidth)
+{
+    if (bandwidth == 0)
+        return std::numeric_limits<std::uint64_t>::max();
+    return static_cast<std::uint64_t>(static_cast<UnsignedWide>(time.ns) * bandwidth /
+                                      1'000'000'000);
+}
+
+}  // namespace
+
+PageCache::PageCache(PageCacheRules const& rules)
+    : rules_(rules),
+      background_(rules.memory / 100 * rules.dirty_background_ratio),
+      limit_(std::max(rules.memory / 100 * rules.dirty_ratio, background_)),
+      came_(rules.memory + 1)
+{
+}
+
+void PageCache::write_back(Instant now, Instant busy, std::uint64_t bandwidth)
+{
+    Instant const idle_since = std::max(std::exchange(seen_, now), busy);
+    if (written_.empty() || idle_since >= now)
+        return;
+    std::uint64_t can = moved_in(now - idle_since, bandwidth);
+    while (!written_.empty()) {
+        Written& oldest = written_.front();
+        bool const is_old = oldest.first + rules_.dirty_expire <= now;
+        std::uint64_t const beyond = dirty() > background_ ? dirty() - background_ : 0;
+        if ((!is_old && beyond == 0) || oldest.last >= now)
+            return;
+        // What a flush has taken charge of moves with that.
+        std::uint64_t const flushed = std::min(flushed_, oldest.bytes);
+        std::uint64_t const left = oldest.bytes - flushed;
+        std::uint64_t const moves = std::min(can, is_old ? left : std::min(left, beyond));
+        can -= moves;
+        if (bandwidth != 0)
+            moving_ += sending_time(moves, bandwidth);
+        flushed_ -= flushed;
+        oldest.bytes -= flushed + moves;
+        dirty_ -= flushed + moves;
+        if (oldest.bytes != 0)
+            return;
+        written_back_ = oldest.last;
+        written_.pop();
+    }
+}
+
+Duration PageCache::write(Instant now, FileId file, std::uint64_t from, std::uint64_t bytes,
+                          std::uint64_t bandwidth)
+{
+    if (bytes == 0)
+        return {};
+    came_ += bytes;
+    for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece)
+        used(file, at) = came_;
+    dirty_ += bytes;
+    if (!written_.empty() && written_.back().first + about_the_same > now) {
+        written_.back().last = now;
+        written_.back().bytes += bytes;
+    } else {
+        written_.push({now, now, bytes});
+    }
+    // Linux slows writers down from the middle between both thresholds on.
+    std::uint64_t const free_run = background_ + (limit_ - background_) / 2;
+    if (bandwidth == 0 || dirty() <= free_run)
+        return {};
+    std::uint64_t const beyond = dirty() > limit_ ? dirty() - limit_ : 0;
+    stands_ = std::max(std::max(stands_, now) + sending_time(bytes, bandwidth),
+                       now + sending_time(beyond, bandwidth));
+    return stands_ - now;
+}
+
+void PageCache::flush(std::uint64_t bytes) { flushed_ = std::min(flushed_ + bytes, dirty_); }
+
+std::uint64_t PageCache::read(FileId file, std::uint64_t from, std::uint64_t bytes)
+{
+    std::uint64_t missing = 0;
+    for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece) {
+        std::uint64_t& when = used(file, at);
+        if (came_ - when > rules_.memory) {
+            missing += piece;
+            came_ += piece;
+        }
+        when = came_;
+    }
+    return missing;
+}
+
+std::uint64_t& PageCache::used(FileId file, std::uint64_t byte)
+{
+    if (file.value >= pieces_.size())
+        pieces_.resize(file.value + std::size_t{1});
+    std::vector<std::uint64_t>& pieces = pieces_[file.value];
+    if (byte / piece >= pieces.size())
+        pieces.resize(byte / piece + 1);
+    return pieces[byte / piece];
+}
+
+void PageCache::lose_power()
+{
+    written_.clear();
+    dirty_ = flushed_ = 0;
+    pieces_.clear();
+}
+
+}  // namespace odradek::sim

@@ -1,0 +1,77 @@
+#include "sim/disk/path_index.h"
+
+#include <cstring>
+#include <utility>
+
+#include "sim/trace/fingerprint.h"
+
+namespace odradek::sim {
+
+// Depends on the order of bytes in a word, which no run can tell.
+static std::uint32_t path_hash(std::string_view path)
+{
+    Fingerprint sum;
+    std::uint64_t word = 0;
+    for (; path.size() >= sizeof word; path.remove_prefix(sizeof word)) {
+        std::memcpy(&word, path.data(), sizeof word);
+        sum.add(word);
+    }
+    sum.add(path);
+    sum.add(0);  // The last bytes reach the bits that are taken.
+    return static_cast<std::uint32_t>(sum.word() >> 32);
+}
+
+std::size_t PathIndex::place_of(std::string_view path, std::uint32_t hash,
+                                FileTable const& files) const
+{
+    std::size_t place = hash & (entries_.size() - 1);
+    while (entries_[place].file != unused &&
+           (entries_[place].hash != hash || files.path(FileId{entries_[place].file}) != path))
+        place = behind(place);
+    return place;
+}
+
+std::optional<FileId> PathIndex::find(std::string_view path, FileTable const& files) const
+{
+    std::uint32_t const file = entries_[place_of(path, path_hash(path), files)].file;
+    return file != unused ? std::optional(FileId{file}) : std::nullopt;
+}
+
+void PathIndex::put(FileId file, FileTable const& files)
+{
+    if ((used_ + 1) * 8 > entries_.size() * 7)
+        grow();
+    std::string_view const path = files.path(file);
+    std::uint32_t const hash = path_hash(path);
+    Entry& entry = entries_[place_of(path, hash, files)];
+    used_ += entry.file == unused ? 1 : 0;
+    entry = {hash, file.value};
+}
+
+// Knuth's algorithm R: who has had to go past the hole moves into it.
+void PathIndex::erase(std::string_view path, FileTable const& files)
+{
+    std::size_t hole = place_of(path, path_hash(path), files);
+    if (entries_[hole].file == unused)
+        return;
+    std::size_t const mask = entries_.size() - 1;
+    for (std::size_t place = behind(hole); entries_[place].file != unused; place = behind(place))
+        if (((place - entries_[place].hash) & mask) >= ((place - hole) & mask))
+            entries_[std::exchange(hole, place)] = entries_[place];
+    entries_[hole] = {};
+    --used_;
+}
+
+void PathIndex::grow()
+{
+    for (Entry const& entry : std::exchange(entries_, std::vector<Entry>(entries_.size() * 2))) {
+        if (entry.file == unused)
+            continue;
+        std::size_t place = entry.hash & (entries_.size() - 1);
+        while (entries_[place].file != unused)
+            place = behind(place);
+        entries_[place] = entry;
+    }
+}
+
+}  // namespace odradek::sim

@@ -1,0 +1,5 @@
+#include "sim/engine/budget.h"
+
+namespace odradek::sim {
+
+}  // namespace odradek::sim

@@ -1,0 +1,190 @@
+// What the engine does for processes whose work takes time; part of engine_impl.h.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "sim/engine/engine.h"
+
+namespace odradek::sim {
+
+template <class Model>
+void Engine<Model>::set_machine(NodeId id, Machine machine)
+{
+    ENSURE(!running(id), "a process is given its machine while it does not run");
+    Node& node = nodes_[id.value];
+    if (node.work == no_work) {
+        node.work = static_cast<std::uint32_t>(works_.size());
+        works_.emplace_back(std::move(machine));
+        network_.process_computes(id);
+    } else {
+        works_[node.work].machine = std::move(machine);
+    }
+}
+
+template <class Model>
+void Engine<Model>::share_cores(std::vector<NodeId> const& nodes)
+{
+    for (NodeId const one : nodes)
+        for (NodeId const other : nodes)
+            if (one != other)
+                works_[nodes_[one.value].work].beside.push_back(nodes_[other.value].work);
+}
+
+// Before its machine is asked.
+template <class Model>
+void Engine<Model>::look_beside(Work<Machine, Input>& work)
+{
+    if constexpr (requires { work.machine.runs_beside(work.machine.busy(now())); }) {
+        if (work.beside.empty())
+            return;
+        std::size_t threads = 0;
+        for (std::uint32_t const other : work.beside)
+            threads += works_[other].machine.busy(now());
+        work.machine.runs_beside(threads);
+    }
+}
+
+// Calls the handler, or has it called when the machine has done the work.
+template <class Model>
+void Engine<Model>::work_on(NodeId id, Input const& input)
+{
+    if constexpr (has_machines) {
+        std::uint32_t const place = nodes_[id.value].work;
+        if (place != no_work && input.kind != Input::Kind::start) {
+            Work<Machine, Input>& work = works_[place];
+            Arriving<Message> const what = arriving(id, input);
+            look_beside(work);
+            Instant done = std::max(now(), work.machine.takes(now(), what));
+            if (input.kind == Input::Kind::network && input.network.end == End::client)
+                done = work.in_line(what.peer, done);
+            else if (what.kind == InputKind::flushed || what.kind == InputKind::read ||
+                     what.kind == InputKind::disk_error)
+                done = work.in_line_of_disk(done);
+            if (done > now()) {
+                schedule_work(id, work.add(input, done));
+                return;
+            }
+        }
+    }
+    handle(nodes_[id.value], input);
+}
+
+template <class Model>
+Arriving<typename Model::Message> Engine<Model>::arriving(NodeId id, Input const& input) const
+{
+    Arriving<Message> what;
+    what.file = input.file;
+    switch (input.kind) {
+    case Input::Kind::timer:
+        what.kind = InputKind::timer;
+        what.timer = nodes_[id.value].timers[input.timer].timer;
+        break;
+    case Input::Kind::flushed:
+        what.kind = InputKind::flushed;
+        break;
+    case Input::Kind::read:
+        what.kind = InputKind::read;
+        break;
+    case Input::Kind::disk_error:
+        what.kind = InputKind::disk_error;
+        break;
+    case Input::Kind::start:
+    case Input::Kind::shutdown:
+        what.kind = InputKind::shutdown;
+        break;
+    case Input::Kind::network: {
+        NetworkInput const& in = input.network;
+        what.peer = in.peer;
+        what.request = in.request;
+        what.kind = in.kind == NetworkInput::Kind::request        ? InputKind::request
+                    : in.kind == NetworkInput::Kind::response     ? InputKind::response
+                    : in.kind == NetworkInput::Kind::disconnected ? InputKind::disconnected
+                                                                  : InputKind::connected;
+        if (what.kind == InputKind::request || what.kind == InputKind::response) {
+            what.message = &messages_[in.handle];
+            what.bytes = Model::wire_size(*what.message);
+            what.begun = in.begun;
+        }
+        break;
+    }
+    }
+    return what;
+}
+
+template <class Model>
+Duration Engine<Model>::take_worked(Node const& node, RequestId request)
+{
+    if constexpr (requires(Machine machine) { machine.worked(request); })
+        return works_[node.work].machine.worked(request);
+    return {};
+}
+
+template <class Model>
+void Engine<Model>::schedule_work(NodeId id, std::uint32_t task)
+{
+    Node const& node = nodes_[id.value];
+    agenda_.schedule(works_[node.work][task].done, EventKind::process,
+                     static_cast<std::uint8_t>(ProcessEvent::worked), id,
+                     std::uint64_t{task} << 32 | node.incarnation);
+}
+
+template <class Model>
+void Engine<Model>::on_worked(NodeId id, std::uint32_t task)
+{
+    Node& node = nodes_[id.value];
+    auto& work = works_[node.work];
+    if (work[task].is_forgotten)
+        work.take(task);
+    else if (node.state == ProcessState::paused)
+        work[task].is_overdue = true;
+    else if (now() < work[task].done)
+        schedule_work(id, task);  // The process stood still meanwhile.
+    else
+        handle(node, work.take(task).input);
+}
+
+// After a pause: nothing was done in it.
+template <class Model>
+void Engine<Model>::go_on_working(NodeId id)
+{
+    auto& work = works_[nodes_[id.value].work];
+    work.delay(now() - work.paused_at, [&](std::uint32_t task) { schedule_work(id, task); });
+    if constexpr (requires { work.machine.paused(now(), now()); })
+        work.machine.paused(work.paused_at, now());
+}
+
+// A machine learns who does nothing else while the disk works.
+template <class Model>
+void Engine<Model>::stand(NodeId id, Wish const& wish, Instant until)
+{
+    Machine* const its = machine(id);
+    bool const in_background = last_.event.kind == static_cast<std::uint8_t>(EventKind::timer);
+    if (its == nullptr || in_background)
+        return;
+    if (wish.kind == WishKind::load) {
+        if constexpr (requires { its->loads(now(), until); })
+            its->loads(now(), until);
+    } else {
+        if constexpr (requires { its->blocks(now(), wish.file, until); })
+            its->blocks(now(), wish.file, until);
+    }
+}
+
+// When a message that may leave at `ready` does: its machine has to send it.
+template <class Model>
+Instant Engine<Model>::leaves(Node const& node, Wish const& wish, Message const& message,
+                              std::uint64_t bytes, Instant ready)
+{
+    if constexpr (has_machines) {
+        bool const is_answer = wish.kind != WishKind::send;
+        look_beside(works_[node.work]);
+        Instant const sent = works_[node.work].machine.sends(
+            now(), Sending<Message>{is_answer, wish.peer, wish.request, message, bytes});
+        return ready + std::max(sent - now(), Duration{});
+    }
+    return ready;
+}
+
+}  // namespace odradek::sim

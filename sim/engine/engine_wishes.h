@@ -1,0 +1,207 @@
+// How what a handler has wished for is carried out; part of engine_impl.h.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/engine/engine.h"
+
+namespace odradek::sim {
+
+template <class Model>
+void Engine<Model>::carry_out_wishes(Node& of)
+{
+    NodeId const node = of.id;
+    Instant ready = now();  // When the disk work so far is complete ...
+    bool waits = false;     // ... if it is not held by a stall.
+    failed_files_.clear();
+    if (network_.is_large())
+        prefetch_for_wishes(node);
+    // The list does not move under us: no handler runs in here.
+    for (Wish const& wish : out_.wishes()) {
+        switch (wish.kind) {
+        case WishKind::arm:
+            arm(of, wish.timer, wish.delay);
+            break;
+        case WishKind::cancel:
+            of.timers.cancel(wish.timer);
+            break;
+        case WishKind::park:
+        case WishKind::unpark:
+        case WishKind::unpark_request:
+        case WishKind::answer_under_way:
+        case WishKind::request_under_way:
+            carry_out_parked(node, wish);
+            break;
+        case WishKind::create:
+        case WishKind::append:
+        case WishKind::truncate:
+        case WishKind::flush:
+        case WishKind::replace:
+        case WishKind::remove:
+        case WishKind::rename:
+        case WishKind::read:
+        case WishKind::load:
+            if (std::find(failed_files_.begin(), failed_files_.end(), wish.file) !=
+                failed_files_.end())
+                break;  // It depended on what failed.
+            if (!carry_out_disk(node, wish, ready, waits))
+                failed_files_.push_back(wish.file);
+            break;
+        case WishKind::mute:
+            network_.mute(node, wish.request, now() + wish.delay);
+            break;
+        case WishKind::exit:
+            die(node);
+            return;
+        case WishKind::send:
+        case WishKind::reply:
+        case WishKind::tell:
+            if (!waits && failed_files_.empty() && stalled_.empty()) {
+                send(of, wish, out_.messages()[wish.index], ready);
+                break;
+            }
+            [[fallthrough]];
+        case WishKind::connect:
+        case WishKind::close:
+        case WishKind::finish:
+        case WishKind::hang_up:
+            carry_out_after_disk(node, wish, ready, waits);
+            break;
+        }
+    }
+}
+
+// A wish to the network, where the disk may have failed or stand still.
+template <class Model>
+void Engine<Model>::carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits)
+{
+    if (!failed_files_.empty() && !survives_disk_error(wish))
+        return;
+    bool const carries =
+        wish.kind == WishKind::send || wish.kind == WishKind::reply || wish.kind == WishKind::tell;
+    Message* const message = carries ? &out_.messages()[wish.index] : nullptr;
+    if (waits || (!stalled_.empty() && waits_in_line(node, wish)))
+        stall(node, wish, 0, message);
+    else
+        carry_out_network(node, wish, message, ready);
+}
+
+template <class Model>
+void Engine<Model>::send(Node const& node, Wish const& wish, Message& message, Instant ready)
+{
+    auto const [bytes, fingerprint] = measure(message);
+    if (node.work != no_work)
+        ready = leaves(node, wish, message, bytes, ready);
+    std::uint32_t const handle = keep(std::move(message), fingerprint);
+    bool taken = false;
+    if (wish.kind == WishKind::send)
+        taken = network_.send(agenda_, chance_, node.id, wish.peer, wish.correlation, handle, bytes,
+                              ready);
+    else if (wish.kind == WishKind::reply)
+        taken = network_.reply(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
+    else
+        taken = network_.tell(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
+    if (!taken)
+        free_message(handle);
+}
+
+template <class Model>
+void Engine<Model>::carry_out_network(NodeId node, Wish const& wish, Message* message,
+                                      Instant ready)
+{
+    switch (wish.kind) {
+    case WishKind::connect:
+        forget_unread(node, wish);
+        network_.connect(agenda_, chance_, node, wish.peer, ready);
+        break;
+    case WishKind::close:
+        forget_unread(node, wish);
+        network_.close(agenda_, chance_, node, wish.peer, ready);
+        break;
+    case WishKind::send:
+    case WishKind::reply:
+    case WishKind::tell:
+        send(nodes_[node.value], wish, *message, ready);
+        break;
+    case WishKind::finish:
+        network_.reply(agenda_, chance_, node, wish.request, Network::no_handle, 0, ready);
+        break;
+    case WishKind::hang_up:
+        forget_unread(node, wish);
+        network_.hang_up(agenda_, chance_, node, wish.request, ready);
+        break;
+    default:
+        break;
+    }
+}
+
+template <class Model>
+void Engine<Model>::carry_out_parked(NodeId node, Wish const& wish)
+{
+    auto const name = [&](auto take) {
+        Message& message = out_.messages()[wish.index];
+        std::uint64_t const fingerprint = measure(message).fingerprint;
+        std::uint32_t const handle = keep(std::move(message), fingerprint);
+        if (!take(handle))
+            free_message(handle);
+    };
+    switch (wish.kind) {
+    case WishKind::park:
+        network_.park(agenda_, chance_, node, wish.request, {wish.delay, wish.extents, wish.index});
+        break;
+    case WishKind::unpark:
+        network_.unpark(agenda_, chance_, node, wish.peer);
+        break;
+    case WishKind::unpark_request:
+        network_.unpark(agenda_, chance_, node, wish.request);
+        break;
+    case WishKind::answer_under_way:
+        name([&](std::uint32_t handle) {
+            return network_.answer_under_way(agenda_, node, wish.request, handle);
+        });
+        break;
+    case WishKind::request_under_way:
+        name([&](std::uint32_t handle) {
+            return network_.request_under_way(agenda_, node, wish.peer, wish.correlation, handle);
+        });
+        break;
+    default:
+        break;
+    }
+}
+
+// A process that closes a connection reads no more from it, not even what waits in its backlog or
+// is being worked on.
+template <class Model>
+void Engine<Model>::forget_unread(NodeId id, Wish const& wish)
+{
+    Node& node = nodes_[id.value];
+    auto const forgets = [&](Input const& input) {
+        NetworkInput const& in = input.network;
+        bool is_unread = input.kind == Input::Kind::network;
+        if (wish.kind == WishKind::hang_up)
+            is_unread = is_unread && in.end == End::server &&
+                        in.request.connection == wish.request.connection &&
+                        in.request.generation == wish.request.generation;
+        else
+            is_unread = is_unread && in.peer == wish.peer && in.end == End::client;
+        if (is_unread)
+            forget(input);
+        return is_unread;
+    };
+    if (node.work != no_work)
+        works_[node.work].forget_if(forgets);
+    if (node.backlog.empty())
+        return;
+    Fifo<Input> kept;
+    for (; !node.backlog.empty(); node.backlog.pop())
+        if (!forgets(node.backlog.front()))
+            kept.push(node.backlog.front());
+    node.backlog = std::move(kept);
+}
+
+}  // namespace odradek::sim

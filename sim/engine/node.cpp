@@ -1,0 +1,22 @@
+#include "sim/engine/node.h"
+
+#include "sim/network/network.h"
+
+namespace odradek::sim {
+
+bool Env::may_park(RequestId request) const
+{
+    return network != nullptr && !drifts && network->may_park(request);
+}
+
+std::optional<ParkedRound> Env::parked(RequestId request) const
+{
+    return network != nullptr ? network->round(world, *chance, request) : std::nullopt;
+}
+
+std::optional<ParkedRound> Env::parked(Peer server) const
+{
+    return network != nullptr ? network->round(world, *chance, self, server) : std::nullopt;
+}
+
+}  // namespace odradek::sim

@@ -1,0 +1,115 @@
+// Which connections a server accepts when there are many (AcceptRules). Before it does, its kernel
+// has connected them already: their clients hear nothing of it but silence, or the end.
+#include <algorithm>
+#include <utility>
+
+#include "sim/network/network.h"
+
+namespace odradek::sim {
+
+void Network::set_accept_rules(NodeId server, AcceptRules rules)
+{
+    nodes_[server.value].accepts = rules;
+}
+
+std::vector<RequestId> Network::excess(NodeId server) const
+{
+    struct Open {
+        Instant heard;
+        RequestId connection;
+    };
+    std::vector<Open> open;
+    for (std::uint32_t index = 0; index < connections_.size(); ++index) {
+        Connection const& one = connections_[index];
+        if (one.in_use && one.nodes[at(End::server)] == server && !one.is_waiting &&
+            one.ends[at(End::server)] == EndState::open)
+            open.push_back({one.lanes[at(End::client)].last_arrival,
+                            {index, one.generation, 0, one.nodes[at(End::client)]}});
+    }
+    std::stable_sort(open.begin(), open.end(),
+                     [](Open const& a, Open const& b) { return a.heard < b.heard; });
+    std::size_t const most = nodes_[server.value].accepts.open;
+    std::vector<RequestId> excess;
+    for (std::size_t i = 0; i + most < open.size(); ++i)
+        excess.push_back(open[i].connection);
+    return excess;
+}
+
+// Linux does not answer when its queue is full: the client asks again.
+bool Network::is_heard(std::uint32_t index) const
+{
+    Node const& server = nodes_[connections_[index].nodes[at(End::server)].value];
+    return server.waiting.size() < server.accepts.backlog;
+}
+
+bool Network::has_place(NodeId server) const
+{
+    std::uint32_t const most = nodes_[server.value].accepts.open;
+    return most == AcceptRules::any ||
+           std::count_if(connections_.begin(), connections_.end(), [&](Connection const& one) {
+               return one.in_use && one.nodes[at(End::server)] == server && !one.is_waiting &&
+                      one.ends[at(End::server)] == EndState::open;
+           }) < std::int64_t{most};
+}
+
+// Its kernel has just connected them.
+void Network::admit(Agenda& agenda, Chance& chance, std::uint32_t index)
+{
+    Connection& connection = connections_[index];
+    NodeId const server = connection.nodes[at(End::server)];
+    connection.is_waiting = true;
+    if (nodes_[server.value].waiting.empty() && has_place(server))
+        return take_in(agenda, chance, index);
+    unheard_.push_back(
+        {server, connection.nodes[at(End::client)], true, nodes_[server.value].accepts.open});
+    nodes_[server.value].waiting.push_back({index, connection.generation});
+    ++waiting_;
+}
+
+void Network::take_in(Agenda& agenda, Chance& chance, std::uint32_t index)
+{
+    Connection& connection = connections_[index];
+    connection.is_waiting = false;
+    NodeId const server = connection.nodes[at(End::server)];
+    HostId const from = host_at(connection, End::client);
+    std::uint32_t const most = nodes_[server.value].accepts.of_host;
+    auto const is_alike = [&](Connection const& one) {
+        return one.in_use && one.nodes[at(End::server)] == server && !one.is_waiting &&
+               one.ends[at(End::server)] == EndState::open && host_at(one, End::client) == from;
+    };
+    if (most != AcceptRules::any &&
+        std::count_if(connections_.begin(), connections_.end(), is_alike) > std::int64_t{most}) {
+        unheard_.push_back({server, connection.nodes[at(End::client)], false, most});
+        close_end(agenda, chance, index, End::server, agenda.now());
+    } else if (!connection.unread.empty()) {
+        connection.reads_on_at = agenda.now();
+        schedule_next_request(agenda, index);
+    }
+}
+
+// One of them may have been closed since.
+void Network::admit_waiting(Agenda& agenda, Chance& chance, NodeId server)
+{
+    std::vector<Waiting>& waiting = nodes_[server.value].waiting;
+    while (!waiting.empty()) {
+        Waiting const first = waiting.front();
+        Connection const& connection = connections_[first.connection];
+        bool const is_there = connection.generation == first.generation &&
+                              connection.ends[at(End::server)] == EndState::open;
+        if (is_there && !has_place(server))
+            return;
+        waiting.erase(waiting.begin());
+        --waiting_;
+        if (is_there)
+            take_in(agenda, chance, first.connection);
+    }
+}
+
+void Network::forget_waiting(NodeId server)
+{
+    std::vector<Waiting>& waiting = nodes_[server.value].waiting;
+    waiting_ -= waiting.size();
+    waiting.clear();
+}
+
+}  // namespace odradek::sim

@@ -1,0 +1,72 @@
+// What holds back the messages of connections beside their links: the cards of both hosts and the
+// buffers of both sockets.
+#include <algorithm>
+#include <utility>
+
+#include "sim/network/network.h"
+
+namespace odradek::sim {
+
+void Network::set_buffers(NodeId node, End end, SocketBuffers buffers,
+                          std::optional<std::uint8_t> channel)
+{
+    std::vector<BufferRule>& rules = nodes_[node.value].buffers;
+    std::erase_if(
+        rules, [&](BufferRule const& rule) { return rule.end == end && rule.channel == channel; });
+    rules.push_back({end, channel, buffers});
+}
+
+SocketBuffers Network::buffers_of(NodeId node, End end, std::uint8_t channel) const
+{
+    SocketBuffers found;
+    for (BufferRule const& rule : nodes_[node.value].buffers) {
+        if (rule.end == end && rule.channel == channel)
+            return rule.buffers;
+        if (rule.end == end && !rule.channel)
+            found = rule.buffers;
+    }
+    return found;
+}
+
+void Network::find_limits(std::uint32_t index)
+{
+    Connection& connection = connections_[index];
+    HostId const hosts[2] = {host_at(connection, End::client), host_at(connection, End::server)};
+    if (hosts[0] == hosts[1])
+        return;
+    bool const has_card =
+        topology_.card(hosts[0]) != nullptr || topology_.card(hosts[1]) != nullptr;
+    for (End const sender : {End::client, End::server}) {
+        End const receiver = other(sender);
+        std::uint64_t const sends =
+            buffers_of(connection.nodes[at(sender)], sender, connection.channel).send;
+        std::uint64_t const receives =
+            buffers_of(connection.nodes[at(receiver)], receiver, connection.channel).receive;
+        std::uint64_t const window =
+            sends == 0 || receives == 0 ? std::max(sends, receives) : std::min(sends, receives);
+        details_[index][at(sender)].window = Window(window);
+        connection.lanes[at(sender)].is_limited = has_card || window != 0;
+    }
+}
+
+// Cards, link and window move a message at the same time, so what counts is who needs longest.
+[[gnu::noinline]] void Network::hold_back(Instant now, std::uint32_t index, End sender,
+                                          Segment& segment, std::uint64_t bytes)
+{
+    Connection const& connection = connections_[index];
+    LaneDetails& lane = details_[index][at(sender)];
+    lane.latency = segment.arrival - segment.left;
+    Duration const back = details_[index][at(other(sender))].latency;
+    Duration const round_trip = lane.latency + (back.ns != 0 ? back : lane.latency);
+    Instant left = lane.window.leave(segment.departure, bytes, round_trip);
+    if (Card* const card = topology_.card(host_at(connection, sender)))
+        left = std::max(left, segment.departure + card->out.pass(now, bytes, card->speed.sends));
+    if (Card* const card = topology_.card(host_at(connection, other(sender))))
+        left = std::max(left, segment.departure + card->in.pass(now, bytes, card->speed.receives));
+    segment.left = std::max(segment.left, left);
+    segment.arrival = segment.left + lane.latency;
+    if (sender == End::client)
+        segment.rest = lane.window.rest(bytes, round_trip);
+}
+
+}  // namespace odradek::sim

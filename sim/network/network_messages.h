@@ -1,0 +1,198 @@
+// The way of a message that nothing is in the way of, and the memory it needs; part of network.h.
+// It is most of what a network does, so it is compiled into the engine. All else is in network.cpp
+// and tcp.cpp.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+
+#include "sim/containers/partition_point.h"
+#include "sim/ensure.h"
+#include "sim/network/network.h"
+
+namespace odradek::sim {
+
+// -- Sending --
+
+inline Network::Dialed const* Network::dialed_to(NodeId client, Peer server) const
+{
+    Node const& node = nodes_[client.value];
+    std::vector<Dialed> const& dialed = node.dialed;
+    std::uint32_t const wanted = key_of(server);
+    std::uint8_t& hint =
+        node.found_at[(server.node.value + 7U * server.channel) % node.found_at.size()];
+    if (hint < dialed.size() && dialed[hint].server == wanted)
+        return &dialed[hint];
+    std::size_t const at = partition_point(
+        dialed.data(), dialed.size(), [=](Dialed const& entry) { return entry.server < wanted; });
+    hint = static_cast<std::uint8_t>(at);
+    return at < dialed.size() && dialed[at].server == wanted ? &dialed[at] : nullptr;
+}
+
+inline std::uint32_t Network::find_request(NodeId server, RequestId const& request) const
+{
+    if (request.connection >= connections_.size())
+        return nil;
+    Connection const& connection = connections_[request.connection];
+    bool const is_this = connection.in_use && connection.generation == request.generation &&
+                         connection.nodes[at(End::server)] == server;
+    return is_this && connection.ends[at(End::server)] == EndState::open ? request.connection : nil;
+}
+
+inline bool Network::send(Agenda& agenda, Chance& chance, NodeId client, Peer server,
+                          std::int32_t correlation, std::uint32_t handle, std::uint64_t bytes,
+                          Instant earliest)
+{
+    Dialed const* const dialed = dialed_to(client, server);
+    if (dialed == nullptr)
+        return false;
+    std::uint32_t const index = dialed->connection;
+    Connection const& connection = connections_[index];
+    if (connection.ends[at(End::client)] != EndState::open)
+        return false;
+    if (is_parked(connection))
+        end_parking(agenda, chance, index);  // It waits behind the request that is parked.
+    send_message(agenda, chance, index, End::client, handle, correlation, bytes, earliest);
+    return true;
+}
+
+inline bool Network::reply(Agenda& agenda, Chance& chance, NodeId server, RequestId const& request,
+                           std::uint32_t handle, std::uint64_t bytes, Instant earliest)
+{
+    std::uint32_t const index = find_request(server, request);
+    if (index == nil)
+        return false;
+    Connection& connection = connections_[index];
+    ENSURE(connection.is_serving && connection.serving == request.correlation,
+           "a request is answered once");
+    connection.is_serving = false;
+    if (connection.was_reset && (handle != no_handle || connection.unread.empty())) {
+        free_connection(index);
+        return false;
+    }
+    if (is_parked(connection))
+        end_parking(agenda, chance, index);
+    connection.reads_on_at = later(later(agenda.now(), earliest), connection.reads_on_at);
+    if (handle != no_handle)
+        send_message(agenda, chance, index, End::server, handle, request.correlation, bytes,
+                     earliest);
+    if (!connection.unread.empty())
+        schedule_next_request(agenda, index);
+    return true;
+}
+
+inline void Network::send_message(Agenda& agenda, Chance& chance, std::uint32_t index, End sender,
+                                  std::uint32_t handle, std::int32_t correlation,
+                                  std::uint64_t bytes, Instant earliest)
+{
+    ++messages_sent_;
+    bytes_sent_ += bytes;
+    std::uint32_t const place = segments_.add();
+    Segment& segment = segments_[place];
+    segment.kind = Segment::Kind::message;
+    segment.handle = handle;
+    segment.correlation = correlation;
+    segment.departure = earliest;
+    send_segment(agenda, chance, index, sender, place, bytes);
+}
+
+// -- Looking ahead --
+
+// Else 0.
+constexpr std::uint32_t only_if(bool holds, std::uint32_t number)
+{
+    return number & (0 - static_cast<std::uint32_t>(holds));
+}
+
+inline void Network::prefetch_first(Event const& event) const
+{
+    bool const is_ours = event.kind == static_cast<std::uint8_t>(EventKind::network);
+    connections_.prefetch(only_if(is_ours, static_cast<std::uint32_t>(event.payload)));
+    __builtin_prefetch(nodes_.data() + only_if(!is_ours, event.node));
+}
+
+inline void Network::prefetch_second(Event const& event, Chance const& chance) const
+{
+    if (connections_.size() == 0)
+        return;
+    bool const is_ours = event.kind == static_cast<std::uint8_t>(EventKind::network);
+    Connection const& connection =
+        connections_[only_if(is_ours, static_cast<std::uint32_t>(event.payload))];
+    segments_.prefetch(connection.lanes[event.aux % 2].under_way.first);
+    LinkId const back = connection.lanes[at(End::server)].link;
+    Node const& node = nodes_[only_if(!is_ours, event.node)];
+    // A request is answered. A timer may send what it sent last, or what lies near that.
+    topology_.prefetch(LinkId{only_if(is_ours, only_if(event.aux == 0, back.value)) |
+                              only_if(!is_ours, node.last_link.value)},
+                       chance);
+    __builtin_prefetch(connections_.data() + node.last_connection);
+    prefetch_front(node.dialed);
+}
+
+inline void Network::prefetch_for_send(NodeId client, Peer server, Chance const& chance)
+{
+    Dialed const* const dialed = dialed_to(client, server);
+    if (dialed == nullptr)
+        return;
+    connections_.prefetch(dialed->connection);
+    topology_.prefetch(dialed->link, chance);
+    nodes_[client.value].last_connection = dialed->connection;
+    nodes_[client.value].last_link = dialed->link;
+}
+
+// -- Arriving --
+
+// Header prediction (Jacobson, 1990): nearly always a message has come and nothing is in its way.
+// Then on_arrival() would do nothing but have it read.
+inline bool Network::is_read_at_once(Instant now, Event const& event) const
+{
+    Connection const& connection = connections_[static_cast<std::uint32_t>(event.payload)];
+    if (connection.generation != event.payload >> 32 || waiting_ != 0 ||
+        static_cast<Step>(event.aux) > Step::arrival_at_client)
+        return false;
+    End const sender = sender_of(event);
+    Lane const& lane = connection.lanes[at(sender)];
+    if (lane.under_way.empty() || lane.parked ||
+        connection.ends[at(other(sender))] != EndState::open)
+        return false;
+    Segment const& segment = segments_[lane.under_way.first];
+    if (segment.kind != Segment::Kind::message || segment.arrival > now ||
+        (sender == End::client && is_muted(now, connection)))
+        return false;
+    return !topology_.has_obstacles() || is_clear(connection, sender);
+}
+
+inline NetworkInput Network::read_at_once(Event const& event)
+{
+    auto const index = static_cast<std::uint32_t>(event.payload);
+    End const sender = sender_of(event);
+    return read_message(index, other(sender),
+                        segments_.pop(connections_[index].lanes[at(sender)].under_way));
+}
+
+inline NetworkInput Network::read_message(std::uint32_t index, End reader, std::uint32_t place)
+{
+    Connection& connection = connections_[index];
+    Segment const& segment = segments_[place];
+    NetworkInput input;
+    input.kind = reader == End::server ? NetworkInput::Kind::request : NetworkInput::Kind::response;
+    input.to = connection.nodes[at(reader)];
+    input.end = reader;
+    input.peer.node = connection.nodes[at(other(reader))];
+    input.peer.channel = connection.channel;
+    input.correlation = segment.correlation;
+    input.handle = segment.handle;
+    if (reader == End::server) {
+        input.begun = later(segment.departure, connection.reads_on_at);
+        input.request.connection = index;
+        input.request.generation = connection.generation;
+        input.request.correlation = segment.correlation;
+        input.request.client = input.peer.node;
+        connection.is_serving = true;
+        connection.serving = segment.correlation;
+    }
+    segments_.free(place);
+    return input;
+}
+
+}  // namespace odradek::sim

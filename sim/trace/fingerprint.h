@@ -1,0 +1,33 @@
+// Many words as one, for a digest (digest.h): a message has dozens of fields, and here each takes
+// one multiplication. Two lists of words that differ in one place never have the same fingerprint.
+#pragma once
+
+#include <bit>
+#include <cstdint>
+#include <string_view>
+
+#include "sim/trace/digest.h"
+
+namespace odradek::sim {
+
+class Fingerprint {
+public:
+    [[gnu::always_inline]] void add(std::uint64_t word)
+    {
+        word_ = (std::rotl(word_, 29) ^ word) * 0x9e3779b97f4a7c15;
+    }
+    void add(std::string_view bytes) { add_bytes(*this, bytes); }
+
+    std::uint64_t word() const { return word_; }
+
+private:
+    std::uint64_t word_{0x243f6a8885a308d3};
+};
+
+// Of a message.
+struct SizeAndFingerprint {
+    std::uint64_t bytes{0};  // On the wire.
+    std::uint64_t fingerprint{0};
+};
+
+}  // namespace odradek::sim

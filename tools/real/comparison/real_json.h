@@ -1,0 +1,12 @@
+// The report of a real run as one JSON object, schema "odradek/real/1".
+#pragma once
+
+#include <string>
+
+#include "tools/real/comparison/side_by_side.h"
+
+namespace odradek::cli {
+
+std::string sides_json(Sides const& sides);
+
+}  // namespace odradek::cli

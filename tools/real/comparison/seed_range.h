@@ -1,0 +1,34 @@
+// What the simulator says of a scenario that is also run for real: the run of the scenario's own
+// seed, and how far other seeds differ from it.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "sim/time.h"
+#include "tools/real/comparison/migration_course.h"
+#include "tools/run/one_run.h"
+
+namespace odradek::cli {
+
+// One simulated run, with what only the comparison asks for.
+struct SimulatedRun {
+    RunRecord record;
+    std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
+    MigrationCourse migration;
+};
+
+inline constexpr std::uint64_t seeds_beside_a_real_run = 100;
+
+// Runs `count` seeds from the scenario's own on, on all cores; `tick` is called now and then with
+// how many are done. Ctrl-C ends it early: then there are fewer.
+std::vector<SimulatedRun> simulate_seeds(std::shared_ptr<kafka::Scenario const> const& scenario,
+                                         std::uint64_t first, std::uint64_t count,
+                                         std::function<void(std::size_t done)> const& tick);
+
+}  // namespace odradek::cli

@@ -1,0 +1,194 @@
+#include "tools/real/comparison/side_by_side.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <fmt/core.h>
+
+#include "model/versions/version.h"
+#include "sim/trace/one_line.h"
+#include "tools/real/comparison/compared_figures.h"
+#include "tools/report/headline.h"
+#include "tools/run/all_runs.h"
+#include "tools/run/notice_text.h"
+#include "tools/run/words.h"
+#include "tools/text/counted.h"
+#include "tools/text/paragraph.h"
+
+namespace odradek::cli {
+
+namespace {
+
+std::string title(Sides const& sides, Paint const& paint)
+{
+    kafka::Scenario const& scenario = *sides.scenario;
+    kafka::ClusterSpec const& cluster = scenario.cluster;
+    auto const& zookeeper = cluster.zookeeper;
+    return fmt::format("{}  on a real Kafka {}  {}, {}  {} + {} to settle\n\n",
+                       paint.strong(scenario.name), sides.release,
+                       counted(static_cast<std::uint64_t>(cluster.brokers.count), "broker"),
+                       counted(static_cast<std::uint64_t>(zookeeper ? zookeeper->count
+                                                                    : cluster.controllers.count),
+                               zookeeper ? "ZooKeeper server" : "controller"),
+                       sim::to_string(scenario.run.duration), sim::to_string(scenario.run.settle));
+}
+
+std::string verdict_line(std::string_view side, RunRecord const& run, Paint const& paint)
+{
+    constexpr std::size_t margin = 13;
+    std::string text = fmt::format("  {:<9}  {}", side, word(run.outcome, paint));
+    std::string const more = remark(run);
+    if (more.empty())
+        return text + "\n";
+    text += " ";  // And one more, from flow().
+    flow(text, margin + word(run.outcome, {}).size() + 1, margin, more);
+    return text;
+}
+
+// "100 seeds  98 ok, 2 VIOLATED".
+std::string seeds_line(std::vector<SimulatedRun> const& runs, Paint const& paint)
+{
+    std::string text = fmt::format("  {:<9}  ", counted(runs.size(), "seed"));
+    std::string_view before;
+    for (Outcome const outcome : {Outcome::held, Outcome::expected, Outcome::violated,
+                                  Outcome::inconclusive, Outcome::broken}) {
+        auto const count = std::count_if(runs.begin(), runs.end(), [&](SimulatedRun const& run) {
+            return run.record.outcome == outcome;
+        });
+        if (count != 0)
+            text +=
+                fmt::format("{}{} {}", std::exchange(before, ", "), count, word(outcome, paint));
+    }
+    return text + "\n";
+}
+
+std::string range_text(ComparedFigure const& compared)
+{
+    if (!compared.lowest)
+        return "-";
+    SideFigure::Is const is = compared.figure.is;
+    std::string const lowest = value_text(is, *compared.lowest);
+    std::string const highest = value_text(is, *compared.highest);
+    return lowest == highest ? lowest : lowest + ".." + highest;
+}
+
+std::string table(std::vector<ComparedFigure> const& figures, std::string const& seeds,
+                  Paint const& paint)
+{
+    constexpr char const* row = "{:<24}  {:>10}  {:>20}  {:>10}";
+    std::string text = "  " + fmt::format(fmt::runtime(row), "", "simulated", seeds, "real") + "\n";
+    std::string about;
+    for (ComparedFigure const& compared : figures) {
+        SideFigure const& figure = compared.figure;
+        if (figure.about != about)
+            text += fmt::format("  {}\n", sim::one_line(figure.about));
+        about = figure.about;
+        char const* const missing = compared.judged ? "-" : "not judged";
+        std::string const line = fmt::format(
+            fmt::runtime(row), "  " + figure.name,
+            compared.simulated ? value_text(figure.is, *compared.simulated) : "-",
+            range_text(compared), compared.is_real ? value_text(figure.is, figure.value) : missing);
+        text += "  " + (compared.outside ? paint.warning(line + "  *") : line) + "\n";
+    }
+    return text + "\n";
+}
+
+// What no simulated run has, so that nobody looks for it in the other column.
+std::string not_compared(RealRun const& real)
+{
+    std::string text =
+        "What this machine takes to compute and to write is not simulated: times are "
+        "held to be equal within 1 s";
+    if (!real.starts.empty()) {
+        auto const [least, most] = std::minmax_element(
+            real.starts.begin(), real.starts.end(),
+            [](auto const& one, auto const& other) { return one.took < other.took; });
+        std::string const fastest = value_text(SideFigure::Is::time, least->took.ns);
+        std::string const slowest = value_text(SideFigure::Is::time, most->took.ns);
+        text += fmt::format(", and within what servers took to start again, {}",
+                            fastest == slowest ? fastest : fastest + " to " + slowest);
+    }
+    return paragraph("  ", 2, text + ".") + "\n";
+}
+
+std::string happened_text(RealRun const& real)
+{
+    std::vector<RealRun::Happening> all = real.happened;
+    for (RealRun::ServerStart const& start : real.starts)
+        all.push_back(
+            {start.at + start.took, fmt::format("{} serves, {} after its start", start.server,
+                                                value_text(SideFigure::Is::time, start.took.ns))});
+    std::stable_sort(all.begin(), all.end(),
+                     [](auto const& one, auto const& other) { return one.at < other.at; });
+    std::string text = "  what was done\n";
+    for (RealRun::Happening const& happening : all)
+        text +=
+            fmt::format("  {:>9}  {}\n", moment_text(happening.at), sim::one_line(happening.what));
+    return text + "\n";
+}
+
+std::string summary(Sides const& sides, std::vector<ComparedFigure> const& figures,
+                    Paint const& paint)
+{
+    ExitCode const code = code_of(sides);
+    std::string const verdict = verdict_word(code);
+    auto const alike =
+        std::count_if(sides.simulated.begin(), sides.simulated.end(), [&](SimulatedRun const& run) {
+            return run.record.outcome == sides.real.record.outcome;
+        });
+    auto const outside =
+        std::count_if(figures.begin(), figures.end(),
+                      [](ComparedFigure const& compared) { return compared.outside; });
+    if (code == ExitCode::interrupted)
+        return fmt::format("{}  Kafka {}  {}: compared with nothing\n", paint.warning(verdict),
+                           sides.release, sides.real.record.result.inconclusive_because);
+    return fmt::format("{}  Kafka {}  as {} of {}  {} of {} outside{}\n",
+                       code == ExitCode::held           ? paint.good(verdict)
+                       : code == ExitCode::inconclusive ? paint.warning(verdict)
+                                                        : paint.bad(verdict),
+                       sides.release, alike, counted(sides.simulated.size(), "seed"), outside,
+                       counted(figures.size(), "figure"), outside == 0 ? "" : " (*)");
+}
+
+}  // namespace
+
+ExitCode code_of(Sides const& sides)
+{
+    Sweep sweep;
+    Variant only;
+    only.scenario = sides.scenario;
+    only.whole = false;  // What some seed must have, this run need not.
+    sweep.variants.push_back(std::move(only));
+    bool const interrupted = sides.real.record.outcome == Outcome::interrupted;
+    Report report{&sweep, {sides.real.record}, interrupted, {}, ExitCode::held};
+    report.runs.front().variant = 0;
+    judge(report);
+    return report.code;
+}
+
+std::string sides_text(Sides const& sides, bool verbose, Paint const& paint)
+{
+    RunRecord const& real = sides.real.record;
+    std::string text = title(sides, paint);
+    if (!sides.simulated.empty())
+        text += verdict_line("simulated", sides.simulated.front().record, paint);
+    text += seeds_line(sides.simulated, paint) + verdict_line("real", real, paint);
+    if (std::string const headline = report::headline_of(real); !headline.empty())
+        text += paragraph("  ", 2, "Real run: " + headline);
+    text += "\n" + notices_text({&real}, "", paint) + explanation(real, "", paint);
+    std::vector<ComparedFigure> figures = compare_figures(sides);
+    // A part of a run is not held against whole ones.
+    if (real.outcome == Outcome::interrupted)
+        for (ComparedFigure& figure : figures)
+            figure.outside = false;
+    text += table(figures, counted(sides.simulated.size(), "seed"), paint);
+    if (!sides.simulated.empty())
+        text += migration_table(sides.simulated.front().migration, sides.real.migration);
+    text += not_compared(sides.real);
+    if (verbose)
+        text += happened_text(sides.real);
+    return text + summary(sides, figures, paint);
+}
+
+}  // namespace odradek::cli

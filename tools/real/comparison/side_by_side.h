@@ -1,0 +1,32 @@
+// What came of a scenario on a real Kafka, beside what the simulator says of it: the verdicts, what
+// the real run broke, and what happened in numbers, with a mark at each that no seed gives.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "tools/exit_code.h"
+#include "tools/real/comparison/seed_range.h"
+#include "tools/real/real_run.h"
+#include "tools/terminal/terminal.h"
+
+namespace odradek::cli {
+
+struct Sides {
+    std::shared_ptr<kafka::Scenario const> scenario;
+    std::string release;                  // Of the real Kafka: "4.4.0".
+    std::vector<SimulatedRun> simulated;  // The first one stands beside the real run.
+    RealRun real;
+    // The commands that do it again: the simulated run, and the real one.
+    std::string repeat_simulated;
+    std::string repeat_real;
+};
+
+// The real run's verdict, as `run` has it for a simulated one.
+ExitCode code_of(Sides const& sides);
+
+std::string sides_text(Sides const& sides, bool verbose, Paint const& paint);
+
+}  // namespace odradek::cli

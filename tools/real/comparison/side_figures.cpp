@@ -1,0 +1,144 @@
+#include "tools/real/comparison/side_figures.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <fmt/core.h>
+
+#include "tools/run/client_sum.h"
+#include "tools/run/words.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using Is = SideFigure::Is;
+
+class FigureWriter {
+public:
+    void about(std::string name) { about_ = std::move(name); }
+    void add(std::string name, Is is, std::int64_t value)
+    {
+        list_.push_back({about_, std::move(name), is, value});
+    }
+    void add(std::string name, Is is, std::uint64_t value)
+    {
+        add(std::move(name), is, static_cast<std::int64_t>(value));
+    }
+    std::vector<SideFigure> take() { return std::move(list_); }
+
+private:
+    std::string about_;
+    std::vector<SideFigure> list_;
+};
+
+void add_cluster(FigureWriter& figures, kafka::RunResult const& result)
+{
+    figures.about("cluster");
+    figures.add("elections", Is::count, result.elections);
+    figures.add("unclean elections", Is::count, result.unclean_elections);
+    figures.add("ISR shrinks", Is::count, result.isr_shrinks);
+    figures.add("ISR expansions", Is::count, result.isr_expansions);
+    figures.add("truncations", Is::count, result.truncations);
+    figures.add("without a controller", Is::times, result.availability.without_controller.ns);
+    for (kafka::AvailabilityResult::Request const& request : result.availability.requests)
+        if (request.what.starts_with("create topic ") || request.what.starts_with("delete topic "))
+            figures.add(request.what, Is::time, request.took.ns);
+}
+
+// The topic's partition that was without one for longest.
+void add_topics(FigureWriter& figures, std::map<std::string, sim::Duration> const& without_leader)
+{
+    std::map<std::string, sim::Duration> longest;
+    for (auto const& [partition, time] : without_leader) {
+        sim::Duration& of_topic = longest[partition.substr(0, partition.rfind('-'))];
+        of_topic = std::max(of_topic, time);
+    }
+    for (auto const& [topic, time] : longest) {
+        figures.about("topic " + topic);
+        figures.add("without a leader", Is::times, time.ns);
+    }
+}
+
+void add_workloads(FigureWriter& figures, kafka::RunResult const& result)
+{
+    std::vector<WorkloadSum> sums;
+    add_clients(sums, result.clients);
+    for (WorkloadSum const& workload : sums) {
+        ClientSum const& sum = workload.of;
+        figures.about(workload.name);
+        if (workload.consumer)
+            figures.add("records consumed", Is::records, sum.consumed);
+        if (!workload.producer)
+            continue;
+        figures.add("records sent", Is::records, sum.sent);
+        figures.add("acknowledged", Is::records, sum.acknowledged);
+        figures.add("failed", Is::records, sum.failed);
+        figures.add("unknown", Is::records, sum.unknown);
+        if (sum.acknowledged == 0)
+            continue;
+        figures.add("latency avg", Is::time, sum.latency_avg_us() * 1000);
+        figures.add("latency p99", Is::time, sum.p99_us * 1000);
+        figures.add("latency max", Is::time, sum.max_us * 1000);
+    }
+}
+
+void add_groups(FigureWriter& figures, kafka::RunResult const& result)
+{
+    for (kafka::GroupResult const& group : result.groups) {
+        figures.about("group " + group.name);
+        // Not how long they took: when one begins only the coordinator knows, and a real one does
+        // not say.
+        figures.add("rebalances", Is::count, group.rebalances);
+        figures.add("without a consumer", Is::times, group.idle.ns);
+        figures.add("worked on twice", Is::records, group.repeated);
+        figures.add("lost", Is::records, group.delivery.lost);
+    }
+}
+
+}  // namespace
+
+std::vector<SideFigure> side_figures(RunRecord const& run,
+                                     std::map<std::string, sim::Duration> const& without_leader)
+{
+    FigureWriter figures;
+    for (BrokenLaw const& law : broken_laws({&run})) {
+        figures.about(about_violations);
+        figures.add(law.name, Is::records, law.count);
+    }
+    if (run.result.records) {
+        figures.about("records");
+        figures.add("lost", Is::records, run.result.records->lost);
+    }
+    add_cluster(figures, run.result);
+    add_topics(figures, without_leader);
+    add_workloads(figures, run.result);
+    add_groups(figures, run.result);
+    return figures.take();
+}
+
+std::string value_text(SideFigure::Is is, std::int64_t value)
+{
+    if (!is_time(is))
+        return std::to_string(value);
+    if (value == 0)
+        return "0 s";
+    // To the tenth of a millisecond below 10 ms, to the tenth of a second above one.
+    constexpr std::int64_t ms = 1'000'000;
+    if (value < 10 * ms)
+        return fmt::format("{}.{} ms", value / ms, value % ms * 10 / ms);
+    if (value < 1000 * ms)
+        return fmt::format("{} ms", value / ms);
+    std::int64_t const tenths = (value + 50 * ms) / (100 * ms);
+    return fmt::format("{}.{} s", tenths / 10, tenths % 10);
+}
+
+std::string moment_text(sim::Instant at)
+{
+    constexpr std::int64_t tenth = 100'000'000;
+    std::int64_t const tenths = (at.ns + tenth / 2) / tenth;
+    return fmt::format("{}.{} s", tenths / 10, tenths % 10);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,15 @@
+// Kafka's classes as a JVM has them in memory once it serves (JEP 350). With them a server takes
+// half the work to start.
+#pragma once
+
+#include <string>
+
+#include "tools/real/host/kafka_home.h"
+
+namespace odradek::cli {
+
+// That of the jars in `folder`, a file beside it. Made the first time, by a server that starts and
+// ends. Empty: this Java cannot make one.
+std::string class_archive(KafkaHome const& kafka, std::string const& folder);
+
+}  // namespace odradek::cli

@@ -1,0 +1,27 @@
+// The folder that a real cluster lives in, under the system's temporary one. It goes with the run,
+// also when that is killed; what is left all the same goes with the next.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tools/real/host/child.h"
+
+namespace odradek::cli {
+
+class ClusterFolder {
+public:
+    ClusterFolder();  // UserError (74) if there can be none.
+    ~ClusterFolder();
+    ClusterFolder(ClusterFolder const&) = delete;
+    ClusterFolder& operator=(ClusterFolder const&) = delete;
+
+    std::string const& path() const { return path_; }
+
+private:
+    std::string path_;
+    int lock_{-1};                  // As long as we live.
+    std::optional<Child> remover_;  // Waits for our end.
+};
+
+}  // namespace odradek::cli

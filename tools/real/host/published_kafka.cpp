@@ -1,0 +1,136 @@
+#include "tools/real/host/published_kafka.h"
+
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <sstream>
+
+#include <fmt/format.h>
+
+#include "sim/storage/posix_directory.h"
+#include "tools/real/host/child.h"
+#include "tools/real/host/file_lock.h"
+#include "tools/real/host/java.h"
+#include "tools/terminal/signals.h"
+#include "tools/text/user_error.h"
+#include "tools/text/whole_file.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using namespace sim::literals;
+
+// The server, and Kafka's own tools for who wants to ask the cluster. Connect is no part of either;
+// of two loggers chance would take one.
+std::string project_of(std::string const& release)
+{
+    std::string without = "<exclusion><groupId>org.slf4j</groupId>"
+                          "<artifactId>slf4j-reload4j</artifactId></exclusion>";
+    for (char const* const part : {"api", "json", "runtime", "transforms"})
+        without += fmt::format("<exclusion><groupId>org.apache.kafka</groupId>"
+                               "<artifactId>connect-{}</artifactId></exclusion>",
+                               part);
+    auto const needs = [&](char const* group, char const* artifact, std::string const& version) {
+        return fmt::format("<dependency><groupId>{}</groupId><artifactId>{}</artifactId>"
+                           "<version>{}</version><exclusions>{}</exclusions></dependency>\n",
+                           group, artifact, version, without);
+    };
+    return "<project xmlns=\"http://maven.apache.org/POM/4.0.0\">\n"
+           "<modelVersion>4.0.0</modelVersion>\n"
+           "<groupId>odradek</groupId><artifactId>kafka</artifactId><version>1</version>\n"
+           "<dependencies>\n" +
+           needs("org.apache.kafka", "kafka_2.13", release) +
+           needs("org.apache.kafka", "kafka-tools", release) +
+           needs("org.slf4j", "slf4j-simple", "1.7.36") + "</dependencies>\n</project>\n";
+}
+
+// Maven words a missing artifact in three ways: the first time, and from its cache before and since
+// version 3.8.
+bool is_unpublished(std::string const& release, std::string const& log)
+{
+    auto const says = [&](std::string const& text) { return log.find(text) != std::string::npos; };
+    return says("Could not find artifact org.apache.kafka:") ||
+           says("Failure to find org.apache.kafka:") || says(":" + release + " was not found in ");
+}
+
+UserError not_fetched(std::string const& release, std::string const& log)
+{
+    if (is_unpublished(release, log))
+        return {ExitCode::usage,
+                {},
+                fmt::format("there is no release {} of Kafka", release),
+                "such as 4.4.0, or a folder with Kafka in it"};
+    std::istringstream lines(log);
+    constexpr std::string_view mark = "[ERROR] ";
+    for (std::string line; std::getline(lines, line);) {
+        std::size_t const at = line.find(mark);
+        if (at == std::string::npos)
+            continue;
+        return {ExitCode::io,
+                {},
+                fmt::format("Maven could not fetch Kafka {}: {}", release,
+                            line.substr(at + mark.size())),
+                "KAFKA_HOME may name a folder with that release"};
+    }
+    return {ExitCode::io, {}, fmt::format("Maven could not fetch Kafka {}", release), {}};
+}
+
+void fetch(std::string const& release, std::string const& folder)
+{
+    if (program_in_path("mvn").empty())
+        throw UserError{
+            ExitCode::io,
+            {},
+            fmt::format("Kafka {} is not here, and there is no Maven to fetch it", release),
+            "install `maven`, or name a folder with that release"};
+    fmt::print(stderr, "odradek: fetching Kafka {} (some 50 MB, once)\n", release);
+    std::string const work = folder + ".new";
+    std::filesystem::remove_all(work);  // Of a fetcher that was killed.
+    std::filesystem::create_directories(work);
+    write_file(work + "/pom.xml", project_of(release));
+    // -U: a cached failure must not hide a release that has been published since.
+    Child maven({.command = {"mvn", "-B", "-q", "-U", "dependency:copy-dependencies",
+                             "-DoutputDirectory=" + work + "/libs"},
+                 .log = work + "/maven.log",
+                 .folder = work});
+    while (!maven.wait(200_ms))
+        if (interrupted_flag())
+            throw UserError{ExitCode::interrupted, {}, "interrupted"};
+    std::string const log = read_file(work + "/maven.log");
+    if (maven.exit_code() == 0)
+        std::filesystem::rename(work + "/libs", folder);
+    std::filesystem::remove_all(work);
+    if (maven.exit_code() != 0)
+        throw not_fetched(release, log);
+}
+
+}  // namespace
+
+std::string kafka_cache()
+{
+    for (auto const& [variable, below] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", "/.cache"}})
+        if (char const* const value = std::getenv(variable); value != nullptr && *value == '/')
+            return std::string(value) + below + "/odradek/kafka";
+    throw UserError{
+        ExitCode::io, {}, "there is no place for Kafka's jars", "set HOME or XDG_CACHE_HOME"};
+}
+
+std::string published_kafka(std::string const& release)
+{
+    std::string const cache = kafka_cache();
+    std::string const folder = cache + "/" + release;
+    try {
+        if (std::filesystem::exists(folder))
+            return folder;
+        std::filesystem::create_directories(cache);
+        FileLock const turn(cache + "/.lock");
+        if (!std::filesystem::exists(folder))
+            fetch(release, folder);
+    } catch (std::filesystem::filesystem_error const& error) {
+        throw io_error(error.path1().string(), sim::error_text(error.code().value()));
+    }
+    return folder;
+}
+
+}  // namespace odradek::cli

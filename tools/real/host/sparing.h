@@ -1,0 +1,29 @@
+// Something that is done again and again beside real servers, on the machine that they have: what
+// takes long is done more seldom, so that it never takes more than a tenth of a core.
+#pragma once
+
+#include "sim/time.h"
+#include "tools/real/host/real_clock.h"
+
+namespace odradek::cli {
+
+class Sparing {
+public:
+    template <class Work>
+    void operator()(bool in_any_case, Work&& work)
+    {
+        constexpr std::int64_t share = 10;
+        sim::Instant const begin = clock_.now();
+        if (begin < next_ && !in_any_case)
+            return;
+        work();
+        sim::Instant const end = clock_.now();
+        next_ = end + (end - begin) * (share - 1);
+    }
+
+private:
+    RealClock clock_;
+    sim::Instant next_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,55 @@
+// A real cluster as its servers have left it on their disks: what is committed of the metadata, and
+// every replica's log. What the judges of a run, and the tools of Kafka, are told of its end.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/check/history.h"
+#include "model/metadata/image.h"
+#include "tools/real/logs/metadata_tail.h"
+#include "tools/real/logs/records_in_file.h"
+#include "tools/real/logs/replica_tails.h"
+
+namespace odradek::cli {
+
+class ClusterOnDisk {
+public:
+    // All servers, which have been stopped. UserError if a log cannot be read.
+    // `zero_ms`: when time 0 was, by the wall clock; 0: nobody asks for moments.
+    explicit ClusterOnDisk(std::vector<ServerFolder> servers, std::int64_t zero_ms = 0);
+
+    std::vector<ServerFolder> const& servers() const { return servers_; }
+    // Who is stopped in good order leaves its partitions to others: the metadata as they were at
+    // that offset, from now on.
+    void go_back_to(kafka::Offset metadata_end);
+    void go_back_to(sim::Instant moment);
+    kafka::MetadataImage const& image() const { return image_; }
+    std::string controller() const;  // "controller-0", of the last epoch; empty: there was none.
+    std::int16_t kraft_version() const;  // The finalized one.
+    std::string topic_id(kafka::TopicId topic) const { return tail_.topic_id(topic); }
+
+    // Every replica that there is, by partition and broker. What is committed of it: as much as all
+    // of the ISR have.
+    // What is not committed and younger than `end` less a second was on its way to the others when
+    // all servers ended, and is left out.
+    std::vector<kafka::check::ReplicaEnd> replicas(RecordsOnDisk& records,
+                                                   sim::Instant end = sim::Instant::never()) const;
+
+private:
+    kafka::check::ReplicaEnd replica(ReplicaTails::News const& log, kafka::TopicPartition partition,
+                                     RecordsOnDisk& records) const;
+
+    std::vector<ServerFolder> servers_;
+    MetadataTail tail_;
+    std::vector<MetadataChange> metadata_;
+    kafka::MetadataImage image_;
+    std::vector<ReplicaTails::News> logs_;
+    // By broker and "orders 0": where a log begins since its records were deleted on request.
+    std::map<kafka::BrokerId, std::map<std::string, std::int64_t>> log_starts_;
+};
+
+}  // namespace odradek::cli

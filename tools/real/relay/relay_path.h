@@ -1,0 +1,35 @@
+// One direction between two processes of a real cluster. What a message meets on it is reckoned by
+// the simulator's own rules for links (sim/network/link.h), in real time.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/network/link.h"
+#include "sim/random/chance.h"
+#include "sim/time.h"
+#include "tools/real/relay/relays.h"
+
+namespace odradek::cli {
+
+class RelayPath {
+public:
+    explicit RelayPath(sim::Actor number) : link_(number) {}
+
+    void set(Way const& way);
+    bool is_cut() const { return way_.cut; }
+    bool is_held() const { return way_.held; }
+    // Whatever is sent is there at once.
+    bool is_free() const { return !way_.cut && !way_.held && way_.links.empty(); }
+
+    // A message of so many bytes is sent now.
+    sim::Link::Crossing cross(sim::Chance& chance, sim::Instant now, std::uint64_t bytes);
+    // A packet without content. Nothing is said of its being lost.
+    sim::Duration latency(sim::Chance& chance) { return link_.latency(chance, {}); }
+    bool loses_packet(sim::Chance& chance) { return link_.loses_packet(chance); }
+
+private:
+    Way way_;
+    sim::Link link_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,108 @@
+#include "tools/real/servers/wellness.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::cli {
+
+std::string what_is_amiss(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster)
+{
+    for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
+        if (kafka::BrokerId const id{cluster.brokers.first_id + i}; !image.is_active(id))
+            return fmt::format("broker-{} is not back", id.value);
+    std::string amiss;
+    image.for_each_partition(
+        [&](kafka::TopicPartition id, kafka::PartitionRegistration const& partition) {
+            if (!amiss.empty())
+                return;
+            if (partition.leader == kafka::no_broker)
+                amiss = fmt::format("nobody leads {}", image.name_of(id));
+            else if (partition.reassigning())
+                amiss = fmt::format("{} is being moved", image.name_of(id));
+            for (kafka::BrokerId const replica : partition.replicas)
+                if (std::count(partition.isr.begin(), partition.isr.end(), replica) == 0)
+                    amiss = fmt::format("broker-{} is not in sync with {}", replica.value,
+                                        image.name_of(id));
+        });
+    return amiss;
+}
+
+void mark_not_recovered(RunRecord& record, std::string const& problem)
+{
+    kafka::RunResult& result = record.result;
+    std::string const what = "the cluster did not recover after the faults were healed: " + problem;
+    result.notices.push_back({"not-recovered", "", what, true});
+    if (result.verdict != kafka::RunResult::Verdict::held)
+        return;
+    result.verdict = kafka::RunResult::Verdict::inconclusive;
+    result.inconclusive_because = what;
+    record.outcome = Outcome::inconclusive;
+}
+
+Traffic::Traffic(kafka::Scenario const& scenario)
+    : anybody_reads_(std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
+                                 [](kafka::Workload const& workload) {
+                                     return !std::holds_alternative<kafka::ProducerWorkload>(
+                                         workload.is);
+                                 }))
+{
+}
+
+void Traffic::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload)
+{
+    last_ = std::max(last_, at);
+    track_producers(at, fact);
+    if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+        std::int64_t& end = written_[written->partition];
+        if (written->base_offset != kafka::no_offset)
+            end = std::max(end, written->base_offset.value + 1);
+    } else if (auto const* read = get_if<kafka::RecordsConsumed>(&fact)) {
+        std::int64_t& end = read_[{workload, read->partition}];
+        end = std::max(end, read->to.value);
+    }
+}
+
+void Traffic::track_producers(sim::Instant at, kafka::Observation const& fact)
+{
+    auto const complete = [this](auto const& outcome) {
+        if (producers_[outcome.client].pending == outcome.batch->first_number)
+            producers_[outcome.client].pending.reset();
+    };
+    if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
+        producers_[sent->client].pending = sent->batch->first_number;
+        producers_[sent->client].sent_at = at;
+    } else if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+        complete(*written);
+        producers_[written->client].acknowledged_at = at;
+    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&fact))
+        complete(*failed);
+    else if (auto const* finished = get_if<kafka::ClientFinished>(&fact))
+        producers_.erase(finished->client);
+}
+
+std::optional<std::uint32_t> Traffic::stalled_producer(sim::Instant healed,
+                                                       Kills const& kills) const
+{
+    for (auto const& [client, producer] : producers_) {
+        bool stalled = producer.pending && producer.acknowledged_at < healed;
+        // A client's last facts may arrive a moment after it was killed.
+        for (auto const& [at, killed] : kills)
+            stalled = stalled && !(killed == client && at + a_moment >= producer.sent_at);
+        if (stalled)
+            return client;
+    }
+    return std::nullopt;
+}
+
+bool Traffic::rests(sim::Instant now) const
+{
+    constexpr sim::Duration long_enough{12'000'000'000};  // To find a coordinator anew.
+    bool const all_read = std::all_of(read_.begin(), read_.end(), [&](auto const& one) {
+        auto const written = written_.find(one.first.second);
+        return written == written_.end() || one.second >= written->second;
+    });
+    return now - last_ >= (all_read && !(read_.empty() && anybody_reads_) ? a_moment : long_enough);
+}
+
+}  // namespace odradek::cli

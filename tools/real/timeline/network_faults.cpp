@@ -1,0 +1,115 @@
+#include "tools/real/timeline/network_faults.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+
+namespace odradek::cli {
+
+namespace {
+
+Way way_of(kafka::Action const& action)
+{
+    switch (action.verb) {
+    case kafka::Verb::link:
+        return {.links = {std::get<kafka::LinkDetails>(action.with).is}};
+    case kafka::Verb::hold:
+        return {.held = true};
+    default:
+        return {.cut = true};
+    }
+}
+
+bool is_among(NetworkFaults::Processes const& processes, std::string const& name)
+{
+    return std::find(processes.begin(), processes.end(), name) != processes.end();
+}
+
+// As links_of() in model/cluster/faults/link_faults.cpp has them.
+std::set<std::pair<std::string, std::string>>
+pairs_of(bool is_symmetric, std::vector<NetworkFaults::Processes> const& sides)
+{
+    std::set<std::pair<std::string, std::string>> pairs;
+    for (std::size_t i = 0; i < sides.size(); ++i)
+        for (std::size_t j = i + 1; j < sides.size(); ++j)
+            for (std::string const& from : sides[i])
+                for (std::string const& to : sides[j]) {
+                    if (from == to)
+                        continue;
+                    // One way: from the first side to the others.
+                    if (is_symmetric || i == 0)
+                        pairs.insert({from, to});
+                    if (is_symmetric)
+                        pairs.insert({to, from});
+                }
+    return pairs;
+}
+
+}  // namespace
+
+NetworkFaults::NetworkFaults(Relays& relays, Processes everybody)
+    : relays_(relays), everybody_(std::move(everybody))
+{
+}
+
+int NetworkFaults::begin(kafka::Action const& by, std::uint32_t step, Processes const& targets,
+                         std::vector<Processes> const& sides)
+{
+    std::vector<Processes> all_sides = sides;
+    if (sides.empty()) {
+        Processes others;
+        std::copy_if(everybody_.begin(), everybody_.end(), std::back_inserter(others),
+                     [&](std::string const& name) { return !is_among(targets, name); });
+        all_sides = {targets, others};
+    }
+    ++begun_;
+    std::set<Pair> const pairs = pairs_of(by.symmetric, all_sides);
+    for (Pair const& pair : pairs)
+        faults_.push_back({begun_, step, pair, way_of(by)});
+    set_anew(pairs);
+    return begun_;
+}
+
+void NetworkFaults::end(int fault)
+{
+    mend([&](Fault const& each) { return each.number == fault; });
+}
+
+void NetworkFaults::heal(Processes const& of, std::optional<std::uint32_t> step)
+{
+    mend([&](Fault const& each) {
+        return (!step || *step == each.step) &&
+               (of.empty() || is_among(of, each.pair.first) || is_among(of, each.pair.second));
+    });
+}
+
+void NetworkFaults::mend(std::function<bool(Fault const&)> const& is_meant)
+{
+    std::set<Pair> mended;
+    std::erase_if(faults_, [&](Fault const& fault) {
+        bool const is_over = is_meant(fault);
+        if (is_over)
+            mended.insert(fault.pair);
+        return is_over;
+    });
+    set_anew(mended);
+}
+
+void NetworkFaults::set_anew(std::set<Pair> const& pairs)
+{
+    std::map<Pair, Way> ways;
+    for (Pair const& pair : pairs)
+        ways[pair];
+    for (Fault const& fault : faults_) {
+        auto const found = ways.find(fault.pair);
+        if (found == ways.end())
+            continue;
+        Way& way = found->second;
+        way.cut |= fault.way.cut;
+        way.held |= fault.way.held;
+        way.links.insert(way.links.end(), fault.way.links.begin(), fault.way.links.end());
+    }
+    relays_.set(ways);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,36 @@
+// The verdict over a real run: the same laws, the same expectations and the same numbers as over a
+// simulated one.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/check/history/operations.h"
+#include "sim/time.h"
+#include "tools/real/logs/cluster_on_disk.h"
+#include "tools/real/verdict/journal.h"
+#include "tools/run/one_run.h"
+
+namespace odradek::cli {
+
+// How a real run came to its end.
+struct EndOfRun {
+    sim::Instant at;                         // What is said of later moments does not count.
+    sim::Duration settled_for{};             // How long nothing was broken any more.
+    std::vector<std::string> running;        // Servers that served until the end.
+    std::string interrupted{};               // Why it ended before its time; empty: it did not.
+    std::vector<std::uint64_t> sometimes{};  // How often each of the scenario was the case.
+};
+
+struct Judged {
+    RunRecord record;
+    kafka::history::History history;  // For `odradek check`.
+    kafka::Offset metadata_end;       // What was committed of the metadata at that moment.
+};
+
+// `disks` is as of the end afterwards.
+Judged judge(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end);
+
+}  // namespace odradek::cli

@@ -1,0 +1,47 @@
+// Bounds of a scenario's metrics, as far as they can be measured of a real run. How long something
+// took is this machine's, too: a bound of a time is kept if it is within what counts as equal.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "model/cluster/figures/figures.h"
+#include "model/cluster/figures/measures.h"
+#include "model/cluster/names.h"
+#include "model/cluster/result.h"
+#include "model/scenario/scenario.h"
+#include "tools/real/workloads/client_results.h"
+
+namespace odradek::cli {
+
+bool is_measured_for_real(kafka::MetricBound const& bound);
+
+class RealMetrics {
+public:
+    // `clients` and `figures` see the same facts, each after this.
+    RealMetrics(kafka::Scenario const& scenario, kafka::Names const& names,
+                ClientResults const& clients, kafka::Figures const& figures);
+
+    void see(sim::Instant at, kafka::Observation const& fact);
+    // The run is over: of the bounds that can be measured.
+    std::vector<kafka::ExpectationResult> judge(sim::Instant end);
+
+private:
+    kafka::Measure::Reading read(kafka::MetricBound const& bound, sim::Instant now) const;
+    std::optional<std::int64_t> log_end(kafka::Labels const& labels) const;
+    std::optional<std::int64_t> lag(kafka::MetricBound const& bound) const;
+    bool is_meant(kafka::MetricBound const& bound, std::uint32_t client) const;
+
+    kafka::Scenario const& scenario_;
+    kafka::Names const& names_;
+    ClientResults const& clients_;
+    kafka::Figures const& figures_;
+    kafka::Measures measures_;
+    std::map<kafka::TopicPartition, std::int64_t> ends_;  // Of leaders' logs.
+    std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> positions_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,66 @@
+// What end states of a scenario ask of a real cluster beyond its logs: how far readers are behind,
+// and which members have what, by what clients said.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/check/history.h"
+#include "model/cluster/outcome/expectations.h"
+#include "model/observations/observation.h"
+#include "tools/real/logs/cluster_on_disk.h"
+
+namespace odradek::cli {
+
+class Readers {
+public:
+    void see(kafka::Observation const& fact);
+    void gone(std::uint32_t client) { owned_.erase(client); }
+
+    struct Behind {
+        std::uint32_t client{0};
+        kafka::TopicPartition partition;
+        std::int64_t records{0};
+    };
+    std::vector<Behind> behind(kafka::check::ClusterEnd const& end) const;
+    struct Owned {
+        std::string group;
+        std::vector<kafka::TopicPartition> partitions;
+    };
+    std::map<std::uint32_t, Owned> const& owned() const { return owned_; }
+
+private:
+    void gave_back(std::uint32_t client, std::vector<kafka::TopicPartition> const& partitions);
+
+    std::map<std::pair<std::uint32_t, kafka::TopicPartition>, kafka::Offset> positions_;
+    std::map<std::uint32_t, Owned> owned_;
+};
+
+class RealState final : public kafka::FinalState {
+public:
+    RealState(kafka::Scenario const& scenario, kafka::Names const& names,
+              ClusterOnDisk const& disks, Readers const& readers,
+              kafka::check::ClusterEnd const& end)
+        : scenario_(scenario), names_(names), disks_(disks), readers_(readers), end_(end)
+    {
+    }
+    kafka::MetadataImage const& image() const override { return disks_.image(); }
+    bool has_topic(std::string const& name) const override;
+    bool has_controller() const override { return !end_.controller.empty(); }
+    std::optional<std::int64_t> lag() const override;
+    Lack furthest_behind() const override;
+    std::optional<Lack> unstable_group() const override;
+
+private:
+    kafka::Scenario const& scenario_;
+    kafka::Names const& names_;
+    ClusterOnDisk const& disks_;
+    Readers const& readers_;
+    kafka::check::ClusterEnd const& end_;
+};
+
+}  // namespace odradek::cli

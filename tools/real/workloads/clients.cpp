@@ -1,0 +1,195 @@
+#include "tools/real/workloads/clients.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+#include <poll.h>
+#include <sys/epoll.h>
+#include <unistd.h>
+
+#include "sim/storage/posix_directory.h"
+#include "tools/real/host/kafka_home.h"
+#include "tools/real/host/real_clock.h"
+#include "tools/real/workloads/client_program.h"
+#include "tools/terminal/signals.h"
+#include "tools/text/user_error.h"
+#include "tools/text/whole_file.h"
+
+namespace odradek::cli {
+
+using nlohmann::json;
+
+namespace {
+
+constexpr std::size_t last_words_bytes = 2000;
+
+}  // namespace
+
+Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
+                 std::vector<std::string> const& apart)
+    : log_(folder + "/clients.log"), heard_from_(epoll_create1(EPOLL_CLOEXEC))
+{
+    if (heard_from_ < 0)
+        throw io_error(log_, sim::error_text(errno));
+    std::vector<std::string> const command{home.java,
+                                           "-XX:+UseSerialGC",
+                                           "-XX:TieredStopAtLevel=1",
+                                           "-Xshare:auto",
+                                           "-Xss512k",
+                                           "-Xmx512m",
+                                           "-cp",
+                                           client_program(home) + ":" + home.class_path,
+                                           "odradek.Main",
+                                           bootstrap};
+    for (std::size_t i = 0; i <= apart.size(); ++i) {
+        processes_.push_back({Child({.command = command, .log = log_, .talks = true}), {}});
+        if (i > 0)
+            apart_.emplace(apart[i - 1], i);
+        epoll_event event{};
+        event.events = EPOLLIN;
+        epoll_ctl(heard_from_, EPOLL_CTL_ADD, processes_.back().child.out(), &event);
+    }
+}
+
+Clients::~Clients()
+{
+    processes_.clear();
+    ::close(heard_from_);
+}
+
+void Clients::begin(RealClock const& clock)
+{
+    for (Process& process : processes_)
+        write(process, {{"id", ++last_order_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
+}
+
+Clients::Process& Clients::process_of(json const& order)
+{
+    auto const apart = apart_.find(order.value("client", std::string{}));
+    return processes_[apart == apart_.end() ? 0 : apart->second];
+}
+
+// Who is gone hears nothing; is_running() tells.
+void Clients::write(Process& to, json const& order)
+{
+    std::string const line = order.dump() + "\n";
+    for (std::size_t at = 0; at < line.size();) {
+        ssize_t const written = ::write(to.child.in(), line.data() + at, line.size() - at);
+        if (written < 0 && errno != EINTR)
+            return;
+        at += static_cast<std::size_t>(std::max<ssize_t>(written, 0));
+    }
+}
+
+std::int64_t Clients::order(json order)
+{
+    order["id"] = ++last_order_;
+    write(process_of(order), order);
+    return last_order_;
+}
+
+void Clients::listen(sim::Duration patience)
+{
+    pollfd any{heard_from_, POLLIN, 0};
+    if (::poll(&any, 1, static_cast<int>(patience.ms())) <= 0)
+        return;
+    std::array<char, 1 << 16> piece{};
+    for (Process& process : processes_) {
+        pollfd ready{process.child.out(), POLLIN, 0};
+        while (::poll(&ready, 1, 0) > 0) {
+            ssize_t const bytes = ::read(ready.fd, piece.data(), piece.size());
+            if (bytes <= 0) {
+                // It is gone, and would be readable for ever.
+                epoll_ctl(heard_from_, EPOLL_CTL_DEL, ready.fd, nullptr);
+                break;
+            }
+            process.rest.append(piece.data(), static_cast<std::size_t>(bytes));
+        }
+        std::size_t begin = 0;
+        for (std::size_t end = process.rest.find('\n'); end != std::string::npos;
+             end = process.rest.find('\n', begin)) {
+            kept_.push_back(json::parse(process.rest.begin() + static_cast<std::ptrdiff_t>(begin),
+                                        process.rest.begin() + static_cast<std::ptrdiff_t>(end)));
+            begin = end + 1;
+        }
+        process.rest.erase(0, begin);
+    }
+}
+
+std::vector<json> Clients::heard()
+{
+    listen({});
+    return std::exchange(kept_, {});
+}
+
+json Clients::ask(json order, sim::Duration patience)
+{
+    RealClock const since;
+    std::int64_t const number = this->order(std::move(order));
+    while (sim::Duration{since.now().ns} < patience && is_running() && !interrupted_flag()) {
+        constexpr sim::Duration look_again{100'000'000};
+        listen(std::min(patience, look_again));
+        auto const answer = std::find_if(kept_.begin(), kept_.end(), [&](json const& said) {
+            return said.value("answer", std::int64_t{0}) == number;
+        });
+        if (answer == kept_.end())
+            continue;
+        json found = std::move(*answer);
+        kept_.erase(answer);
+        return found;
+    }
+    return {{"answer", number}, {"error", "REQUEST_TIMED_OUT"}, {"message", "no answer"}};
+}
+
+void Clients::catch_up(sim::Duration patience)
+{
+    // What is asked of nobody is answered at once, behind everything else.
+    std::int64_t const first = last_order_ + 1;
+    for (Process& process : processes_)
+        write(process, {{"id", ++last_order_}, {"do", "seek"}, {"client", ""}});
+    auto const is_it = [&](json const& said) {
+        return said.value("answer", std::int64_t{0}) >= first;
+    };
+    RealClock const since;
+    std::size_t answered = 0;
+    while (answered < processes_.size() && sim::Duration{since.now().ns} < patience &&
+           is_running() && !interrupted_flag()) {
+        constexpr sim::Duration look_again{100'000'000};
+        std::size_t const known = kept_.size();
+        listen(look_again);
+        auto const answers =
+            std::remove_if(kept_.begin() + static_cast<std::ptrdiff_t>(known), kept_.end(), is_it);
+        answered += static_cast<std::size_t>(kept_.end() - answers);
+        kept_.erase(answers, kept_.end());
+    }
+}
+
+void Clients::pause(std::string const& client)
+{
+    if (auto const apart = apart_.find(client); apart != apart_.end())
+        processes_[apart->second].child.signal(SIGSTOP);
+}
+
+void Clients::resume(std::string const& client)
+{
+    if (auto const apart = apart_.find(client); apart != apart_.end())
+        processes_[apart->second].child.signal(SIGCONT);
+}
+
+bool Clients::is_running()
+{
+    return std::all_of(processes_.begin(), processes_.end(),
+                       [](Process& process) { return process.child.is_running(); });
+}
+
+std::string Clients::last_words() const
+{
+    std::string const log = read_file(log_);
+    return log.substr(log.size() - std::min(log.size(), last_words_bytes));
+}
+
+}  // namespace odradek::cli
