@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 # Writes sim/random/distribution_tables.h:
-python3 tools/distribution_tables.py > sim/random/distribution_tables.h
+#   python3 tools/distribution_tables.py > sim/random/distribution_tables.h
 # Needs mpmath. The tables are checked in and tests/sim/distribution_test.cpp checks them; this is
-# how
-# they came to be.
+# how they came to be.
 import mpmath
 
 mpmath.mp.prec = 200
