@@ -2,7 +2,6 @@
 
 #include "model/cluster/process.h"
 #include "sim/containers/emplace.h"
-#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -11,8 +10,6 @@ void Docket::add(NodeId process, Observation const& fact, Engine const& engine, 
     sim::emplace(waiting_, engine.now(), engine.last().event.seq, process, fact);
     if (waiting_.size() >= at_once)
         judges(engine, names);
-    else if (waiting_.size() + 1 < waiting_.capacity())
-        sim::prefetch_whole(waiting_.data() + waiting_.size() + 1);
 }
 
 check::Judges& Docket::judges(Engine const& engine, Names const& names)

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "model/record/record.h"
-#include "sim/containers/numbered.h"
 #include "sim/containers/packing.h"
 
 namespace odradek::kafka {
@@ -162,17 +161,6 @@ void unpack_times(std::int64_t base_ms, sim::Unpacker& unpacker, std::vector<Tim
 }
 
 }  // namespace
-
-void RecordBatch::prefetch_parts() const
-{
-    sim::prefetch_whole(this);
-    if (times)
-        sim::prefetch_front(times->runs);
-    if (keys)
-        sim::prefetch_front(keys->keys);
-    if (numbers)
-        sim::prefetch_front(numbers->deltas);
-}
 
 void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
 {

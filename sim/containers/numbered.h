@@ -24,24 +24,6 @@ namespace odradek::sim {
     return number;
 }
 
-// It is looked at soon: all of its memory is asked for.
-template <class T>
-[[gnu::always_inline]] inline void prefetch_whole(T const* thing)
-{
-    auto const* const bytes = reinterpret_cast<char const*>(thing);
-    for (std::size_t at = 0; at < sizeof(T); at += 64)
-        __builtin_prefetch(bytes + at);
-    __builtin_prefetch(bytes + sizeof(T) - 1);
-}
-
-// It is searched soon: the memory of its first two cache lines is asked for.
-template <class T>
-[[gnu::always_inline]] inline void prefetch_front(std::vector<T> const& items)
-{
-    __builtin_prefetch(items.data());
-    __builtin_prefetch(items.data() + std::min(items.size(), (63 + sizeof(T)) / sizeof(T)));
-}
-
 template <class T>
 class Numbered {
 public:
@@ -63,16 +45,6 @@ public:
     [[gnu::always_inline]] T const& operator[](std::size_t number) const
     {
         return *(data() + checked(number));
-    }
-    // It is needed soon: its memory is asked for. Any number may be given.
-    [[gnu::always_inline]] void prefetch(std::size_t number) const
-    {
-        if constexpr (sizeof(T) <= 64) {
-            __builtin_prefetch(data() + std::min(number, size_));
-        } else if (number < size_) {
-            __builtin_prefetch(data() + number);
-            __builtin_prefetch(reinterpret_cast<char const*>(data() + number) + 64);
-        }
     }
     std::size_t size() const { return size_; }
     [[gnu::always_inline]] T* data() { return items_.data(); }

@@ -47,8 +47,6 @@ public:
 
     // There must be one. Valid until something is scheduled or taken.
     Event const& next() { return queue_.peek(); }
-    // The next events, mostly as many as wanted or more. What next() gave is not valid any more.
-    std::span<Event const> upcoming(std::uint32_t wanted) { return queue_.upcoming(wanted); }
 
     // Takes the next event: time moves to it and it becomes the cause of what follows.
     Event take()

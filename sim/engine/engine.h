@@ -399,9 +399,6 @@ private:
         agenda_.schedule(now(), EventKind::process, static_cast<std::uint8_t>(event), node,
                          nodes_[node.value].incarnation);
     }
-    [[gnu::always_inline]] inline void keep_ahead();
-    [[gnu::always_inline]] inline void prefetch_for_wishes(NodeId node);
-    [[gnu::noinline, gnu::flatten]] void look_ahead();
     [[gnu::always_inline]] inline void on_network(Event const& event);
     void on_unusual_network(Event const& event);
     void on_process_event(Event const& event);
@@ -520,9 +517,6 @@ private:
     std::uint64_t events_handled_{0};
     std::uint64_t calls_{0};  // Of handlers.
     std::uint64_t disturbances_{0};
-    std::uint32_t unseen_{0};  // So many events were taken since look_ahead().
-    // What a handler asked of chance last: for a timer [1], for anything else [0]. Only hints.
-    std::array<std::uint64_t, 2> sites_{};
     bool reckons_{true};
 };
 

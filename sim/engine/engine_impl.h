@@ -11,7 +11,6 @@
 #include "sim/engine/engine_disk.h"
 #include "sim/engine/engine_life.h"
 #include "sim/engine/engine_machine.h"
-#include "sim/engine/engine_prefetch.h"
 #include "sim/engine/engine_stalls.h"
 #include "sim/engine/engine_wishes.h"
 #include "sim/written_before_read.h"
@@ -22,8 +21,6 @@ template <class Model>
 void Engine<Model>::step()
 {
     begin_output();
-    if (network_.is_large())
-        keep_ahead();
     Event const& next = agenda_.next();
     last_.event = next;
     recent_.add(next);

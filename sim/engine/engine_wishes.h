@@ -18,8 +18,6 @@ void Engine<Model>::carry_out_wishes(Node& of)
     Instant ready = now();  // When the disk work so far is complete ...
     bool waits = false;     // ... if it is not held by a stall.
     failed_files_.clear();
-    if (network_.is_large())
-        prefetch_for_wishes(node);
     // The list does not move under us: no handler runs in here.
     for (Wish const& wish : out_.wishes()) {
         switch (wish.kind) {

@@ -172,10 +172,6 @@ void Queue::append_all(Slot const& from)
         std::uint32_t const here = std::min(left, block_events);
         std::uint32_t const following = next_[block];
         left -= here;
-        if (left > 0) {
-            for (std::uint32_t i = 0; i < block_events; i += 2)
-                __builtin_prefetch(&blocks_[following * std::size_t{block_events} + i]);
-        }
         // A copy, because appending may grow `blocks_`.
         for (std::uint32_t i = 0; i < here; ++i)
             append(Event(blocks_[block * std::size_t{block_events} + i]));
@@ -251,17 +247,6 @@ void Queue::take(Place place, std::uint32_t count, Batch& batch)
     sort_into_front(batch);
     next_[batch.last_block] = free_;
     free_ = batch.first_block;
-}
-
-// A batch more behind a short front.
-[[gnu::noinline]] void Queue::extend()
-{
-    std::uint32_t const count = front_end_ - front_begin_;
-    std::memmove(front_.data() + front_margin - count, front_.data() + front_begin_,
-                 count * sizeof(Event));
-    front_begin_ = front_end_;  // So refill() leaves them alone.
-    refill();
-    front_begin_ -= count;
 }
 
 // Every event goes straight to its rank: for a few dozen events, counting those before it is faster

@@ -70,15 +70,6 @@ public:
         return front_[front_begin_];
     }
 
-    // The next events, as far as they are sorted already; if those are fewer than wanted, some
-    // more. Valid until the next push, pop or call of this, and so is what peek() gave.
-    std::span<Event const> upcoming(std::uint32_t wanted)
-    {
-        if (front_end_ - front_begin_ < std::min(wanted, front_margin) && levels_in_use_ != 0)
-            extend();
-        return {front_.data() + front_begin_, front_.data() + front_end_};
-    }
-
     // Takes the next event; not on an empty queue.
     Event pop()
     {
@@ -164,7 +155,6 @@ private:
     void take(Place place, std::uint32_t count, Batch& batch);
     void sort_into_front(Batch const& batch);
     void refill();
-    void extend();
     void settle(std::uint64_t base, unsigned unit);
     void set_unit(unsigned unit);
     void follow_density();

@@ -29,18 +29,13 @@ public:
     std::uint32_t slot_of(Timer timer)
     {
         std::uint32_t const slot = find(timer);
-        return last_ = slot != none ? slot : add(timer);
+        return slot != none ? slot : add(timer);
     }
     void cancel(Timer timer)
     {
         if (std::uint32_t const slot = find(timer); slot != none)
             slots_[slot].armed = false;
     }
-    // That one is looked at soon.
-    void prefetch(std::uint32_t slot) const { slots_.prefetch(slot); }
-    // Which one may be armed next: slots are numbered as they were first armed, and a process
-    // tends to repeat itself.
-    std::uint32_t likely_next() const { return last_ + 1 < size() ? last_ + 1 : 0; }
     Slot& operator[](std::uint32_t slot) { return slots_[slot]; }
     Slot const& operator[](std::uint32_t slot) const { return slots_[slot]; }
     std::size_t size() const { return slots_.size(); }
@@ -98,7 +93,6 @@ private:
     // Open addressing, a power of two, at most half full; looked up in, never walked in order.
     std::vector<std::uint32_t> index_ = std::vector<std::uint32_t>(16, none);
     unsigned shift_{64 - 4};  // Leaves of a hash as many bits as a place has.
-    std::uint32_t last_{0};   // Of slot_of().
 };
 
 }  // namespace odradek::sim

@@ -36,7 +36,6 @@ void Network::add_node(NodeId node, HostId host)
 {
     topology_.add_node(node, host);
     nodes_.add();
-    is_large_ = nodes_.size() > nodes_at_hand;
 }
 
 HostId Network::host_of(NodeId node) const { return topology_.host_of(node); }

@@ -180,13 +180,6 @@ public:
     void allow_parking(bool allowed) { parking_allowed_ = allowed; }
 
     // -- Events --------------------------------------------------------------------------------
-    bool is_large() const { return is_large_; }  // More than nodes_at_hand.
-    // An event of any kind comes soon: asks for the memory that it may need of the network, in two
-    // steps, as one part leads to the other. No branch asks for its kind, which cannot be guessed.
-    inline void prefetch_first(Event const&) const;
-    inline void prefetch_second(Event const&, Chance const&) const;
-    // The same for a request that is about to be sent.
-    [[gnu::always_inline]] inline void prefetch_for_send(NodeId client, Peer server, Chance const&);
     // Handles an event of kind `network`; at most one input for a process comes out of each.
     NetworkInput on_event(Agenda&, Chance&, Event const&);
     // Would that do nothing but hand over a message? Then read_at_once() does the same.
@@ -344,9 +337,6 @@ private:
         std::vector<Dialed> dialed;  // Sorted by peer.
         // By a hash of the peer: where in there it was found last. Only a hint.
         mutable std::array<std::uint8_t, 32> found_at{};
-        // What it sent over last, in a large network. Hints, too.
-        std::uint32_t last_connection{0};
-        LinkId last_link;
         bool is_running{false};
         bool is_paused{false};
         bool computes{false};
@@ -483,7 +473,6 @@ private:
     std::vector<std::uint32_t> parked_on_;  // By the first of two links: the first that is parked.
     std::size_t parked_{0};
     bool parking_allowed_{true};
-    bool is_large_{false};
     std::size_t waiting_{0};  // At all servers.
     std::vector<Unheard> unheard_;
 };

@@ -98,48 +98,6 @@ inline void Network::send_message(Agenda& agenda, Chance& chance, std::uint32_t 
 
 // -- Looking ahead --
 
-// Else 0.
-constexpr std::uint32_t only_if(bool holds, std::uint32_t number)
-{
-    return number & (0 - static_cast<std::uint32_t>(holds));
-}
-
-inline void Network::prefetch_first(Event const& event) const
-{
-    bool const is_ours = event.kind == static_cast<std::uint8_t>(EventKind::network);
-    connections_.prefetch(only_if(is_ours, static_cast<std::uint32_t>(event.payload)));
-    __builtin_prefetch(nodes_.data() + only_if(!is_ours, event.node));
-}
-
-inline void Network::prefetch_second(Event const& event, Chance const& chance) const
-{
-    if (connections_.size() == 0)
-        return;
-    bool const is_ours = event.kind == static_cast<std::uint8_t>(EventKind::network);
-    Connection const& connection =
-        connections_[only_if(is_ours, static_cast<std::uint32_t>(event.payload))];
-    segments_.prefetch(connection.lanes[event.aux % 2].under_way.first);
-    LinkId const back = connection.lanes[at(End::server)].link;
-    Node const& node = nodes_[only_if(!is_ours, event.node)];
-    // A request is answered. A timer may send what it sent last, or what lies near that.
-    topology_.prefetch(LinkId{only_if(is_ours, only_if(event.aux == 0, back.value)) |
-                              only_if(!is_ours, node.last_link.value)},
-                       chance);
-    __builtin_prefetch(connections_.data() + node.last_connection);
-    prefetch_front(node.dialed);
-}
-
-inline void Network::prefetch_for_send(NodeId client, Peer server, Chance const& chance)
-{
-    Dialed const* const dialed = dialed_to(client, server);
-    if (dialed == nullptr)
-        return;
-    connections_.prefetch(dialed->connection);
-    topology_.prefetch(dialed->link, chance);
-    nodes_[client.value].last_connection = dialed->connection;
-    nodes_[client.value].last_link = dialed->link;
-}
-
 // -- Arriving --
 
 // Header prediction (Jacobson, 1990): nearly always a message has come and nothing is in its way.

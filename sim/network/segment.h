@@ -51,8 +51,6 @@ public:
     [[gnu::always_inline]] Segment& operator[](std::uint32_t place) { return pool_[place]; }
     Segment const& operator[](std::uint32_t place) const { return pool_[place]; }
 
-    void prefetch(std::uint32_t place) const { pool_.prefetch(place); }
-
     // A place for a new segment, in no list yet. It is filled in there: a copy of what was just
     // written would wait for it.
     [[gnu::always_inline]] std::uint32_t add()

@@ -42,12 +42,6 @@ public:
     void set_card(HostId host, CardSpeed speed) { hosts_[host.value].card = Card{speed, {}, {}}; }
 
     LinkId link_between(HostId from, HostId to);
-    // Something is sent over it soon: the memory it needs is asked for.
-    void prefetch(LinkId id, Chance const& chance) const
-    {
-        links_.prefetch(id.value);
-        chance.prefetch(Seat{id.value});
-    }
     Link& link(LinkId id) { return links_[id.value].link; }
     Link const& link(LinkId id) const { return links_[id.value].link; }
     // Without the faults.

@@ -88,7 +88,6 @@ public:
         ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
         if (n == 1)
             return 0;
-        last_site_ = site.key;
         // What is rare has a function of its own, so that this one has no registers to save.
         Asker& self = *(askers_.data() + place_of(key_of(site, actor)));
         if (self.key == nobody || taped_)
@@ -170,17 +169,6 @@ public:
     // Overrides whose question has not been asked yet: at the end of a run, the part of the tape
     // that had no effect. Names live as long as this Chance.
     std::vector<Decision> unmet() const;
-
-    // Who sits there asks soon: its place in memory is asked for.
-    void prefetch(Seat seat) const { seated_.prefetch(seat.value); }
-
-    // The same for an actor without a seat; the site is given by its key.
-    void prefetch(std::uint64_t site, Actor actor) const
-    {
-        __builtin_prefetch(askers_.data() + (key_of(site, actor) >> shift_));
-    }
-    // The key of the site that below() was asked last: a hint at what is asked next.
-    std::uint64_t last_site() const { return last_site_; }
 
     // How often this actor has asked this site: the ordinal of its next decision.
     std::uint64_t asked(Site site, Actor actor) const;
@@ -270,7 +258,6 @@ private:
         askers_;      // Open addressing, a power of two; looked up in, never walked in order.
     unsigned shift_;  // Leaves of a key as many bits as a place has.
     std::size_t askers_count_{0};
-    std::uint64_t last_site_{0};
     Numbered<Seated> seated_;
     bool taped_{false};  // Recording, or overrides exist: the slow path.
     bool recording_{false};

@@ -44,7 +44,6 @@ TEST_CASE("a number that nothing has stops the run, but its memory may be asked 
 {
     Numbered<int> list;
     CHECK_THROWS_AS(list[0], BrokenLaw);
-    list.prefetch(1'000'000);
     list.add(7);
     CHECK(list[0] == 7);
     CHECK_THROWS_AS(list[1], BrokenLaw);

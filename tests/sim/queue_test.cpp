@@ -199,12 +199,6 @@ TEST_CASE("any mixture of pushes, looks and pops leaves in the order of a binary
                 } else {
                     REQUIRE(queue.peek() == plain.peek());
                 }
-                if (seed % 2 == 0 && step % 7 == 0 && !queue.empty()) {
-                    std::size_t const sorted = queue.upcoming(0).size();
-                    auto const known = queue.upcoming(18);
-                    REQUIRE((known.size() > sorted) == (sorted < 18 && sorted < queue.size()));
-                    REQUIRE(known.front() == plain.peek());
-                }
                 REQUIRE(queue.size() == plain.size());
             }
             while (plain.size() > 0)
