@@ -5,8 +5,8 @@
 #include <cstdint>
 
 #include "model/protocol/types.h"
-#include "sim/containers/chunks.h"
 #include "sim/containers/numbered.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka::check {
 
@@ -64,7 +64,7 @@ private:
                       topics[topic][number]);
     }
 
-    sim::Numbered<sim::Chunks<T>> topics_;
+    sim::Numbered<std::vector<T>> topics_;
 };
 
 }  // namespace odradek::kafka::check

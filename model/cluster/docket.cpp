@@ -1,13 +1,12 @@
 #include "model/cluster/docket.h"
 
 #include "model/cluster/process.h"
-#include "sim/containers/emplace.h"
 
 namespace odradek::kafka {
 
 void Docket::add(NodeId process, Observation const& fact, Engine const& engine, Names const& names)
 {
-    sim::emplace(waiting_, engine.now(), engine.last().event.seq, process, fact);
+    waiting_.emplace_back(engine.now(), engine.last().event.seq, process, fact);
     if (waiting_.size() >= at_once)
         judges(engine, names);
 }

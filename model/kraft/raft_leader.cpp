@@ -9,7 +9,6 @@
 #include "model/messages/produce.h"
 #include "model/observations/quorum.h"
 #include "model/words/quorum.h"
-#include "sim/containers/emplace.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -102,7 +101,7 @@ FetchPartitionResponse RaftClient::empty_fetch(Error error) const
 void RaftClient::reply_fetch(RequestId request, FetchPartitionResponse partition, Out& out)
 {
     FetchResponse response;
-    sim::emplace(response.partitions, std::move(partition));
+    response.partitions.emplace_back(std::move(partition));
     out.reply(request, std::move(response));
 }
 

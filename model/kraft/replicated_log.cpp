@@ -5,8 +5,8 @@
 
 #include "model/log/checkpoint.h"
 #include "model/log/producer_snapshot.h"
+#include "model/record/search_near.h"
 #include "model/words/quorum.h"
-#include "sim/containers/partition_point.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -233,9 +233,8 @@ ReplicatedLog::Validity ReplicatedLog::validate(Offset offset, Epoch epoch) cons
 
 std::size_t ReplicatedLog::index_of(Offset offset) const
 {
-    return sim::partition_point_near_end(
-        batches_.data(), batches_.size(),
-        [offset](BatchRef const& batch) { return batch->end_offset() <= offset; });
+    return search_back(batches_,
+                       [offset](BatchRef const& batch) { return batch->end_offset() <= offset; });
 }
 
 void ReplicatedLog::read(Offset from, std::uint64_t max_bytes, std::vector<BatchRef>& into) const

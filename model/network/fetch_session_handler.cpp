@@ -2,9 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/containers/emplace.h"
-#include "sim/containers/partition_point.h"
-
 namespace odradek::kafka {
 
 std::vector<FetchPartition>::iterator FetchSessionHandler::place_of(TopicPartition partition)
@@ -17,12 +14,13 @@ std::vector<FetchPartition>::iterator FetchSessionHandler::place_of(TopicPartiti
     // Asked in ascending order, as whole sessions mostly are, the place is the next.
     if (next_ < asked_.size() && asked_[next_].partition == partition)
         return asked_.begin() + static_cast<std::ptrdiff_t>(next_);
-    std::size_t const place =
-        sim::partition_point(asked_.data(), asked_.size(), [&](FetchPartition const& known) {
+    auto const found =
+        std::partition_point(asked_.begin(), asked_.end(), [&](FetchPartition const& known) {
             return in_one_word(known.partition) < in_one_word(partition);
         });
+    auto const place = static_cast<std::size_t>(found - asked_.begin());
     hint = static_cast<std::uint8_t>(place);
-    return asked_.begin() + static_cast<std::ptrdiff_t>(place);
+    return found;
 }
 
 FetchPartition const* FetchSessionHandler::asked(TopicPartition partition) const
@@ -57,7 +55,7 @@ void FetchSessionHandler::ask(FetchRequest& request, FetchPartition const& wante
     }
     content_ += session_fingerprint(wanted);
     request.session_content.sum = content_;
-    sim::emplace(request.partitions, wanted);
+    request.partitions.emplace_back(wanted);
 }
 
 void FetchSessionHandler::forget(FetchRequest& request, TopicPartition partition)

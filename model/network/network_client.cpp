@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/words/connection.h"
-#include "sim/containers/emplace.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -114,7 +113,7 @@ void NetworkClient::await(Env const& env, Request const& request, Out& out)
     ENSURE(connection != nullptr && connection->state == State::open,
            "a request is sent over an open connection");
     own_timeouts_ = own_timeouts_ || request.timeout != Duration{};
-    sim::emplace(connection->requests, request);
+    connection->requests.emplace_back(request);
     connection->last_used = env.now;
     ++in_flight_;
     arm(env, deadline_of(env, *connection), out);

@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "sim/containers/emplace.h"
-
 namespace odradek::kafka {
 
 void FetchPurgatory::add(Env const& env, RequestId request, FetchRequest const& fetch,
@@ -73,8 +71,8 @@ bool FetchPurgatory::enough(Waiting const& delayed, std::uint32_t changed,
 void FetchPurgatory::take(WaitId id, std::vector<Ready>& ready)
 {
     Waiting& delayed = waiting_[id];
-    sim::emplace(ready, Ready{delayed.request, std::move(delayed.fetch), delayed.in.session,
-                              delayed.in.full, false});
+    ready.emplace_back(Ready{delayed.request, std::move(delayed.fetch), delayed.in.session,
+                             delayed.in.full, false});
     waiting_.remove(id);
     deadlines_.drop_gone(waiting_);
 }

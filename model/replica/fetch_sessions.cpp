@@ -4,7 +4,6 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/containers/partition_point.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -17,9 +16,8 @@ constexpr sim::Site session_id_site("fetch-session.id");
 
 FetchSessions::Ids::const_iterator FetchSessions::place_of(std::int32_t id) const
 {
-    return by_id_.begin() +
-           static_cast<std::ptrdiff_t>(sim::partition_point(
-               by_id_.data(), by_id_.size(), [id](auto const& known) { return known.first < id; }));
+    return std::partition_point(by_id_.begin(), by_id_.end(),
+                                [id](auto const& known) { return known.first < id; });
 }
 
 FetchSessions::Index FetchSessions::index_of(std::int32_t id) const

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "model/process/out.h"
-#include "sim/containers/emplace.h"
 #include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
@@ -71,7 +70,7 @@ public:
     void add(T item)
     {
         if (empty() || !(item.*Key < items_.back().*Key))
-            sim::emplace(items_, std::move(item));
+            items_.emplace_back(std::move(item));
         else
             insert(std::move(item));
     }

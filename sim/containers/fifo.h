@@ -6,8 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/containers/emplace.h"
-
 namespace odradek::sim {
 
 template <class T>
@@ -21,7 +19,7 @@ public:
     T& front() { return items_[first_]; }
     T const& front() const { return items_[first_]; }
     T& back() { return items_.back(); }
-    void push(T item) { emplace(items_, std::move(item)); }
+    void push(T item) { items_.emplace_back(std::move(item)); }
 
     // What was taken out is destroyed later, when half of the vector is free.
     void pop()

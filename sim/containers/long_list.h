@@ -17,7 +17,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/containers/emplace.h"
 #include "sim/containers/numbered.h"
 #include "sim/containers/older_items.h"
 #include "sim/containers/rare.h"
@@ -171,7 +170,7 @@ private:
     }
     [[gnu::always_inline]] T& append(T&& item)
     {
-        T& appended = emplace(recent_, std::move(item));
+        T& appended = recent_.emplace_back(std::move(item));
         ++recent_count_;
         return appended;
     }

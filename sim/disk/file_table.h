@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <string>
 #include <utility>
 
-#include "sim/containers/chunks.h"
 #include "sim/containers/numbered.h"
 #include "sim/containers/rare.h"
 #include "sim/disk/cached_file.h"
@@ -57,7 +57,7 @@ private:
     }
 
     Numbered<Rare<CachedFile>> files_;
-    Chunks<std::string> first_paths_;  // Until there is a file, which takes it.
+    std::deque<std::string> first_paths_;  // Until there is a file, which takes it.
 };
 
 }  // namespace odradek::sim

@@ -34,7 +34,6 @@
 
 #include <fmt/format.h>
 
-#include "sim/containers/emplace.h"
 #include "sim/containers/ref.h"
 #include "sim/disk/disk.h"
 #include "sim/id.h"
@@ -172,7 +171,7 @@ public:
         wish.peer = peer;
         wish.correlation = correlation;
         wish.index = static_cast<std::uint32_t>(messages_.size());
-        emplace(messages_, std::forward<Value>(message));
+        messages_.emplace_back(std::forward<Value>(message));
     }
     template <class Value = Message>
     void reply(RequestId request, Value&& message)
@@ -184,7 +183,7 @@ public:
         wish.request.correlation = request.correlation;
         wish.request.client = request.client;
         wish.index = static_cast<std::uint32_t>(messages_.size());
-        emplace(messages_, std::forward<Value>(message));
+        messages_.emplace_back(std::forward<Value>(message));
     }
     // The request needs no answer (acks=0): go on to the next of that connection.
     void finish(RequestId request) { add(WishKind::finish).request = request; }
@@ -346,7 +345,7 @@ public:
     template <class Fact = Observation>
     void observe(Fact&& fact)
     {
-        emplace(observations_, std::forward<Fact>(fact));
+        observations_.emplace_back(std::forward<Fact>(fact));
     }
 
     // -- For the engine and for tests
@@ -378,7 +377,7 @@ public:
 private:
     [[gnu::flatten]] Wish& add(WishKind kind)
     {
-        Wish& wish = emplace(wishes_);
+        Wish& wish = wishes_.emplace_back();
         wish.kind = kind;
         return wish;
     }

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "sim/containers/partition_point.h"
 #include "sim/ensure.h"
 #include "sim/network/network.h"
 
@@ -23,8 +22,9 @@ inline Network::Dialed const* Network::dialed_to(NodeId client, Peer server) con
         node.found_at[(server.node.value + 7U * server.channel) % node.found_at.size()];
     if (hint < dialed.size() && dialed[hint].server == wanted)
         return &dialed[hint];
-    std::size_t const at = partition_point(
-        dialed.data(), dialed.size(), [=](Dialed const& entry) { return entry.server < wanted; });
+    auto const found = std::partition_point(
+        dialed.begin(), dialed.end(), [=](Dialed const& entry) { return entry.server < wanted; });
+    auto const at = static_cast<std::size_t>(found - dialed.begin());
     hint = static_cast<std::uint8_t>(at);
     return at < dialed.size() && dialed[at].server == wanted ? &dialed[at] : nullptr;
 }

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/metadata/records.h"
-#include "sim/containers/partition_point.h"
+#include "model/record/search_near.h"
 #include "sim/trace/describe.h"
 #include "sim/trace/note.h"
 
@@ -295,9 +295,8 @@ void QuorumLaws::on_deposed(Fact const& fact, QuorumLeaderDeposed const& deposed
 
 BatchRef const* QuorumLaws::committed_at(Offset offset) const
 {
-    std::size_t const at = sim::partition_point_near_end(
-        committed_.data(), committed_.size(),
-        [offset](BatchRef const& batch) { return batch->end_offset() <= offset; });
+    std::size_t const at = search_back(
+        committed_, [offset](BatchRef const& batch) { return batch->end_offset() <= offset; });
     return at == committed_.size() ? nullptr : &committed_[at];
 }
 

@@ -7,7 +7,6 @@
 
 #include "model/observations/controller.h"
 #include "model/record/search_near.h"
-#include "sim/containers/partition_point.h"
 
 namespace odradek::kafka::check {
 
@@ -51,8 +50,9 @@ bool same_batch(RecordBatch const& a, RecordBatch const& b)
 
 Mirror& PartitionLedger::mirror(BrokerId broker)
 {
-    std::size_t const place = sim::partition_point(
-        mirrors.data(), mirrors.size(), [&](Mirror const& known) { return known.broker < broker; });
+    auto const found = std::partition_point(
+        mirrors.begin(), mirrors.end(), [&](Mirror const& known) { return known.broker < broker; });
+    auto const place = static_cast<std::size_t>(found - mirrors.begin());
     if (place < mirrors.size() && mirrors[place].broker == broker)
         return mirrors[place];
     Mirror made;

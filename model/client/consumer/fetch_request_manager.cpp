@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/containers/partition_point.h"
-
 namespace odradek::kafka {
 
 static FetchRequest request_of(ConsumerConfig const& config)
@@ -21,8 +19,9 @@ static FetchRequest request_of(ConsumerConfig const& config)
 template <class Visit>
 static void go_around(ReadReplicas::Places places, Positions::Place first, Visit visit)
 {
-    std::size_t at = sim::partition_point(places.data(), places.size(),
-                                          [first](Positions::Place one) { return one < first; });
+    auto const found = std::partition_point(places.begin(), places.end(),
+                                            [first](Positions::Place one) { return one < first; });
+    auto at = static_cast<std::size_t>(found - places.begin());
     for (std::size_t left = places.size(); left != 0; --left, ++at)
         if (!visit(places[at < places.size() ? at : at - places.size()]))
             return;

@@ -5,7 +5,6 @@
 
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
-#include "sim/containers/partition_point.h"
 
 namespace odradek::kafka {
 
@@ -52,10 +51,11 @@ Asked* one_to(ReaderTurn const& at, std::vector<ToNode<Asked>>& requests, NodeId
 // -- What it has --------------------------------------------------------------------------------
 AssignedPartition const* Positions::find(TopicPartition partition) const
 {
-    std::size_t const at = sim::partition_point(
-        partitions_.data(), partitions_.size(), [&](AssignedPartition const& known) {
+    auto const found = std::partition_point(
+        partitions_.begin(), partitions_.end(), [&](AssignedPartition const& known) {
             return in_one_word(known.id) < in_one_word(partition);
         });
+    auto const at = static_cast<std::size_t>(found - partitions_.begin());
     return at != partitions_.size() && partitions_[at].id == partition ? &partitions_[at] : nullptr;
 }
 
