@@ -11,7 +11,6 @@
 
 #include "model/process/out.h"
 #include "model/protocol/errors.h"
-#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -176,7 +175,7 @@ private:
 
     Config config_;
     static constexpr std::uint32_t none = 0xffffffff;
-    sim::Numbered<Connection> connections_;
+    std::vector<Connection> connections_;
     std::vector<std::uint32_t> index_;  // By node: where its connection is.
     std::size_t in_flight_{0};
     std::int32_t next_correlation_{0};

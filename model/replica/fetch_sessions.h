@@ -21,7 +21,6 @@
 #include "model/process/out.h"
 #include "model/replica/partition_table.h"
 #include "model/replica/waiting.h"
-#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -149,7 +148,7 @@ private:
 
     std::size_t slots_;   // max.incremental.fetch.session.cache.slots
     bool caches_epochs_;  // KAFKA-9338
-    sim::Numbered<FetchSession> sessions_;
+    std::vector<FetchSession> sessions_;
     std::vector<Index> free_;
     Ids by_id_;
     std::vector<std::vector<Watch>> by_slot_;

@@ -11,7 +11,6 @@
 
 #include "model/replica/partition.h"
 #include "model/replica/slot_index.h"
-#include "sim/containers/numbered.h"
 #include "sim/containers/rare.h"
 
 namespace odradek::kafka {
@@ -67,7 +66,7 @@ public:
                       Error unknown) const;
 
 private:
-    sim::Numbered<sim::Rare<Partition>> slots_;
+    std::vector<sim::Rare<Partition>> slots_;
     std::vector<TopicPartition> ids_;  // By slot; of a free one partition -1.
     std::vector<std::uint32_t> free_;
     SlotIndex index_;

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "model/process/out.h"
-#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -29,7 +28,7 @@ public:
     {
         ++size_;
         if (free_.empty()) {
-            entries_.add();
+            entries_.emplace_back();
             return {static_cast<std::uint32_t>(entries_.size() - 1), 0};
         }
         std::uint32_t const index = free_.back();
@@ -56,7 +55,7 @@ private:
         std::uint32_t generation{0};
         T value{};
     };
-    sim::Numbered<Entry> entries_;
+    std::vector<Entry> entries_;
     std::vector<std::uint32_t> free_;
     std::size_t size_{0};
 };

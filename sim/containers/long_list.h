@@ -17,7 +17,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/containers/numbered.h"
 #include "sim/containers/older_items.h"
 #include "sim/containers/rare.h"
 #include "sim/containers/shelf.h"
@@ -160,10 +159,7 @@ private:
         older_count_ = static_cast<std::uint32_t>(older);
         recent_count_ = static_cast<std::uint32_t>(recent_.size());
     }
-    [[gnu::always_inline]] T const& recent(std::size_t index) const
-    {
-        return *(recent_.data() + numbered(index, recent_count_));
-    }
+    [[gnu::always_inline]] T const& recent(std::size_t index) const { return recent_[index]; }
     [[gnu::noinline]] T& look_back(std::size_t index, bool changes) const
     {
         return older_->at(index, changes);

@@ -6,8 +6,8 @@
 #include <deque>
 #include <string>
 #include <utility>
+#include <vector>
 
-#include "sim/containers/numbered.h"
 #include "sim/containers/rare.h"
 #include "sim/disk/cached_file.h"
 #include "sim/id.h"
@@ -20,7 +20,7 @@ public:
     // An empty file; it has the next number.
     void add(std::string path)
     {
-        files_.add();
+        files_.emplace_back();
         first_paths_.emplace_back(std::move(path));
     }
 
@@ -56,7 +56,7 @@ private:
         return file;
     }
 
-    Numbered<Rare<CachedFile>> files_;
+    std::vector<Rare<CachedFile>> files_;
     std::deque<std::string> first_paths_;  // Until there is a file, which takes it.
 };
 

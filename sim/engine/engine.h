@@ -27,7 +27,6 @@
 #include <vector>
 
 #include "sim/containers/fifo.h"
-#include "sim/containers/numbered.h"
 #include "sim/disk/disk.h"
 #include "sim/engine/agenda.h"
 #include "sim/engine/budget.h"
@@ -84,7 +83,7 @@ public:
         HostId const id = network_.add_host(name, std::move(rack));
         std::unique_ptr<Backend> backend =
             storage != nullptr ? storage->backend(id, name) : nullptr;
-        hosts_.add(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
+        hosts_.emplace_back(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
         return id;
     }
     // The run is over: every host that has power is shut down in order, for whoever looks at its
@@ -101,7 +100,7 @@ public:
         NodeId const id{static_cast<std::uint16_t>(nodes_.size())};
         network_.add_node(id, host);
         Process blueprint = process;
-        nodes_.add(id, host, std::move(name), std::move(blueprint), std::move(process))
+        nodes_.emplace_back(id, host, std::move(name), std::move(blueprint), std::move(process))
             .has_true_clock = hosts_[host.value].has_true_clock;
         return id;
     }
@@ -451,11 +450,11 @@ private:
     [[noreturn]] void fail(BrokenLaw const& law) const;
     [[gnu::noinline]] void add_free_message()
     {
-        free_messages_.add();
+        free_messages_.emplace_back();
         free_messages_[free_count_++] = static_cast<std::uint32_t>(messages_.size());
-        messages_.add();
+        messages_.emplace_back();
         if constexpr (measures)
-            fingerprints_.add();
+            fingerprints_.emplace_back();
     }
     [[gnu::always_inline]] static SizeAndFingerprint measure(Message const& message)
     {
@@ -501,12 +500,12 @@ private:
     Chance chance_;
     Duration wall_begins_{};  // Since the beginning of all wall clocks.
     Network network_;
-    Numbered<Host> hosts_;
-    Numbered<Node> nodes_;
+    std::vector<Host> hosts_;
+    std::vector<Node> nodes_;
     std::vector<Work<Machine, Input>> works_;
-    Numbered<Message> messages_;             // On their way; the network carries their index.
-    Numbered<std::uint64_t> fingerprints_;   // Beside them, if the model measures.
-    Numbered<std::uint32_t> free_messages_;  // Has room for all; the first free_count_ are.
+    std::vector<Message> messages_;             // On their way; the network carries their index.
+    std::vector<std::uint64_t> fingerprints_;   // Beside them, if the model measures.
+    std::vector<std::uint32_t> free_messages_;  // Has room for all; the first free_count_ are.
     std::size_t free_count_{0};
     std::vector<Stalled> stalled_;      // In the order wished.
     std::vector<FileId> failed_files_;  // By the call that is being carried out.

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/containers/numbered.h"
 #include "sim/engine/node.h"
 #include "sim/time.h"
 
@@ -84,11 +83,11 @@ private:
                 index_[place_of(slots_[slot].timer)] = slot;
         }
         index_[place_of(timer)] = added;
-        slots_.add().timer = timer;
+        slots_.emplace_back().timer = timer;
         return added;
     }
 
-    Numbered<Slot> slots_;
+    std::vector<Slot> slots_;
     std::array<std::uint8_t, hints> found_at_{};  // Last time. It saves a look at other memory.
     // Open addressing, a power of two, at most half full; looked up in, never walked in order.
     std::vector<std::uint32_t> index_ = std::vector<std::uint32_t>(16, none);

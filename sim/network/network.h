@@ -36,7 +36,6 @@
 #include <string>
 #include <vector>
 
-#include "sim/containers/numbered.h"
 #include "sim/engine/agenda.h"
 #include "sim/id.h"
 #include "sim/network/card.h"
@@ -461,14 +460,14 @@ private:
 
     TcpRules rules_;
     Topology topology_;
-    Numbered<Node> nodes_;
-    Numbered<Connection> connections_;
-    Numbered<std::array<LaneDetails, 2>> details_;  // Of their lanes.
+    std::vector<Node> nodes_;
+    std::vector<Connection> connections_;
+    std::vector<std::array<LaneDetails, 2>> details_;  // Of their lanes.
     std::vector<std::uint32_t> free_connections_;
     Segments segments_;
     std::uint64_t messages_sent_{0};
     std::uint64_t bytes_sent_{0};
-    Numbered<Rounds> rounds_;
+    std::vector<Rounds> rounds_;
     std::vector<std::uint32_t> free_rounds_;
     std::vector<std::uint32_t> parked_on_;  // By the first of two links: the first that is parked.
     std::size_t parked_{0};

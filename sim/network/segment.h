@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/containers/numbered.h"
 #include "sim/time.h"
 
 namespace odradek::sim {
@@ -115,11 +114,11 @@ public:
 private:
     [[gnu::noinline]] void grow()
     {
-        pool_.add();
+        pool_.emplace_back();
         free(static_cast<std::uint32_t>(pool_.size() - 1));
     }
 
-    Numbered<Segment> pool_;
+    std::vector<Segment> pool_;
     std::uint32_t free_{SegmentList::nil};  // A list through Segment::next.
     std::vector<std::uint32_t> dropped_;
 };

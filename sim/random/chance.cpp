@@ -42,7 +42,7 @@ std::uint64_t Chance::word(std::uint64_t seed, Site site, Actor actor, std::uint
 Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
 {
     while (seated_.size() <= seat.value)
-        seated_.add();
+        seated_.emplace_back();
     Seated& self = seated_[seat.value];
     if (self.key == nobody)
         self = {{key_of(site, actor), Words(start_of(site, actor))}};

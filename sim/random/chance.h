@@ -14,7 +14,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/containers/numbered.h"
 #include "sim/ensure.h"
 #include "sim/id.h"
 #include "sim/random/distribution.h"
@@ -258,7 +257,7 @@ private:
         askers_;      // Open addressing, a power of two; looked up in, never walked in order.
     unsigned shift_;  // Leaves of a key as many bits as a place has.
     std::size_t askers_count_{0};
-    Numbered<Seated> seated_;
+    std::vector<Seated> seated_;
     bool taped_{false};  // Recording, or overrides exist: the slow path.
     bool recording_{false};
     std::vector<Decision> recorded_;

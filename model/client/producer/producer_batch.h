@@ -9,7 +9,6 @@
 #include "model/client/producer/compression_ratio.h"
 #include "model/process/out.h"
 #include "model/record/record.h"
-#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -123,7 +122,7 @@ public:
     std::size_t in_use() const { return batches_.size() - free_.size(); }
 
 private:
-    sim::Numbered<ProducerBatch> batches_;
+    std::vector<ProducerBatch> batches_;
     std::vector<std::uint32_t> generations_;
     std::vector<BatchId> free_;
 };
