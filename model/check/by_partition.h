@@ -45,7 +45,7 @@ public:
     }
 
 private:
-    [[gnu::noinline]] T& make(std::size_t topic, std::size_t number)
+    T& make(std::size_t topic, std::size_t number)
     {
         while (topics_.size() <= topic)
             topics_.emplace_back();

@@ -159,12 +159,9 @@ private:
         older_count_ = static_cast<std::uint32_t>(older);
         recent_count_ = static_cast<std::uint32_t>(recent_.size());
     }
-    [[gnu::always_inline]] T const& recent(std::size_t index) const { return recent_[index]; }
-    [[gnu::noinline]] T& look_back(std::size_t index, bool changes) const
-    {
-        return older_->at(index, changes);
-    }
-    [[gnu::always_inline]] T& append(T&& item)
+    T const& recent(std::size_t index) const { return recent_[index]; }
+    T& look_back(std::size_t index, bool changes) const { return older_->at(index, changes); }
+    T& append(T&& item)
     {
         T& appended = recent_.emplace_back(std::move(item));
         ++recent_count_;
@@ -180,7 +177,7 @@ private:
         if (recent_.size() >= left + pack)
             put_older_away(left);
     }
-    [[gnu::noinline]] void put_older_away(std::size_t left)
+    void put_older_away(std::size_t left)
     {
         older_->take_from(recent_, left);
         count();
@@ -273,7 +270,7 @@ public:
     Place end() { return {this, size()}; }
 
 private:
-    [[gnu::noinline]] void read(std::size_t index)
+    void read(std::size_t index)
     {
         OlderItems<T> const& older = *list_.older_;
         shown_ = index;

@@ -58,7 +58,7 @@ private:
     };
 
     template <class T>
-    [[gnu::flatten]] void add(std::span<T const> items)
+    void add(std::span<T const> items)
     {
         for (T const& item : items) {
             Place at{numbers_.room_for(columns_.size()), 0};

@@ -34,18 +34,15 @@ constexpr std::uint64_t lowest_first(std::uint64_t word)
 
 class Packer {
 public:
-    [[gnu::always_inline]] void number(std::int64_t value)
-    {
-        written_to(write(room_for(1), value));
-    }
+    void number(std::int64_t value) { written_to(write(room_for(1), value)); }
     // The same in three steps, for several: where so many are written, each behind the one before.
-    [[gnu::always_inline]] char* room_for(std::size_t numbers)
+    char* room_for(std::size_t numbers)
     {
         while (used_ + numbers * packed_number::room > bytes_.size())
             grow();
         return bytes_.data() + used_;
     }
-    [[gnu::always_inline]] static char* write(char* at, std::int64_t value)
+    static char* write(char* at, std::int64_t value)
     {
         auto word =
             static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63);
@@ -66,7 +63,7 @@ public:
         return at + further + 1;
     }
     void written_to(char const* end) { used_ = static_cast<std::size_t>(end - bytes_.data()); }
-    [[gnu::always_inline]] void difference(std::int64_t value, std::int64_t before)
+    void difference(std::int64_t value, std::int64_t before)
     {
         number(static_cast<std::int64_t>(static_cast<std::uint64_t>(value) -
                                          static_cast<std::uint64_t>(before)));
@@ -106,7 +103,7 @@ public:
     {
     }
 
-    [[gnu::always_inline]] std::int64_t number()
+    std::int64_t number()
     {
         std::uint64_t word = next_word();
         std::size_t const further = word & packed_number::whole_word;
@@ -119,7 +116,7 @@ public:
         at_ += further + 1;
         return static_cast<std::int64_t>(word >> 1 ^ (0 - (word & 1)));
     }
-    [[gnu::always_inline]] std::int64_t sum(std::int64_t before)
+    std::int64_t sum(std::int64_t before)
     {
         return static_cast<std::int64_t>(static_cast<std::uint64_t>(before) +
                                          static_cast<std::uint64_t>(number()));

@@ -44,12 +44,12 @@ public:
     CachedFile& change(FileId id) { return is_untouched(id) ? touch(id) : *files_[id.value]; }
 
 private:
-    [[gnu::noinline]] static CachedFile const& untouched()
+    static CachedFile const& untouched()
     {
         static CachedFile const file;
         return file;
     }
-    [[gnu::noinline]] CachedFile& touch(FileId id)
+    CachedFile& touch(FileId id)
     {
         CachedFile& file = files_[id.value].get();
         file.path_ = std::move(first_paths_[id.value]);

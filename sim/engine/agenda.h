@@ -29,8 +29,8 @@ class Agenda {
 public:
     // Schedules an event at `time`, never before now; its cause is the event being handled.
     // Returns the event's number.
-    [[gnu::always_inline]] std::uint64_t schedule(Instant time, EventKind kind, std::uint8_t aux,
-                                                  NodeId node, std::uint64_t payload)
+    std::uint64_t schedule(Instant time, EventKind kind, std::uint8_t aux, NodeId node,
+                           std::uint64_t payload)
     {
         ENSURE(time >= now_, "nothing is scheduled in the past");
         return queue_.push({.time = time,

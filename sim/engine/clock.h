@@ -28,7 +28,7 @@ public:
 
     // Readings at world time `now`; rounded down to whole nanoseconds. `now` is never before the
     // last change.
-    [[gnu::always_inline]] Instant monotonic(Instant now) const
+    Instant monotonic(Instant now) const
     {
         return {(is_frozen() ? frozen_at_ : ticks(now)) - lost_};
     }

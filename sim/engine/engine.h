@@ -126,23 +126,17 @@ public:
     Process const& process(NodeId node) const { return nodes_[node.value].process; }
     Process& process(NodeId node) { return nodes_[node.value].process; }
     // Null: it computes in no time.
-    [[gnu::always_inline]] Machine const* machine(NodeId node) const
+    Machine const* machine(NodeId node) const
     {
         std::uint32_t const work = nodes_[node.value].work;
         return work != no_work ? &works_[work].machine : nullptr;
     }
-    [[gnu::always_inline]] Machine* machine(NodeId node)
+    Machine* machine(NodeId node)
     {
         return const_cast<Machine*>(std::as_const(*this).machine(node));
     }
-    [[gnu::always_inline]] ProcessState state(NodeId node) const
-    {
-        return nodes_[node.value].state;
-    }
-    [[gnu::always_inline]] bool running(NodeId node) const
-    {
-        return state(node) != ProcessState::down;
-    }
+    ProcessState state(NodeId node) const { return nodes_[node.value].state; }
+    bool running(NodeId node) const { return state(node) != ProcessState::down; }
     std::uint32_t incarnation(NodeId node) const { return nodes_[node.value].incarnation; }
     bool has_power(HostId host) const { return hosts_[host.value].power_losses == 0; }
     Disk& disk(HostId host) { return hosts_[host.value].disk; }
@@ -185,7 +179,7 @@ public:
     // Handles the next event; there must be one. An event of kind fault or tick is the owner's: it
     // is only taken, and the owner acts on last().event. Throws EngineFailure when a law of ours
     // breaks.
-    [[gnu::hot]] void step();
+    void step();
     // Steps as far as the budget goes; `after(*this)` is called after each event and ends the run
     // by returning false. When time is up or nothing is left, time has passed to `until`.
     template <class After>
@@ -350,11 +344,11 @@ private:
         std::optional<Message> message;
     };
 
-    [[gnu::always_inline]] Instant monotonic(Node const& n) const
+    Instant monotonic(Node const& n) const
     {
         return n.has_true_clock ? now() : clock(n.host).monotonic(now());
     }
-    [[gnu::always_inline]] Env env_of(Node const& n, Duration worked = {})
+    Env env_of(Node const& n, Duration worked = {})
     {
         Host& host = hosts_[n.host.value];
         bool const is_true = n.has_true_clock;
@@ -381,7 +375,7 @@ private:
             last_.what.clear();
     }
     template <class What>
-    [[gnu::always_inline]] void note_input(NodeId node, What what)
+    void note_input(NodeId node, What what)
     {
         last_.to_process = true;
         last_.node = node;
@@ -389,7 +383,7 @@ private:
             say_input(what);
     }
     template <class What>
-    [[gnu::noinline, gnu::cold]] void say_input(What what)
+    void say_input(What what)
     {
         last_.what = what();
     }
@@ -398,33 +392,31 @@ private:
         agenda_.schedule(now(), EventKind::process, static_cast<std::uint8_t>(event), node,
                          nodes_[node.value].incarnation);
     }
-    [[gnu::always_inline]] inline void on_network(Event const& event);
+    inline void on_network(Event const& event);
     void on_unusual_network(Event const& event);
     void on_process_event(Event const& event);
-    [[gnu::always_inline]] inline void on_timer_event(Event const& event);
+    inline void on_timer_event(Event const& event);
     void on_disk_event(Event const& event);
-    [[gnu::always_inline]] inline void give(Node& node, Input const& input);
+    inline void give(Node& node, Input const& input);
     void give_later(Node& node, Input const& input);
     void handle(Node& node, Input const& input);
-    [[gnu::always_inline]] inline void handle_message(Node& node, NetworkInput const& input,
-                                                      Duration worked);
+    inline void handle_message(Node& node, NetworkInput const& input, Duration worked);
     void handle_timer(Node& node, std::uint32_t number);
     Duration take_worked(Node const& node, RequestId request);
     void handle_connection(Node& node, Env const& env, NetworkInput const& input);
     void forget(Input const& input);
     void schedule_disk(NodeId node, Wish const& wish, std::uint32_t incarnation, Instant at,
                        DiskError error);
-    [[gnu::always_inline]] void carry_out(Node& node)
+    void carry_out(Node& node)
     {
         ++calls_;
         if (!out_.wishes().empty())
             carry_out_wishes(node);
         free_dropped();
     }
-    [[gnu::hot]] void carry_out_wishes(Node& node);
+    void carry_out_wishes(Node& node);
     void carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits);
-    [[gnu::always_inline]] inline void send(Node const& node, Wish const& wish, Message& message,
-                                            Instant ready);
+    inline void send(Node const& node, Wish const& wish, Message& message, Instant ready);
     bool carry_out_disk(NodeId node, Wish const& wish, Instant& ready, bool& waits);
     void carry_out_network(NodeId node, Wish const& wish, Message* message, Instant ready);
     void carry_out_parked(NodeId node, Wish const& wish);
@@ -444,11 +436,10 @@ private:
                    Instant ready);
     void arm(Node& node, Timer timer, Duration delay);
     void schedule_timer(NodeId node, std::uint32_t slot);
-    [[gnu::always_inline]] inline void schedule_timer(NodeId node, Timers::Slot& slot,
-                                                      std::uint32_t number, Instant when);
+    inline void schedule_timer(NodeId node, Timers::Slot& slot, std::uint32_t number, Instant when);
     void die(NodeId node);
     [[noreturn]] void fail(BrokenLaw const& law) const;
-    [[gnu::noinline]] void add_free_message()
+    void add_free_message()
     {
         free_messages_.emplace_back();
         free_messages_[free_count_++] = static_cast<std::uint32_t>(messages_.size());
@@ -456,14 +447,14 @@ private:
         if constexpr (measures)
             fingerprints_.emplace_back();
     }
-    [[gnu::always_inline]] static SizeAndFingerprint measure(Message const& message)
+    static SizeAndFingerprint measure(Message const& message)
     {
         if constexpr (measures)
             return Model::measure(message);
         else
             return {Model::wire_size(message), 0};
     }
-    [[gnu::always_inline]] std::uint32_t keep(Message&& message, std::uint64_t fingerprint)
+    std::uint32_t keep(Message&& message, std::uint64_t fingerprint)
     {
         if (free_count_ == 0)
             add_free_message();
@@ -476,7 +467,7 @@ private:
             messages_[handle] = std::move(message);
         return handle;
     }
-    [[gnu::always_inline]] void free_message(std::uint32_t handle)
+    void free_message(std::uint32_t handle)
     {
         if constexpr (requires { messages_[handle].reset(); })
             messages_[handle].reset();
@@ -484,12 +475,12 @@ private:
             messages_[handle] = Message{};
         free_messages_[free_count_++] = handle;
     }
-    [[gnu::always_inline]] void free_dropped()
+    void free_dropped()
     {
         if (!network_.dropped().empty())
             free_all(network_.dropped());
     }
-    [[gnu::noinline]] void free_all(std::vector<std::uint32_t>& dropped)
+    void free_all(std::vector<std::uint32_t>& dropped)
     {
         for (std::uint32_t const handle : dropped)
             free_message(handle);

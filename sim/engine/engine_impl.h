@@ -13,7 +13,6 @@
 #include "sim/engine/engine_machine.h"
 #include "sim/engine/engine_stalls.h"
 #include "sim/engine/engine_wishes.h"
-#include "sim/written_before_read.h"
 
 namespace odradek::sim {
 
@@ -78,7 +77,7 @@ void Engine<Model>::on_network(Event const& event)
 }
 
 template <class Model>
-[[gnu::noinline]] void Engine<Model>::on_unusual_network(Event const& event)
+void Engine<Model>::on_unusual_network(Event const& event)
 {
     Input const input{Input::Kind::network, network_.on_event(agenda_, chance_, event)};
     free_dropped();
@@ -208,7 +207,7 @@ void tell_read(Process& process, Env const& env, FileId file, Out& out)
 template <class Model>
 void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration worked)
 {
-    WRITTEN_BEFORE_READ Env const env = env_of(node, worked);
+    Env const env = env_of(node, worked);
     bool const is_request = in.kind == NetworkInput::Kind::request;
     digest_.add(std::uint64_t{node.id.value} << 8 |
                 static_cast<std::uint64_t>(Input::Kind::network));
@@ -232,7 +231,7 @@ void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration 
 template <class Model>
 void Engine<Model>::handle_timer(Node& node, std::uint32_t number)
 {
-    WRITTEN_BEFORE_READ Env const env = env_of(node);
+    Env const env = env_of(node);
     Timers::Slot& slot = node.timers[number];
     if (!slot.armed || env.now < slot.deadline)
         return;  // Cancelled or moved away while it waited.

@@ -375,7 +375,7 @@ public:
     }
 
 private:
-    [[gnu::flatten]] Wish& add(WishKind kind)
+    Wish& add(WishKind kind)
     {
         Wish& wish = wishes_.emplace_back();
         wish.kind = kind;

@@ -5,8 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "sim/written_before_read.h"
-
 namespace odradek::sim {
 namespace {
 
@@ -53,7 +51,7 @@ Queue::Queue()
 
 // With its time, seq and cause; the rest is the caller's. What is rare has a function of its own,
 // so that this one calls nobody and has no registers to save.
-[[gnu::flatten, gnu::noinline]] Event& Queue::add(Instant time, std::uint64_t cause)
+Event& Queue::add(Instant time, std::uint64_t cause)
 {
     if (time < last_ || cause >= next_seq_)
         return add_with_care(time, cause);
@@ -70,7 +68,7 @@ Queue::Queue()
     return number(is_early ? room_among_first(time) : room_among_last(time), time, cause);
 }
 
-[[gnu::flatten, gnu::noinline]] Event& Queue::add_with_care(Instant time, std::uint64_t cause)
+Event& Queue::add_with_care(Instant time, std::uint64_t cause)
 {
     ENSURE(time >= last_, "no event is scheduled before the last one taken");
     ENSURE(cause < next_seq_, "an event is scheduled after its cause");
@@ -142,7 +140,7 @@ void Queue::add_block(Slot& slot, Place place)
     slot.tail = block;
 }
 
-[[gnu::noinline]] void Queue::grow()
+void Queue::grow()
 {
     std::uint32_t const old_count = static_cast<std::uint32_t>(next_.size());
     ENSURE(old_count < (1u << 27), "at most 2^31 events are pending");
@@ -222,11 +220,11 @@ void Queue::take(Place place, std::uint32_t count, Batch& batch)
     end_ = base_ + 1;
 }
 
-[[gnu::noinline]] void Queue::refill()
+void Queue::refill()
 {
     if (measured_count_ > looked_at_least + std::min<std::uint64_t>(size_, looked_at_most))
         follow_density();
-    WRITTEN_BEFORE_READ Batch batch;
+    Batch batch;
     while (batch.count < batch_min && levels_in_use_ != 0) {
         Place const place = first_place();
         Slot const slot = slot_at(place);
@@ -265,9 +263,9 @@ void Queue::sort_into_front(Batch const& batch)
     measured_span_ += std::min(span, span_max);
     measured_count_ += count;
 
-    WRITTEN_BEFORE_READ std::array<std::int32_t, batch_max> ranks;
+    std::array<std::int32_t, batch_max> ranks;
     if (span < std::uint64_t{1} << key_time_bits) {
-        WRITTEN_BEFORE_READ std::array<std::int32_t, batch_max> keys;
+        std::array<std::int32_t, batch_max> keys;
         for (std::uint32_t i = 0; i < count; ++i)
             keys[i] = static_cast<std::int32_t>((batch.times[i] - earliest) << key_place_bits | i);
         for (std::uint32_t i = count; i % at_once != 0; ++i)
@@ -299,7 +297,7 @@ void Queue::sort_into_front(Batch const& batch)
 }
 
 // A push before `end_` into a front that is empty, or has come to one end of its room.
-[[gnu::noinline]] Event& Queue::room_in_front(Instant time)
+Event& Queue::room_in_front(Instant time)
 {
     std::uint32_t const count = front_end_ - front_begin_;
     if (count + 2 > front_capacity) {

@@ -45,7 +45,7 @@ public:
     // the event whose handling schedules this one, 0 if none; `event.seq` and `event.cause_delta`
     // are filled in here. Not before the time of the last event taken; before a time only looked at
     // is fine.
-    [[gnu::always_inline]] std::uint64_t push(Event const& event, std::uint64_t cause = 0)
+    std::uint64_t push(Event const& event, std::uint64_t cause = 0)
     {
         Event& placed = add(event.time, cause);
         placed.node = event.node;

@@ -55,7 +55,7 @@ private:
     static std::size_t hint_of(Timer timer) { return (timer.kind + 11 * timer.index) % hints; }
 
     // Where its slot is named, or the empty place where it would be.
-    [[gnu::always_inline]] std::size_t place_of(Timer timer) const
+    std::size_t place_of(Timer timer) const
     {
         std::uint32_t const* const index = index_.data();
         std::uint64_t const key = std::uint64_t{timer.kind} << 32 | timer.index;
@@ -64,7 +64,7 @@ private:
             at = (at + 1) & (index_.size() - 1);
         return at;
     }
-    [[gnu::always_inline]] std::uint32_t find(Timer timer)
+    std::uint32_t find(Timer timer)
     {
         std::uint8_t& hint = found_at_[hint_of(timer)];
         if (hint < slots_.size() && slots_[hint].timer == timer)
@@ -73,7 +73,7 @@ private:
         hint = static_cast<std::uint8_t>(slot);
         return slot;
     }
-    [[gnu::noinline]] std::uint32_t add(Timer timer)
+    std::uint32_t add(Timer timer)
     {
         auto const added = static_cast<std::uint32_t>(slots_.size());
         if (added == index_.size() / 2) {

@@ -50,8 +50,8 @@ void Network::find_limits(std::uint32_t index)
 }
 
 // Cards, link and window move a message at the same time, so what counts is who needs longest.
-[[gnu::noinline]] void Network::hold_back(Instant now, std::uint32_t index, End sender,
-                                          Segment& segment, std::uint64_t bytes)
+void Network::hold_back(Instant now, std::uint32_t index, End sender, Segment& segment,
+                        std::uint64_t bytes)
 {
     Connection const& connection = connections_[index];
     LaneDetails& lane = details_[index][at(sender)];

@@ -50,7 +50,7 @@ Duration TcpRules::connect_retry_after(int retries) const
     return doubled(connect_retry_first, retries + 1, Duration::forever() / 2) - connect_retry_first;
 }
 
-[[gnu::noinline]] Instant Wire::reserve_in_gaps(Instant now, Instant earliest, Duration length)
+Instant Wire::reserve_in_gaps(Instant now, Instant earliest, Duration length)
 {
     std::vector<Busy>& busy = before_.get();
     busy.push_back(last_);
@@ -158,7 +158,7 @@ Duration Link::latency(Chance& chance, LinkQuality const& own)
     return std::max(is_plain() ? drawn : latency_with_faults(chance, drawn), Duration{0});
 }
 
-[[gnu::noinline]] Duration Link::latency_with_faults(Chance& chance, Duration own) const
+Duration Link::latency_with_faults(Chance& chance, Duration own) const
 {
     Duration total = own;
     for (ActiveFault const& active : odds_->faults) {
@@ -186,9 +186,9 @@ Link::Crossing Link::cross(Chance& chance, TcpRules const& rules, LinkQuality co
     return crossing;
 }
 
-[[gnu::noinline]] Link::Crossing Link::cross_against_odds(Chance& chance, TcpRules const& rules,
-                                                          LinkQuality const& own, Instant now,
-                                                          Instant departure, std::uint64_t bytes)
+Link::Crossing Link::cross_against_odds(Chance& chance, TcpRules const& rules,
+                                        LinkQuality const& own, Instant now, Instant departure,
+                                        std::uint64_t bytes)
 {
     Odds const& odds = *odds_;
     Crossing crossing;

@@ -129,7 +129,7 @@ public:
             return departure;
         return wire_.reserve(now, departure, sending_time(bytes, bandwidth_));
     }
-    [[gnu::always_inline]] Duration own_latency(Chance& chance, LinkQuality const& own) const
+    Duration own_latency(Chance& chance, LinkQuality const& own) const
     {
         return chance.sample(seat_, latency_site, pair_, own.latency, edition_);
     }

@@ -131,7 +131,7 @@ std::uint32_t Network::add_connection(NodeId client, Peer server)
     return index;
 }
 
-[[gnu::noinline]] void Network::free_connection(std::uint32_t index)
+void Network::free_connection(std::uint32_t index)
 {
     forget_dialed(index);
     Connection& connection = connections_[index];

@@ -133,14 +133,12 @@ public:
     void close(Agenda&, Chance&, NodeId closer, Peer peer, Instant earliest);
     // Sends a request. Over a connection that is not open nothing is sent: returns false, the
     // handle was not taken.
-    [[gnu::always_inline]] inline bool send(Agenda&, Chance&, NodeId client, Peer server,
-                                            std::int32_t correlation, std::uint32_t handle,
-                                            std::uint64_t bytes, Instant earliest);
+    inline bool send(Agenda&, Chance&, NodeId client, Peer server, std::int32_t correlation,
+                     std::uint32_t handle, std::uint64_t bytes, Instant earliest);
     // Answers a request; with `no_handle` nothing is sent, the server just goes on to the next one.
     // False when the connection is gone: the handle was not taken.
-    [[gnu::always_inline]] inline bool reply(Agenda&, Chance&, NodeId server,
-                                             RequestId const& request, std::uint32_t handle,
-                                             std::uint64_t bytes, Instant earliest);
+    inline bool reply(Agenda&, Chance&, NodeId server, RequestId const& request,
+                      std::uint32_t handle, std::uint64_t bytes, Instant earliest);
     // Sends something over the connection of a request out of turn: it was finished before, or
     // nobody asked. False when the connection is gone: the handle was not taken.
     bool tell(Agenda&, Chance&, NodeId server, RequestId request, std::uint32_t handle,
@@ -182,8 +180,8 @@ public:
     // Handles an event of kind `network`; at most one input for a process comes out of each.
     NetworkInput on_event(Agenda&, Chance&, Event const&);
     // Would that do nothing but hand over a message? Then read_at_once() does the same.
-    [[gnu::always_inline]] inline bool is_read_at_once(Instant now, Event const&) const;
-    [[gnu::always_inline]] inline NetworkInput read_at_once(Event const&);
+    inline bool is_read_at_once(Instant now, Event const&) const;
+    inline NetworkInput read_at_once(Event const&);
     // Handles of messages that will never arrive, since the last call; the engine frees them.
     std::vector<std::uint32_t>& dropped() { return segments_.dropped(); }
 
@@ -369,7 +367,7 @@ private:
     bool passes(Connection const& connection, End sender) const;
     HostId host_at(Connection const& connection, End end) const;
 
-    [[gnu::always_inline]] inline Dialed const* dialed_to(NodeId client, Peer server) const;
+    inline Dialed const* dialed_to(NodeId client, Peer server) const;
     std::uint32_t find_dialed(NodeId client, Peer server) const
     {
         Dialed const* const dialed = dialed_to(client, server);
@@ -380,8 +378,7 @@ private:
     void free_connection(std::uint32_t index);
     void free_if_dead(std::uint32_t index);
     // The connection of a request that can still be answered, or nil.
-    [[gnu::always_inline]] inline std::uint32_t find_request(NodeId server,
-                                                             RequestId const& request) const;
+    inline std::uint32_t find_request(NodeId server, RequestId const& request) const;
 
     std::uint64_t schedule(Agenda&, Instant time, Step step, std::uint32_t index, End node);
     void schedule_arrivals_of_due(Agenda&, std::uint32_t index, End sender);
@@ -393,10 +390,9 @@ private:
                        Segment& segment, std::uint32_t place);
     void send_packet(Agenda&, Chance&, std::uint32_t index, End sender, Segment::Kind kind,
                      Instant departure);
-    [[gnu::always_inline]] inline void send_message(Agenda&, Chance&, std::uint32_t index,
-                                                    End sender, std::uint32_t handle,
-                                                    std::int32_t correlation, std::uint64_t bytes,
-                                                    Instant earliest);
+    inline void send_message(Agenda&, Chance&, std::uint32_t index, End sender,
+                             std::uint32_t handle, std::int32_t correlation, std::uint64_t bytes,
+                             Instant earliest);
     void send_fin(Agenda&, Chance&, std::uint32_t index, End sender, Instant earliest);
     void send_segment(Agenda&, Chance&, std::uint32_t index, End sender, std::uint32_t place,
                       std::uint64_t bytes);
@@ -431,12 +427,11 @@ private:
     NetworkInput on_told(std::uint32_t index, End end);
     NetworkInput give_up(std::uint32_t index, End sender);
     NetworkInput read(std::uint32_t index, End reader, std::uint32_t segment);
-    [[gnu::always_inline]] inline NetworkInput read_message(std::uint32_t index, End reader,
-                                                            std::uint32_t segment);
+    inline NetworkInput read_message(std::uint32_t index, End reader, std::uint32_t segment);
     NetworkInput read_end(std::uint32_t index, End reader, std::uint32_t segment);
     // parked.cpp
     bool is_parked(std::uint32_t index) const { return is_parked(connections_[index]); }
-    [[gnu::always_inline]] bool is_parked(Connection const& connection) const
+    bool is_parked(Connection const& connection) const
     {
         return connection.rounds != nil && rounds_[connection.rounds].is_on;
     }

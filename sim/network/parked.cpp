@@ -102,7 +102,7 @@ void Network::unpark_at(Instant now, Chance& chance, std::uint32_t index)
     details_[index][at(sender)].unnamed_left = rounds.left;
 }
 
-[[gnu::noinline]] void Network::end_parking(Agenda& agenda, Chance& chance, std::uint32_t index)
+void Network::end_parking(Agenda& agenda, Chance& chance, std::uint32_t index)
 {
     if (!is_parked(index))
         return;
@@ -182,7 +182,7 @@ LinkId Network::pair_of(Connection const& connection) const
 }
 
 // Whatever is parked on the two links of this connection comes to where it would be now.
-[[gnu::noinline]] void Network::catch_up(Instant now, Chance& chance, std::uint32_t index)
+void Network::catch_up(Instant now, Chance& chance, std::uint32_t index)
 {
     Connection const& connection = connections_[index];
     LinkId const pair = pair_of(connection);

@@ -47,12 +47,12 @@ struct SegmentList {
 
 class Segments {
 public:
-    [[gnu::always_inline]] Segment& operator[](std::uint32_t place) { return pool_[place]; }
+    Segment& operator[](std::uint32_t place) { return pool_[place]; }
     Segment const& operator[](std::uint32_t place) const { return pool_[place]; }
 
     // A place for a new segment, in no list yet. It is filled in there: a copy of what was just
     // written would wait for it.
-    [[gnu::always_inline]] std::uint32_t add()
+    std::uint32_t add()
     {
         if (free_ == SegmentList::nil)
             grow();
@@ -112,7 +112,7 @@ public:
     std::vector<std::uint32_t> const& dropped() const { return dropped_; }
 
 private:
-    [[gnu::noinline]] void grow()
+    void grow()
     {
         pool_.emplace_back();
         free(static_cast<std::uint32_t>(pool_.size() - 1));

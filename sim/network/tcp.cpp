@@ -70,9 +70,8 @@ void Network::send_fin(Agenda& agenda, Chance& chance, std::uint32_t index, End 
 }
 
 // Not before its `departure`, and behind what was sent before.
-[[gnu::flatten, gnu::noinline]] void Network::send_segment(Agenda& agenda, Chance& chance,
-                                                           std::uint32_t index, End sender,
-                                                           std::uint32_t place, std::uint64_t bytes)
+void Network::send_segment(Agenda& agenda, Chance& chance, std::uint32_t index, End sender,
+                           std::uint32_t place, std::uint64_t bytes)
 {
     Connection& connection = connections_[index];
     Lane& lane = connection.lanes[at(sender)];
@@ -94,8 +93,8 @@ void Network::send_fin(Agenda& agenda, Chance& chance, std::uint32_t index, End 
     put_under_way(agenda, connection, index, sender, segment, place);
 }
 
-[[gnu::noinline]] void Network::cross_with_care(Instant now, Chance& chance, std::uint32_t index,
-                                                End sender, Segment& segment, std::uint64_t bytes)
+void Network::cross_with_care(Instant now, Chance& chance, std::uint32_t index, End sender,
+                              Segment& segment, std::uint64_t bytes)
 {
     Lane const& lane = connections_[index].lanes[at(sender)];
     if (lane.link == Topology::loopback) {
@@ -361,7 +360,7 @@ NetworkInput Network::on_next_request(Agenda& agenda, std::uint32_t index)
     return read(index, End::server, segments_.pop(connection.unread));
 }
 
-[[gnu::noinline]] void Network::schedule_next_request(Agenda& agenda, std::uint32_t index)
+void Network::schedule_next_request(Agenda& agenda, std::uint32_t index)
 {
     Connection& connection = connections_[index];
     if (std::exchange(connection.reads_on, true))

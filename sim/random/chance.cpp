@@ -30,7 +30,7 @@ std::uint64_t Chance::word(std::uint64_t seed, Site site, Actor actor, std::uint
     return Words(Words::at(Chance(seed).start_of(site, actor), ordinal)).next();
 }
 
-[[gnu::noinline]] Chance::Asker& Chance::add_asker(Site site, Actor actor)
+Chance::Asker& Chance::add_asker(Site site, Actor actor)
 {
     if ((askers_count_ + 1) * 4 > askers_.size())
         grow();
@@ -50,9 +50,8 @@ Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
     return self;
 }
 
-[[gnu::noinline]] std::int64_t Chance::sample_afresh(Seat seat, Site const& site, Actor actor,
-                                                     Distribution const& distribution,
-                                                     std::uint32_t edition)
+std::int64_t Chance::sample_afresh(Seat seat, Site const& site, Actor actor,
+                                   Distribution const& distribution, std::uint32_t edition)
 {
     if (seat == Seat{})
         return sample_int(site, actor, distribution);
@@ -63,8 +62,7 @@ Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
 }
 
 // The answer that is due; those behind it are kept.
-[[gnu::noinline, gnu::flatten]] std::int64_t Chance::sample_ahead(Seated& self,
-                                                                  Distribution const& distribution)
+std::int64_t Chance::sample_ahead(Seated& self, Distribution const& distribution)
 {
     auto const kept = [](std::int64_t value) {
         return static_cast<std::uint32_t>(
@@ -95,8 +93,7 @@ std::uint64_t Chance::asked(Site site, Actor actor) const
     return self.key != nobody ? self.starts.given_since(start_of(site, actor)) : 0;
 }
 
-[[gnu::noinline]] std::uint64_t Chance::below_with_care(Site const& site, Actor actor,
-                                                        std::uint64_t n)
+std::uint64_t Chance::below_with_care(Site const& site, Actor actor, std::uint64_t n)
 {
     Asker& self = asker(site, actor);
     auto const drawn = static_cast<std::int64_t>(Words(self.starts.next()).below(n));
@@ -152,9 +149,8 @@ auto order_of(Entry const& entry)
 }  // namespace
 
 // The final value of a decision while recording or overriding.
-[[gnu::noinline]] std::int64_t Chance::settle(Site site, Actor actor, Asker const& self,
-                                              std::int64_t drawn, std::int64_t lowest,
-                                              std::int64_t highest)
+std::int64_t Chance::settle(Site site, Actor actor, Asker const& self, std::int64_t drawn,
+                            std::int64_t lowest, std::int64_t highest)
 {
     std::uint64_t const ordinal = self.starts.given_since(start_of(site, actor)) - 1;
     std::tuple const wanted(site.key, actor, ordinal);

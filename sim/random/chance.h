@@ -82,7 +82,7 @@ public:
     std::uint64_t seed() const { return seed_; }
 
     // Uniform in [0, n). 1 <= n <= 2^63.
-    [[gnu::flatten]] std::uint64_t below(Site const& site, Actor actor, std::uint64_t n)
+    std::uint64_t below(Site const& site, Actor actor, std::uint64_t n)
     {
         ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
         if (n == 1)
@@ -110,9 +110,8 @@ public:
     // their answers are worked out four at a time. Each has a seat of its own, numbered from 1
     // without many gaps, and never asks it without. `edition` is another number whenever the
     // distribution is another one.
-    [[gnu::always_inline]] Duration sample(Seat seat, Site const& site, Actor actor,
-                                           Distribution const& distribution,
-                                           std::uint32_t edition = 0)
+    Duration sample(Seat seat, Site const& site, Actor actor, Distribution const& distribution,
+                    std::uint32_t edition = 0)
     {
         if (distribution.is_constant())
             return {distribution.lowest()};
@@ -239,8 +238,8 @@ private:
                                Distribution const& distribution, std::uint32_t edition);
     static std::int64_t sample_ahead(Seated& self, Distribution const& distribution);
     void grow();
-    [[gnu::always_inline]] std::int64_t sample_of(Asker& self, Site const& site, Actor actor,
-                                                  Distribution const& distribution)
+    std::int64_t sample_of(Asker& self, Site const& site, Actor actor,
+                           Distribution const& distribution)
     {
         std::int64_t const drawn = distribution.sample_from(self.starts.next());
         if (!taped_)

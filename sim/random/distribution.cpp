@@ -256,7 +256,7 @@ private:
     bool falling_{false};
 };
 
-[[gnu::noinline]] std::int64_t sample_of_any(Distribution const& distribution, std::uint64_t start)
+std::int64_t sample_of_any(Distribution const& distribution, std::uint64_t start)
 {
     Words words(start);
     return distribution.sample(words);
@@ -428,14 +428,14 @@ std::int64_t Distribution::sample(Words& words) const
     return std::min(std::max(draw(words), lowest_), highest_);
 }
 
-[[gnu::flatten, gnu::noinline]] std::int64_t Distribution::sample_from(std::uint64_t start) const
+std::int64_t Distribution::sample_from(std::uint64_t start) const
 {
     if (kind_ != Kind::lognormal)  // What latencies mostly are.
         return sample_of_any(*this, start);
     return std::min(std::max(at_word(Words(start).next()), lowest_), highest_);
 }
 
-[[gnu::flatten]] Distribution::Several Distribution::sample_several(Words starts) const
+Distribution::Several Distribution::sample_several(Words starts) const
 {
     auto const each = [](auto value) { return Several{value(0), value(1), value(2), value(3)}; };
     if (kind_ != Kind::lognormal)
@@ -478,7 +478,7 @@ std::int64_t Distribution::at_word(std::uint64_t word) const
     }
 }
 
-[[gnu::noinline]] std::int64_t Distribution::draw(Words& words) const
+std::int64_t Distribution::draw(Words& words) const
 {
     switch (kind_) {
     case Kind::constant:

@@ -12,10 +12,7 @@ namespace odradek::sim {
 
 class Fingerprint {
 public:
-    [[gnu::always_inline]] void add(std::uint64_t word)
-    {
-        word_ = (std::rotl(word_, 29) ^ word) * 0x9e3779b97f4a7c15;
-    }
+    void add(std::uint64_t word) { word_ = (std::rotl(word_, 29) ^ word) * 0x9e3779b97f4a7c15; }
     void add(std::string_view bytes) { add_bytes(*this, bytes); }
 
     std::uint64_t word() const { return word_; }

@@ -23,8 +23,7 @@ void Figures::see(sim::Instant now, Observation const& fact, RunResult& result)
         see_seldom(now, fact, result);
 }
 
-[[gnu::noinline]] void Figures::see_seldom(sim::Instant now, Observation const& fact,
-                                           RunResult& result)
+void Figures::see_seldom(sim::Instant now, Observation const& fact, RunResult& result)
 {
     groups_.see(now, fact);
     receipts_.see(fact);
