@@ -86,8 +86,6 @@ struct AcceptRules {
 
 class Network {
 public:
-    // Of so many processes a processor has all that it needs at hand, in its cache.
-    static constexpr std::size_t nodes_at_hand = 64;
     static constexpr std::uint32_t no_handle = Segment::no_handle;
     // Between two processes of one host: never blocked, held, lossy or slow.
     static constexpr Duration loopback_latency{20'000};
