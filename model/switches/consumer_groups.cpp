@@ -7,159 +7,169 @@ void add_consumer_group_switches(std::vector<Switch>& switches)
 {
     switches.push_back(row<&ProtocolSwitches::released_before_assigned>(
         {.name = "released-before-assigned",
-         .doc = "When a partition goes to its next owner under KIP-848.",
+         .doc = "When a KIP-848 coordinator assigns a partition to its next owner.",
          .source = "KIP-848",
          .read_in = "CurrentAssignmentBuilder.computeNextAssignment",
-         .off = "as soon as it is to have it",
-         .on = "when the one before has given it back",
-         .judge = "both read it: group-single-owner speaks"}));
+         .off = "the partition is assigned as soon as the target assignment changes",
+         .on = "the partition is assigned after the previous owner has revoked it",
+         .judge = "group-single-owner: two members consume the same partition"}));
     switches.push_back(row<&ProtocolSwitches::commit_needs_member_epoch>(
         {.name = "commit-needs-member-epoch",
-         .doc = "Who may commit offsets of a group of KIP-848.",
+         .doc = "Whether a KIP-848 coordinator validates the member epoch of an offset commit.",
          .source = "KIP-848",
          .read_in = "ConsumerGroup.validateOffsetCommit",
-         .off = "whoever says it is of the group",
-         .on = "members, in the epoch in which the coordinator has them",
-         .judge = "who was away commits what it knew, behind the others: "
-                  "committed-offset-monotonic speaks"}));
+         .off = "the coordinator accepts commits from any client that names the group",
+         .on = "the coordinator accepts commits only from members with a valid member epoch",
+         .judge = "committed-offset-monotonic: a former member overwrites newer offsets with stale "
+                  "ones"}));
     switches.push_back(row<&ProtocolSwitches::rebalance_timeout_enforced>(
         {.name = "rebalance-timeout-enforced",
-         .doc = "What becomes of a member of KIP-848 that does not give back what others are to "
-                "have.",
+         .doc = "How a KIP-848 coordinator handles a member that does not revoke its partitions.",
          .source = "KIP-848",
          .read_in = "GroupMetadataManager.scheduleConsumerGroupRebalanceTimeout",
-         .off = "it is waited for as long as it sends heartbeats",
-         .on = "after its max.poll.interval.ms it is no member any more",
-         .judge = "group-rebalance-ends speaks"}));
+         .off = "the coordinator waits as long as the member sends heartbeats",
+         .on = "the coordinator removes the member after its max.poll.interval.ms",
+         .judge = "group-rebalance-ends"}));
     switches.push_back(row<&ProtocolSwitches::committed_before_fetched>(
         {.name = "committed-before-fetched",
-         .doc = "When a consumer of KIP-848 commits by the clock.",
+         .doc = "When a KIP-848 consumer auto-commits offsets.",
          .source = "KAFKA-18641",
          .read_in = "CommitRequestManager.updateTimerAndMaybeCommit",
          .since = {4, 0},
-         .off = "at any time, also what its application is still working on",
-         .on = "when its application polls again, and is done with what it had",
-         .judge = "the application stops, and nobody works on it: lost-processing speaks"}));
+         .off = "the consumer can commit at any time, including records that the application is "
+                "still processing",
+         .on = "the consumer commits in the next poll(), after the application has processed the "
+               "previous records",
+         .judge = "lost-processing: the application stops, and records below the committed offset "
+                  "are never processed"}));
     switches.push_back(row<&ProtocolSwitches::refused_offsets_asked_again>(
         {.name = "refused-offsets-asked-again",
-         .doc = "What a member of KIP-848 does that was refused committed offsets, because its "
-                "epoch has changed meanwhile.",
+         .doc = "How a KIP-848 member handles an OffsetFetch request that fails because its member "
+                "epoch has changed.",
          .source = "Platformatic 267",
          .read_in = "CommitRequestManager.fetchOffsetsWithRetries",
-         .off = "it takes it that nothing is committed",
-         .on = "it asks again, in its new epoch",
-         .judge = "it begins by auto.offset.reset: committed-offset-monotonic speaks"}));
+         .off = "the member assumes that there are no committed offsets",
+         .on = "the member retries with its new epoch",
+         .judge = "committed-offset-monotonic: the member falls back to auto.offset.reset"}));
     switches.push_back(row<&ProtocolSwitches::balanced_assignment_stays>(
         {.name = "balanced-assignment-stays",
-         .doc = "What the uniform assignor of the broker moves when members come and go.",
+         .doc =
+             "Which partitions the server-side uniform assignor moves when members join or leave.",
          .source = "KAFKA-18688",
          .read_in = "UniformHomogeneousAssignmentBuilder.maybeRevokePartitions",
          .since = {4, 0},
-         .off = "also partitions of members that have no more than their share",
-         .on = "only what a member has beyond its share",
-         .judge = "group-moves-few speaks"}));
+         .off = "the assignor also takes partitions from members that do not exceed their share",
+         .on = "the assignor moves only the partitions that exceed a member's share",
+         .judge = "group-moves-few"}));
     switches.push_back(row<&ProtocolSwitches::downgrade_heeds_subscription>(
         {.name = "downgrade-heeds-subscription",
-         .doc = "A static member of the classic protocol takes the place of the last one of "
-                "KIP-848, and subscribes to something else.",
+         .doc = "Whether a group rebalances when a static classic member with a different "
+                "subscription replaces its last KIP-848 member.",
          .source = "KAFKA-19546",
          .read_in = "GroupMetadataManager.convertToClassicGroup",
          .since = {4, 1},
-         .off = "the group goes back to the classic protocol as it is assigned",
-         .on = "it does, and its members come together",
-         .judge = "nobody reads the topic that is new: group-owns-all speaks"}));
+         .off = "the group downgrades to the classic protocol and keeps its assignment",
+         .on = "the group downgrades to the classic protocol and rebalances",
+         .judge = "group-owns-all: no member consumes the newly subscribed topic"}));
     switches.push_back(row<&ProtocolSwitches::fenced_member_joins_at_once>(
         {.name = "fenced-member-joins-at-once",
-         .doc = "What a coordinator says to a member of KIP-848 that it has sent away for its "
-                "epoch, and that joins again.",
+         .doc = "Whether a KIP-848 member that was fenced because of its epoch can rejoin "
+                "immediately.",
          .source = "KAFKA-19233",
          .read_in = "GroupMetadataManager.throwIfConsumerGroupMemberEpochIsInvalid",
          .since = {4, 2},
-         .off = "that its epoch, which is 0 now, is wrong again, until its session is over; and "
-                "the member asks as fast as it is answered",
-         .on = "it is a member again",
-         .judge = "for a whole session nobody reads what it had: group.idle.time says so"}));
+         .off = "the coordinator rejects epoch 0 until the member's session expires, and the "
+                "member retries without backoff",
+         .on = "the coordinator accepts the member immediately",
+         .judge = "group.idle.time: the member's partitions are not consumed for a full session "
+                  "timeout"}));
     switches.push_back(row<&ProtocolSwitches::taken_back_at_once>(
         {.name = "taken-back-at-once",
-         .doc = "When a member of KIP-848 gets a partition that it has just given back, and is to "
-                "have again.",
+         .doc = "When a KIP-848 member regains a partition that it has just revoked and that is "
+                "back in its target assignment.",
          .source = "KAFKA-19449",
          .read_in = "CurrentAssignmentBuilder.computeNextAssignment",
          .since = {4, 1},
-         .off = "with its next heartbeat: until then it counts as its owner",
-         .on = "at once",
-         .judge = "for a heartbeat's interval nobody reads it: group.idle.time says so"}));
+         .off = "the member regains the partition on its next heartbeat, because it still counts "
+                "as the previous owner until then",
+         .on = "the member regains the partition immediately",
+         .judge = "group.idle.time: the partition is not consumed for one heartbeat interval"}));
     switches.push_back(row<&ProtocolSwitches::epoch_stays_till_all_given>(
         {.name = "epoch-stays-till-all-is-given",
-         .doc = "In which epoch a member of KIP-848 is that has given something back, and has more "
-                "to give back.",
+         .doc =
+             "The epoch of a KIP-848 member that has revoked some partitions and must revoke more.",
          .source = "Kafka 4.2",
          .read_in = "CurrentAssignmentBuilder.build",
          .since = {4, 2},
-         .off = "in the next one",
-         .on = "in the one in which it was",
-         .judge = "nobody: its commits are refused until it hears of its epoch, and sent again"}));
+         .off = "the member advances to the next epoch",
+         .on = "the member stays in its current epoch",
+         .judge = "none: commits are rejected until the member learns its new epoch, and are then "
+                  "retried"}));
     switches.push_back(row<&ProtocolSwitches::older_commit_of_owned>(
         {.name = "older-commit-of-owned",
-         .doc = "Whether a commit counts that a member of KIP-848 sent before it heard of its new "
-                "epoch.",
+         .doc = "Whether the coordinator accepts an offset commit that a KIP-848 member sent "
+                "before it learned its new epoch.",
          .source = "KIP-1251",
          .read_in = "ConsumerGroup.createAssignmentEpochValidator",
          .since = {4, 3},
-         .off = "no: STALE_MEMBER_EPOCH",
-         .on = "yes, if it has had the partitions since that epoch",
+         .off = "the commit fails with STALE_MEMBER_EPOCH",
+         .on = "the commit succeeds if the member has owned the partitions since the epoch in the "
+               "request",
          .judge =
-             "nobody: it is sent again in the new epoch, unless the application stops first"}));
+             "none: the member retries with the new epoch, unless the application stops first"}));
     switches.push_back(row<&ProtocolSwitches::failed_heartbeat_backs_off>(
         {.name = "failed-heartbeat-backs-off",
-         .doc = "When a member of KIP-848 sends a heartbeat again that has failed.",
+         .doc = "When a KIP-848 member retries a failed heartbeat.",
          .source = "KAFKA-19813",
          .read_in = "AbstractHeartbeatRequestManager.heartbeatRequestState",
          .since = {4, 2},
-         .off = "half of the time at once, else after retry.backoff.max.ms: the jitter is "
-                "max.poll.interval.ms",
-         .on = "after retry.backoff.ms, and twice as long each time up to retry.backoff.max.ms",
-         .judge = "nobody: it costs messages"}));
+         .off = "half of the retries are immediate and the rest wait retry.backoff.max.ms, because "
+                "max.poll.interval.ms is used as the jitter",
+         .on = "the member retries with exponential backoff, from retry.backoff.ms up to "
+               "retry.backoff.max.ms",
+         .judge = "none: the only cost is extra requests"}));
     switches.push_back(row<&ProtocolSwitches::assignments_wait>(
         {.name = "assignments-wait",
-         .doc = "When a group of KIP-848 is assigned anew that has changed.",
+         .doc =
+             "When the coordinator computes a new target assignment after a KIP-848 group changes.",
          .source = "KIP-1263",
          .read_in = "GroupMetadataManager.canComputeNextTargetAssignment",
          .since = {4, 3},
-         .off = "at once",
-         .on = "with the next heartbeat that comes group.consumer.assignment.interval.ms after the "
-               "last assignment",
-         .judge = "nobody: members that come one after the other wait for a heartbeat longer, and "
-                  "fewer partitions move"}));
+         .off = "the coordinator computes the assignment immediately",
+         .on = "the coordinator computes the assignment on the first heartbeat at least "
+               "group.consumer.assignment.interval.ms after the previous assignment",
+         .judge = "none: with the switch on, members that join in quick succession wait one more "
+                  "heartbeat and fewer partitions move"}));
     switches.push_back(row<&ProtocolSwitches::unsubscribed_taken_at_once>(
         {.name = "unsubscribed-taken-at-once",
-         .doc = "When a member of KIP-848 has to give back what it does not subscribe to any more.",
+         .doc = "When a KIP-848 member must revoke the partitions of a topic that it has "
+                "unsubscribed from.",
          .source = "KAFKA-19431",
          .read_in = "CurrentAssignmentBuilder.updateCurrentAssignment",
          .since = {4, 2},
-         .off = "when its group is assigned anew",
-         .on = "when it says so",
-         .judge = "nobody: its group is assigned at once, but for assignments-wait"}));
+         .off = "the member revokes the partitions when the group gets a new target assignment",
+         .on = "the member revokes the partitions as soon as it reports its new subscription",
+         .judge = "none: the new target assignment is computed immediately unless assignments-wait "
+                  "is on"}));
     switches.push_back(row<&ProtocolSwitches::full_group_takes_replacement>(
         {.name = "full-group-takes-replacement",
-         .doc = "Whether a static member may come back to a group of KIP-848 that is full, under "
-                "another member id.",
+         .doc = "Whether a static member can rejoin a full KIP-848 group with a new member id.",
          .source = "Kafka 4.4",
          .read_in = "GroupMetadataManager.throwIfConsumerGroupIsFull",
          .since = {4, 4},
-         .off = "no: GROUP_MAX_SIZE_REACHED, as if it were one more",
-         .on = "yes: it takes its own place",
-         .judge = "nobody reads what it had: group-owns-all speaks"}));
+         .off = "the member counts as an additional member and receives GROUP_MAX_SIZE_REACHED",
+         .on = "the member replaces its previous instance",
+         .judge = "group-owns-all: the member's partitions are not consumed"}));
     switches.push_back(row<&ProtocolSwitches::new_assignor_counts>(
         {.name = "new-assignor-counts",
-         .doc = "When a group of KIP-848 is assigned by another assignor, which its members have "
-                "agreed on.",
+         .doc = "When a KIP-848 group switches to a new server-side assignor that its members have "
+                "selected.",
          .source = "Kafka 4.4",
          .read_in = "GroupMetadataManager.hasPreferredServerAssignorChanged",
          .since = {4, 4},
-         .off = "when it changes in another way too",
-         .on = "at once",
-         .judge = "nobody: everything has an owner in either case"}));
+         .off = "the new assignor takes effect at the next unrelated change to the group",
+         .on = "the new assignor takes effect immediately",
+         .judge = "none: every partition has an owner in both cases"}));
 }
 
 }  // namespace odradek::kafka

@@ -32,7 +32,7 @@ Switch row(Fix const& fix)
     return {.name = fix.name,
             .doc = fix.doc,
             .values = {{.name = "off",
-                        .source = fix.since == no_release ? "Kafka" : "before it",
+                        .source = fix.since == no_release ? "Kafka" : "before the change",
                         .rule = fix.off},
                        {.name = "on", .source = fix.source, .rule = fix.on, .since = fix.since}},
             .read_in = fix.read_in,
