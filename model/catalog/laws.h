@@ -42,299 +42,393 @@ inline constexpr Law laws[] = {
     {.name = "leader-epoch-unique",
      .sentence = "a partition has at most one leader in each leader epoch"},
     {.name = "isr-contains-leader",
-     .sentence = "the leader is in its ISR, and the ISR is among the replicas"},
-    {.name = "hw-monotonic", .sentence = "a leader's high watermark never goes back"},
+     .sentence = "a partition's leader is in the ISR, and every ISR member is an assigned replica"},
+    {.name = "hw-monotonic",
+     .sentence = "the high watermark of a partition leader never decreases while it is leader"},
     {.name = "committed-prefix-agree",
-     .sentence = "the logs of two replicas agree below the lower of their high watermarks",
+     .sentence = "any two replicas of a partition have the same records below the lower of their "
+                 "high watermarks, except for records that an unclean election discarded",
      .counts = "record"},
     {.name = "leader-has-committed",
-     .sentence = "every later leader has what was acknowledged with acks=all (clean elections)",
+     .sentence = "a cleanly elected leader has every record that was acknowledged with acks=all, "
+                 "except for records that an earlier unclean election discarded",
      .counts = "record"},
     {.name = "replicas-identical-after-settle",
-     .sentence = "when everything is healed, the replicas of a partition are equal",
+     .sentence = "at the end of the run, every assigned replica exists and all replicas of a "
+                 "partition have the same log, apart from deleted or compacted records and appends "
+                 "in the last second",
      .kind = sim::PropertyKind::eventually},
     // -- Registrations of brokers and partitions
     {.name = "elr-holds-committed",
-     .sentence = "every eligible leader replica has every committed record"},
-    {.name = "isr-elr-disjoint", .sentence = "no replica is in ISR and ELR at once"},
+     .sentence =
+         "every replica in a partition's eligible leader replicas (ELR) has all committed records"},
+    {.name = "isr-elr-disjoint",
+     .sentence = "no replica is in both the ISR and the eligible leader replicas (ELR)"},
     {.name = "elr-keeps-minimum",
-     .sentence = "ISR and ELR together do not fall below min.insync.replicas, unless a broker was "
-                 "shut down uncleanly"},
-    {.name = "elected-leader-alive", .sentence = "no fenced broker is elected leader"},
-    {.name = "isr-members-alive", .sentence = "no fenced broker joins an ISR"},
+     .sentence = "the combined size of the ISR and ELR falls below min.insync.replicas only "
+                 "through a broker registration or unregistration, an unclean election, a "
+                 "reassignment or a change to that setting"},
+    {.name = "elected-leader-alive",
+     .sentence = "the controller never elects a fenced broker as partition leader"},
+    {.name = "isr-members-alive",
+     .sentence =
+         "the controller never adds a fenced broker to the ISR of a partition that has a leader"},
     {.name = "reassignment-keeps-copies",
-     .sentence = "a reassignment completes only when its added replicas are in sync; before 4.3, "
-                 "or if it lowers the replication factor, all target replicas"},
+     .sentence =
+         "a reassignment completes only when its added replicas are in the ISR; before Kafka 4.3, "
+         "or if the replication factor decreases, all target replicas must be in the ISR"},
     {.name = "incarnation-keeps-epoch",
-     .sentence = "a broker keeps its broker epoch as long as its process lives"},
+     .sentence =
+         "a broker that registers again with the same incarnation id keeps its broker epoch"},
     // -- The metadata quorum
     {.name = "controller-unique-per-epoch",
-     .sentence = "the metadata quorum has at most one leader in each epoch"},
+     .sentence = "the metadata quorum elects at most one leader in each epoch"},
     {.name = "vote-once-per-epoch",
-     .sentence = "a voter votes for one candidate in an epoch, even if it restarts meanwhile"},
+     .sentence = "a KRaft voter votes for at most one candidate in each epoch, even across "
+                 "restarts, unless it loses its disk"},
     {.name = "quorum-epoch-monotonic",
-     .sentence = "the epoch that a node of the quorum is in never goes back"},
-    {.name = "metadata-log-agree", .sentence = "metadata logs agree below their high watermarks"},
+     .sentence = "a KRaft node's quorum epoch never decreases, even across restarts, unless the "
+                 "node loses its disk"},
+    {.name = "metadata-log-agree",
+     .sentence = "any two replicas of the metadata log have the same records below the lower of "
+                 "their high watermarks"},
     {.name = "metadata-committed-kept",
-     .sentence = "every later leader of the quorum has what was committed, and no node cuts it off",
+     .sentence = "a new quorum leader has every metadata record committed in earlier epochs, and "
+                 "no node truncates its metadata log below its high watermark",
      .counts = "record"},
     {.name = "metadata-hw-monotonic",
-     .sentence = "the high watermark of a metadata log never goes back while its node is up"},
+     .sentence =
+         "the high watermark of a node's metadata log never decreases while the node is running"},
     {.name = "majority-reached-hw",
-     .sentence = "what a leader of the quorum calls committed is in the logs of a majority of the "
-                 "voters"},
+     .sentence = "the quorum leader advances its high watermark only to an offset that a majority "
+                 "of the voters has replicated"},
     {.name = "snapshot-at-log-start",
-     .sentence = "what is before the start of a metadata log is in a snapshot"},
+     .sentence = "a node always has a snapshot that covers all records below the start offset of "
+                 "its metadata log"},
     {.name = "leader-never-loads-snapshot",
-     .sentence = "a leader of the quorum never loads a snapshot of another node"},
+     .sentence = "the quorum leader never loads a snapshot fetched from another node"},
     {.name = "deposed-leader-steps-down",
-     .sentence = "a leader of the quorum that hears from no majority stops appending soon after "
-                 "another one was elected"},
+     .sentence = "a quorum leader that has been replaced and has lost contact with the majority "
+                 "stops appending within twice the check-quorum timeout plus 1 s"},
     {.name = "lone-voter-keeps-leading",
-     .sentence = "the only voter of a quorum does not resign because it hears from nobody"},
+     .sentence =
+         "the leader of a single-voter quorum never resigns because of the check-quorum timeout"},
     {.name = "healthy-leader-not-deposed",
-     .sentence = "a leader that a majority follows is not deposed by a candidate that no majority "
-                 "would have elected"},
+     .sentence = "a quorum leader that a majority is fetching from is not deposed by a candidate "
+                 "that lacked the support of a majority"},
     {.name = "quorum-led-after-settle",
-     .sentence = "when everything is healed, the metadata quorum has a leader that commits",
+     .sentence = "at the end of the run, the latest epoch of the metadata quorum has a leader that "
+                 "has advanced the high watermark",
      .kind = sim::PropertyKind::eventually},
     // -- A ZooKeeper ensemble
     {.name = "znodes-one-order",
-     .sentence = "the servers of a ZooKeeper ensemble take the same steps in the same order"},
+     .sentence =
+         "all servers of a ZooKeeper ensemble commit the same transactions in the same order"},
     {.name = "znodes-committed-kept",
-     .sentence = "every later leader of a ZooKeeper ensemble has what a majority had acknowledged"},
+     .sentence = "a new ZooKeeper leader has every transaction that the ensemble has committed"},
     {.name = "znodes-never-older",
-     .sentence = "a client of ZooKeeper never reads znodes older than it has seen"},
+     .sentence =
+         "a ZooKeeper session never reads state with a lower zxid than it has already seen"},
     {.name = "session-takes-ephemerals",
-     .sentence = "a ZooKeeper session's ephemeral znodes go with it"},
+     .sentence = "when a ZooKeeper session ends, all its ephemeral znodes are deleted"},
     // -- Metadata
     {.name = "broker-epoch-monotonic",
-     .sentence = "a broker that restarts gets a higher broker epoch than it had"},
+     .sentence = "a broker never registers with a lower broker epoch than before, except when the "
+                 "cluster moves between ZooKeeper and KRaft"},
     {.name = "metadata-image-agree",
-     .sentence = "at one offset of the metadata log every node has the same metadata, and they are "
-                 "what the log says"},
+     .sentence = "at the end of the run, nodes at the same metadata offset have the same metadata "
+                 "image, and that image matches a replay of the metadata log"},
     {.name = "metadata-followed",
-     .sentence = "when everything is healed, every node gets the metadata that are committed",
+     .sentence = "after a settle phase of at least 25 s, every running KRaft node has applied all "
+                 "metadata that was committed more than 10 s earlier",
      .kind = sim::PropertyKind::eventually},
     {.name = "led-when-possible",
-     .sentence = "when everything is healed, no partition is without a leader while a replica of "
-                 "its ISR is running",
+     .sentence = "after a settle phase of at least 25 s, a partition has a leader if a broker in "
+                 "its ISR (or in its ELR, if the ISR is empty) is running",
      .kind = sim::PropertyKind::eventually},
     // -- A cluster with ZooKeeper
     {.name = "controller-epoch-once",
-     .sentence = "with ZooKeeper, each controller epoch belongs to one broker"},
+     .sentence =
+         "in ZooKeeper mode, at most one broker is elected controller in each controller epoch"},
     {.name = "deposed-controller-fenced",
-     .sentence = "with ZooKeeper, a controller changes no partition after another was elected"},
+     .sentence = "in ZooKeeper mode, a controller writes no partition state after its successor is "
+                 "elected"},
     {.name = "partition-state-forward",
-     .sentence = "the leader epoch that ZooKeeper has of a partition never goes back"},
+     .sentence = "the leader epoch in a partition's state znode never decreases"},
     {.name = "metadata-cache-agrees",
-     .sentence = "when everything is healed, each broker knows the leaders that ZooKeeper has",
+     .sentence = "in ZooKeeper mode, after a settle phase of at least 25 s, every running broker "
+                 "has the same partition leaders in its metadata cache as the controller",
      .kind = sim::PropertyKind::eventually},
     {.name = "deleted-topic-gone",
-     .sentence = "when everything is healed, a topic whose deletion ZooKeeper was told is gone",
+     .sentence = "in ZooKeeper mode, after a settle phase of at least 25 s, every topic that was "
+                 "marked for deletion has been deleted",
      .kind = sim::PropertyKind::eventually},
     // -- On the way from ZooKeeper to KRaft
     {.name = "log-before-zookeeper",
-     .sentence = "as long as metadata are kept twice, ZooKeeper is told nothing that is not "
-                 "committed in the metadata log"},
+     .sentence =
+         "during the dual-write phase of a KRaft migration, partition states are written to "
+         "ZooKeeper in log order, and only after they are committed to the metadata log"},
     {.name = "zookeeper-agrees-with-log",
-     .sentence = "as long as metadata are kept twice and everything is healed, ZooKeeper has what "
-                 "the metadata log says",
+     .sentence = "if a run ends in the dual-write phase of a KRaft migration, after 10 s without "
+                 "faults or partition changes, ZooKeeper and the metadata log have the same topics "
+                 "and partition states",
      .kind = sim::PropertyKind::eventually},
     // -- The ISR and what is committed
     {.name = "isr-has-committed",
-     .sentence = "every replica in the controller's ISR has every record below the furthest high "
-                 "watermark of any leader"},
+     .sentence =
+         "every replica in the controller's ISR has all records below the highest high watermark "
+         "that any leader has reached; a restarted broker is exempt until it registers again"},
     {.name = "isr-within-maximal",
-     .sentence = "a leader's high watermark waits for every replica in the controller's ISR"},
-    {.name = "offset-epoch-unique", .sentence = "an offset is given once in a leader epoch"},
-    {.name = "log-offsets-ordered", .sentence = "log start <= high watermark <= log end"},
+     .sentence = "the leader's maximal ISR, which determines its high watermark, includes every "
+                 "replica in the controller's ISR for the same leader epoch"},
+    {.name = "offset-epoch-unique",
+     .sentence = "a partition leader assigns each offset at most once in a leader epoch"},
+    {.name = "log-offsets-ordered",
+     .sentence = "every replica satisfies log start offset <= high watermark <= log end offset"},
     {.name = "uncommitted-read",
-     .sentence = "every later leader has what a client has read (clean elections)",
+     .sentence = "a cleanly elected leader has every record that a consumer has read, except for "
+                 "records that an earlier unclean election discarded",
      .seen = Law::Seen::by_clients},
     {.name = "hw-regress",
-     .sentence = "a new leader never tells clients an earlier end of the log than they know",
+     .sentence = "the current leader never reports a latest offset lower than one that clients "
+                 "have already seen, unless its log has lost those records",
      .seen = Law::Seen::by_clients},
     // -- What clients sent and read
     {.name = "lost-write",
-     .sentence = "no acknowledged record below the highest offset that was read is missing",
+     .sentence =
+         "every acknowledged record up to the highest offset read from its partition is readable "
+         "at the end of the run, unless retention, compaction or an operator removed it",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "it was acknowledged, others behind it in the log were read, and it never was"},
+     .broken =
+         "an acknowledged record was never read, although later records in the same log were"},
     {.name = "unseen",
-     .sentence = "every acknowledged record can be read at the end",
+     .sentence = "every acknowledged record above the highest offset read from its partition, or "
+                 "with an unknown offset, is readable at the end of the run, unless retention, "
+                 "compaction or an operator removed it",
      .counts = "record",
      .seen = Law::Seen::by_clients,
      .kind = sim::PropertyKind::eventually,
-     .broken = "it was acknowledged, and nobody had read it when the history ended"},
+     .broken = "an acknowledged record had not been read when the history ended"},
     {.name = "duplicate",
-     .sentence = "a record that was sent once is at one offset only",
+     .sentence = "a record that the application sent once appears at no more than one offset",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "one message is in the log more than once"},
+     .broken = "a record appears in the log more than once"},
     {.name = "inconsistent-offsets",
-     .sentence = "an offset holds the same record for ever",
+     .sentence = "all acknowledgements and reads of an offset refer to the same record",
      .counts = "offset",
      .seen = Law::Seen::by_clients,
-     .broken = "one offset has held different messages"},
+     .broken = "clients observed different records at the same offset"},
     {.name = "phantom-read",
-     .sentence = "every record that is read was sent, and its send had not failed for certain",
+     .sentence = "every record that is read was sent by a producer, and its send was not reported "
+                 "as a definite failure",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "it was read, and nobody has sent it"},
+     .broken = "a client read a record that no client sent"},
     {.name = "nonmonotonic-send",
-     .sentence = "acknowledged records of a producer are stored in the order they were sent",
+     .sentence =
+         "a producer's acknowledged records appear in each partition in the order they were sent",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "a process sent it later, and the log has it earlier"},
+     .broken = "a record appears in the log before one that the same process sent earlier"},
     {.name = "sequences-contiguous",
-     .sentence = "a producer's sequence numbers have no gap in a partition"},
+     .sentence = "in an uncompacted partition, a producer's epoch never decreases, and its "
+                 "sequence numbers are consecutive and restart at 0 in each new epoch"},
     {.name = "fetch-session-agrees",
-     .sentence = "a fetch in a session returns what a full fetch would return"},
+     .sentence =
+         "an incremental fetch in a fetch session returns the same data as a full fetch would"},
     {.name = "client-quota-held",
-     .sentence = "a broker takes and gives no more than a client's quota, but for a burst"},
+     .sentence = "client traffic on a broker exceeds its byte-rate quota by at most a burst: the "
+                 "quota for the full measurement window plus two requests per client"},
     // -- Storage
-    {.name = "flushed-kept", .sentence = "a recovered log has everything that had been flushed"},
+    {.name = "flushed-kept",
+     .sentence = "after a restart, the recovered log has every record that was flushed and not "
+                 "later truncated or deleted"},
     {.name = "recovery-point-durable",
-     .sentence = "everything before a log's recovery point is on its disk"},
+     .sentence = "after a restart, the recovered log extends at least to its checkpointed recovery "
+                 "point, unless it was truncated"},
     {.name = "retention-not-early",
-     .sentence = "retention deletes nothing that is younger than retention.ms"},
-    {.name = "retention-below-hw", .sentence = "retention deletes only what is committed"},
-    {.name = "indexes-agree", .sentence = "every entry of an index agrees with the log"},
+     .sentence = "time-based retention deletes a segment only if its largest timestamp is older "
+                 "than retention.ms by the broker's clock"},
+    {.name = "retention-below-hw",
+     .sentence = "retention deletes only segments that are entirely below the high watermark"},
+    {.name = "indexes-agree",
+     .sentence = "at the end of the run, the indexes of every replica match its log"},
     {.name = "leader-epochs-recovered",
-     .sentence = "a recovered log knows where the leader epoch of each of its records began"},
+     .sentence = "after a restart, the leader epoch cache has the start offset of every epoch in "
+                 "the recovered log"},
     {.name = "nothing-behind-failed-append",
-     .sentence = "a log appends nothing more after its disk has refused an append"},
+     .sentence = "after an append fails with a disk error, the log accepts no more appends until "
+                 "it is recovered"},
     {.name = "compaction-keeps-latest",
-     .sentence = "compaction keeps the latest committed record of each key, and the order"},
+     .sentence = "compaction keeps the latest committed record of each key, except for expired "
+                 "tombstones, and never adds, changes or reorders records"},
     {.name = "compaction-below-high-watermark",
-     .sentence = "compaction looks only at what is committed"},
+     .sentence = "compaction uses only records below the high watermark to decide which records "
+                 "are obsolete"},
     {.name = "compaction-keeps-markers",
-     .sentence = "compaction keeps a transaction's marker as long as any of its records, and "
-                 "delete.retention.ms longer"},
+     .sentence = "compaction removes a transaction marker only after all records of the "
+                 "transaction are removed and delete.retention.ms has passed"},
     {.name = "compaction-drops-empty",
-     .sentence = "of the batches without a record, compaction keeps the last of each producer"},
+     .sentence = "compaction keeps at most one empty batch per producer, apart from markers with "
+                 "the same producer epoch and the last batch of the cleaned range"},
     {.name = "recovered-was-written",
-     .sentence = "a recovered log has only what was written to it"},
+     .sentence = "after a restart, an uncompacted log contains only batches that were appended to "
+                 "that replica"},
     {.name = "offsets-contiguous",
-     .sentence = "a recovered log has no gaps, except where it was compacted"},
+     .sentence =
+         "after a restart, an uncompacted log has no gaps between the offsets of its batches"},
     {.name = "log-start-asked",
-     .sentence = "a log starts no later than DeleteRecords or retention made it start"},
+     .sentence = "the log start offset advances only as far as DeleteRecords or retention "
+                 "requires, and never beyond the high watermark"},
     {.name = "deleted-stays-deleted",
-     .sentence = "records that were deleted on request do not come back",
+     .sentence = "records whose deletion was acknowledged by DeleteRecords are not readable at the "
+                 "end of the run",
      .counts = "record"},
     // -- Transactions
     {.name = "G1a",
-     .sentence = "read_committed consumers are given no record of an aborted transaction",
+     .sentence = "records of an aborted transaction are never visible to read_committed consumers",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "it was read, although the operation that sent it had failed for certain"},
+     .broken = "a client read a record from an operation that definitely failed (aborted read)"},
     {.name = "precommitted-read",
-     .sentence = "read_committed consumers are given no record before its application asks for "
-                 "the commit",
+     .sentence = "a read_committed consumer never receives a transactional record before its "
+                 "producer calls commitTransaction()",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "a transaction has read what it had itself yet to commit"},
+     .broken = "a transaction read its own record before it committed"},
     {.name = "txn-atomic",
-     .sentence = "a transaction is visible in whole or not at all",
+     .sentence = "if a transaction was reported as committed, or any of its records is visible to "
+                 "read_committed consumers, all its records and consumer offsets are committed",
      .counts = "record"},
     {.name = "zombie-never-commits",
-     .sentence = "a producer commits nothing after another one has taken its transactional id"},
+     .sentence = "a commit never succeeds if it starts after another producer has completed "
+                 "initTransactions() with the same transactional.id"},
     {.name = "hanging-transaction",
-     .sentence = "every transaction that is open in a partition is known to a coordinator that "
-                 "will end it",
+     .sentence = "at the end of the run, every transaction that is open in a partition is tracked "
+                 "by its coordinator; after a settle phase of at least 10 s, none is still in "
+                 "PrepareCommit or PrepareAbort",
      .kind = sim::PropertyKind::eventually},
     {.name = "one-open-transaction",
-     .sentence = "a producer has one transaction open in a partition, in one epoch, and no older "
-                 "epoch ends it"},
+     .sentence = "while a producer has a transaction open in a partition, the leader appends no "
+                 "batch from another epoch of that producer and no marker from an older epoch"},
     {.name = "coordinator-agrees-with-log",
-     .sentence = "what a transaction coordinator knows is what its log says"},
-    {.name = "lso-le-hw", .sentence = "the last stable offset is not above the high watermark"},
-    {.name = "fenced-is-told", .sentence = "a producer that its coordinator has fenced is told so"},
+     .sentence = "at the end of the run, each transaction coordinator's in-memory state matches "
+                 "__transaction_state, apart from pending writes"},
+    {.name = "lso-le-hw",
+     .sentence =
+         "at the end of the run, no replica's last stable offset exceeds its high watermark"},
+    {.name = "fenced-is-told",
+     .sentence = "a fenced producer receives a fencing error rather than INVALID_TXN_STATE or "
+                 "INVALID_PRODUCER_ID_MAPPING"},
     {.name = "fenced-for-a-reason",
-     .sentence = "a producer that is told that it is fenced has lost its transactional id"},
+     .sentence = "a producer fails with PRODUCER_FENCED or INVALID_PRODUCER_ID_MAPPING only if its "
+                 "coordinator fenced it or it has lost its transactional.id"},
     {.name = "epochs-not-wasted",
-     .sentence = "a producer's epochs are used one after the other, without gaps"},
+     .sentence = "a transaction state change increases the producer epoch by at most one, plus one "
+                 "for each coordinator failover since the previous change"},
     {.name = "coordinator-epoch-regress",
-     .sentence = "a transaction marker is not of an earlier coordinator than the marker before it"},
+     .sentence = "the coordinator epoch in a producer's transaction markers never decreases within "
+                 "a partition"},
     // -- Groups
     {.name = "group-single-owner",
-     .sentence = "a partition has one owner in each generation of a group"},
+     .sentence = "at most one member of a consumer group owns a partition in each generation "
+                 "(classic protocol) or at any time (KIP-848)"},
     {.name = "committed-offset-monotonic",
-     .sentence = "the committed offsets of a group do not go back"},
+     .sentence = "a group's committed offset never decreases, and no member resumes below an "
+                 "acknowledged commit, except after an offset reset or deletion, detected log "
+                 "truncation, or an unclean election in __consumer_offsets"},
     {.name = "lost-processing",
-     .sentence = "at least once and exactly once: every record that is committed was processed",
+     .sentence = "with at-least-once or exactly-once semantics, a group has processed every "
+                 "available record between its starting offset and its committed offset",
      .counts = "record",
      .seen = Law::Seen::by_clients},
     {.name = "double-processing",
-     .sentence = "at most once and exactly once: no record is processed twice",
+     .sentence = "with at-most-once or exactly-once semantics, a group processes no record twice",
      .counts = "record",
      .seen = Law::Seen::by_clients},
     {.name = "group-owns-all",
-     .sentence = "every partition of a stable group has an owner",
+     .sentence =
+         "if a group has been stable for the last 20 s of the run, each of its partitions has an "
+         "owner, unless the group is waiting for a departed member's session to expire",
      .kind = sim::PropertyKind::eventually},
     {.name = "offset-retention-kept",
-     .sentence = "a committed offset is kept while it may be needed"},
+     .sentence = "a committed offset never expires before offsets.retention.minutes has passed, "
+                 "during a rebalance, or while a member owns the partition"},
     {.name = "group-rebalance-ends",
-     .sentence = "a rebalance ends when all members of the group are there",
+     .sentence = "after a settle phase of at least 40 s, no group has been in the same rebalance "
+                 "state for 20 s or longer",
      .kind = sim::PropertyKind::eventually},
     {.name = "group-agrees-with-log",
-     .sentence = "what a group coordinator knows is what its log says"},
+     .sentence = "at the end of the run, each group coordinator's in-memory state matches "
+                 "__consumer_offsets"},
     {.name = "group-moves-few",
-     .sentence = "an assignment moves no more partitions than balance needs",
+     .sentence = "if all members of a KIP-848 group have the same subscription, the uniform "
+                 "assignor moves no more partitions than needed to balance the group",
      .counts = "partition"},
     {.name = "poll-skip",
-     .sentence = "a consumer's next poll begins where the last one ended",
+     .sentence = "a consumer outside a group skips no available non-transactional records between "
+                 "consecutive polls of a partition, unless it seeks or resets its position",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "a process left messages out between two of its operations"},
+     .broken = "a process skipped records between two of its operations"},
     {.name = "int-poll-skip",
-     .sentence = "the records of one poll have none missing between them",
+     .sentence = "a consumer outside a group skips no available non-transactional records within a "
+                 "single poll of a partition",
      .counts = "record",
      .seen = Law::Seen::by_clients,
-     .broken = "the polls of one operation left messages out"},
+     .broken = "the polls within one operation skipped records"},
     {.name = "nonmonotonic-poll",
-     .sentence = "a consumer's next poll does not go back",
+     .sentence = "a consumer outside a group never polls below the offset at which its previous "
+                 "poll of the partition ended, unless it seeks or resets its position",
      .counts = "offset",
      .seen = Law::Seen::by_clients,
-     .broken = "a process went back to what it had read in an earlier operation"},
+     .broken = "a process polled an offset that it had already passed in an earlier operation"},
     {.name = "int-nonmonotonic-poll",
-     .sentence = "the offsets of one poll only rise",
+     .sentence = "a consumer outside a group receives a partition's records in increasing offset "
+                 "order within each poll",
      .counts = "offset",
      .seen = Law::Seen::by_clients,
-     .broken = "the polls of one operation went back in the log"},
+     .broken = "the polls within one operation moved backward in the log"},
     {.name = "key-order",
-     .sentence =
-         "on request: readers are given the records of each key in the order they were sent",
+     .sentence = "each consumer or group first receives a producer's records with the same key in "
+                 "the order they were sent, even across partitions (checked on request)",
      .counts = "record",
      .judged = Law::Judged::on_request},
     {.name = "reset-skips-nothing",
-     .sentence = "on request: auto.offset.reset puts no consumer that reads already behind records "
-                 "that it was not given",
+     .sentence = "once a consumer has started reading, auto.offset.reset never moves it past "
+                 "records that it has not received, even in new partitions (checked on request)",
      .counts = "offset",
      .judged = Law::Judged::on_request},
     // -- Checked only in client histories (`odradek check`)
     {.name = "int-nonmonotonic-send",
-     .sentence = "the records of one transaction are stored in the order they were sent",
-     .seen = Law::Seen::by_clients,
-     .judged = Law::Judged::in_histories,
-     .broken = "one operation's messages are in the log in another order than sent"},
-    {.name = "int-send-skip",
-     .sentence = "no other records lie between those of one transaction",
-     .seen = Law::Seen::by_clients,
-     .judged = Law::Judged::in_histories,
-     .broken = "others have written between the messages of one operation"},
-    {.name = "G0",
-     .sentence = "writes of transactions do not interleave",
-     .seen = Law::Seen::by_clients,
-     .judged = Law::Judged::in_histories,
-     .broken = "operations have written in a circle: in each log another one is first"},
-    {.name = "G1c",
-     .sentence = "transactions do not read from each other in a circle",
+     .sentence =
+         "the records of a transaction appear in each partition in the order they were sent",
      .seen = Law::Seen::by_clients,
      .judged = Law::Judged::in_histories,
      .broken =
-         "operations have read each other's messages in a circle: each would have to be first"},
+         "the records of one operation appear in the log in a different order than they were sent"},
+    {.name = "int-send-skip",
+     .sentence = "the records of a transaction are contiguous in each partition (not guaranteed by "
+                 "Kafka, so reported but allowed)",
+     .seen = Law::Seen::by_clients,
+     .judged = Law::Judged::in_histories,
+     .broken = "records from other operations appear between the records of one operation"},
+    {.name = "G0",
+     .sentence = "the write-write dependencies between transactions form no cycle (not guaranteed "
+                 "by Kafka, so reported but allowed)",
+     .seen = Law::Seen::by_clients,
+     .judged = Law::Judged::in_histories,
+     .broken =
+         "the writes of several operations are ordered inconsistently in the logs (write cycle)"},
+    {.name = "G1c",
+     .sentence =
+         "transactions form no dependency cycle in which one transaction reads another's records",
+     .seen = Law::Seen::by_clients,
+     .judged = Law::Judged::in_histories,
+     .broken =
+         "operations depend on each other's records in a cycle, so they have no serial order"},
 };
 
 // Its place in the table.
@@ -348,7 +442,7 @@ consteval LawId law(std::string_view name)
     for (std::size_t i = 0; i < std::size(laws); ++i)
         if (laws[i].name == name && laws[i].is_judged_in_runs())
             return {i};
-    throw "no law of that name is declared";
+    throw "no invariant with this name is declared";
 }
 
 }  // namespace odradek::kafka

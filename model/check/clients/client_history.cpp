@@ -194,18 +194,18 @@ void ClientHistory::Hearing::poll(Partition& partition, TopicPartition id, Batch
     Send const* const send = partition.account.sends.find(BatchIdentity(*batch));
     if (send == nullptr || send->outcome == Outcome::failed) {
         std::string const why = send == nullptr
-                                    ? std::string("nobody sent it")
-                                    : fmt::format("its send had failed for certain at {}",
+                                    ? std::string("no producer sent it")
+                                    : fmt::format("its send had definitely failed at {}",
                                                   to_string(send->settled.time));
         std::string const records = records_text(*batch, names);
         std::vector<Proof> proofs;
         if (send != nullptr)
-            proofs.push_back({send->settled, fmt::format("{} is told that {} is not written",
+            proofs.push_back({send->settled, fmt::format("{} receives a definite failure for {}",
                                                          names.client(batch->client), records)});
         if (auto append =
                 ledger.first_append(*batch, id, batch->base_offset, batch->leader_epoch, names))
             proofs.push_back(std::move(*append));
-        proofs.push_back({at, fmt::format("{} is given to a reader", records)});
+        proofs.push_back({at, fmt::format("a consumer reads {}", records)});
         verdicts.violated(
             law("phantom-read"),
             violation_of(id, at, records_of(*batch),
@@ -259,7 +259,7 @@ void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send
         verdicts.violated(
             law("inconsistent-offsets"),
             violation_of(id, at, offsets_at_odds,
-                         fmt::format("{} offset {} held {} ({} at {}) and {} ({} at {})",
+                         fmt::format("{} offset {} contained both {} ({} at {}) and {} ({} at {})",
                                      names.partition(id), both.value,
                                      record_at(*known.batch, known.offset, both, names),
                                      known.polled ? "read" : "acknowledged",
@@ -302,9 +302,8 @@ void ClientHistory::Hearing::tell_duplicate(TopicPartition id, Send const* send,
     verdicts.violated(
         law("duplicate"),
         violation_of(id, at, records_of(batch),
-                     fmt::format("{} is in {} twice, at offset {} and at "
-                                 "offset {}",
-                                 records, names.partition(id), one.value, other.value),
+                     fmt::format("{} appears twice in {}, at offsets {} and {}", records,
+                                 names.partition(id), one.value, other.value),
                      std::move(proofs)),
         {first_record(batch)});
 }

@@ -124,12 +124,13 @@ void KeyOrderLaws::judge(ReaderName const& reader, Polls const& polls, ByKey con
             };
             verdicts.violated(
                 law("key-order"),
-                violation_of(record.partition, *at, 1,
-                             fmt::format("{} is given {} before {}, which was sent earlier "
-                                         "with the same key",
-                                         who, name(record), name(*latest)),
-                             {{*at, fmt::format("{} is given {}", who, name(record))},
-                              {latest_at, fmt::format("{} is given {}", who, name(*latest))}}),
+                violation_of(
+                    record.partition, *at, 1,
+                    fmt::format(
+                        "{} received {} before {}, which was sent earlier with the same key", who,
+                        name(record), name(*latest)),
+                    {{*at, fmt::format("{} receives {}", who, name(record))},
+                     {latest_at, fmt::format("{} receives {}", who, name(*latest))}}),
                 {{key.first, record.number}, {key.first, latest->number}});
         }
     }

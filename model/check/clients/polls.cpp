@@ -48,13 +48,12 @@ void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Removals con
         if (follows && next < place.offset) {
             verdicts.violated(
                 first ? law("nonmonotonic-poll") : law("int-nonmonotonic-poll"),
-                violation_of(
-                    now.partition, moment, static_cast<std::uint64_t>(place.offset - next),
-                    fmt::format(
-                        "{} is given {} from offset {} on, although it has had everything before "
-                        "{}{}",
-                        names.client(now.client), names.partition(now.partition), next.value,
-                        place.offset.value, first ? "" : " in the same poll")));
+                violation_of(now.partition, moment, static_cast<std::uint64_t>(place.offset - next),
+                             fmt::format("{} received records from {} starting at offset {}, "
+                                         "although it had already read up to offset {}{}",
+                                         names.client(now.client), names.partition(now.partition),
+                                         next.value, place.offset.value,
+                                         first ? "" : " in the same poll")));
         } else if (follows && (next > place.offset || batch->leader_epoch > place.epoch)) {
             joints_.push_back({reader, place, next, batch->leader_epoch, !first, moment});
             removals.copy(now.partition, place.offset, next, joints_.back().removed);
@@ -107,14 +106,13 @@ void PollLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdi
         Violation violation = violation_of(
             id, joint.at, skipped,
             witness->base_offset >= joint.before.offset
-                ? fmt::format(
-                      "{} was given {} from offset {} on after it had read up to {}, and never "
-                      "the {} records between, from offset {} on",
-                      who, where, joint.next.value, joint.before.offset.value, skipped,
-                      witness->base_offset.value)
-                : fmt::format("{} goes on in {} at offset {}, where it had stopped; but what lies "
-                              "before has changed since then, and it was never given the {} new "
-                              "records from offset {} (epoch {}) on",
+                ? fmt::format("{} resumed {} at offset {} after reading up to offset {}, and "
+                              "skipped {} records starting at offset {}",
+                              who, where, joint.next.value, joint.before.offset.value, skipped,
+                              witness->base_offset.value)
+                : fmt::format("{} resumed {} at offset {}, but the log had been truncated and "
+                              "rewritten below that offset, so the consumer skipped {} new records "
+                              "starting at offset {} (epoch {})",
                               who, where, joint.next.value, skipped, witness->base_offset.value,
                               witness->leader_epoch.value));
         verdicts.violated(joint.within ? law("int-poll-skip") : law("poll-skip"),

@@ -39,9 +39,10 @@ void QuotaLaws::see(Fact const& fact, Verdicts& verdicts)
         verdicts.violated_again(law("client-quota-held"), {}))
         return;
     Violation violation;
-    violation.what = fmt::format(
-        "broker-{} lets a client go {} bytes beyond the {}: {} bytes per second, averaged over {}",
-        used->broker.value, bucket.level / 1'000, used->quota, rate, sim::to_string(used->window));
+    violation.what = fmt::format("broker-{} allowed a client {} bytes in excess of the {} ({} "
+                                 "bytes per second, averaged over {})",
+                                 used->broker.value, bucket.level / 1'000, used->quota, rate,
+                                 sim::to_string(used->window));
     violation.time = fact.time;
     violation.events.push_back(fact.event);
     verdicts.violated(law("client-quota-held"), std::move(violation));

@@ -40,13 +40,13 @@ void SendOrder::finish(Moment now, Names const& names, Verdicts& verdicts) const
         };
         verdicts.violated(
             law("nonmonotonic-send"),
-            violation_of(id, now, records_of(earlier),
-                         fmt::format("{} is in {} at offset {}, behind {} at offset {}, which was "
-                                     "sent later",
-                                     records_text(earlier, names), names.partition(id),
-                                     earlier.base_offset.value, records_text(later, names),
-                                     later.base_offset.value),
-                         {{one.earlier.at, sends(earlier)}, {one.later.at, sends(later)}}),
+            violation_of(
+                id, now, records_of(earlier),
+                fmt::format("{} is in {} at offset {}, after {} at offset {}, which was sent later",
+                            records_text(earlier, names), names.partition(id),
+                            earlier.base_offset.value, records_text(later, names),
+                            later.base_offset.value),
+                {{one.earlier.at, sends(earlier)}, {one.later.at, sends(later)}}),
             {first_record(earlier), first_record(later)});
     }
 }

@@ -46,15 +46,14 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
                     law("sequences-contiguous"),
                     violation_of(
                         partition.partition, {end.time, 0}, 1,
-                        fmt::format(
-                            "{}: the batch at offset {} begins with sequence {} of producer "
-                            "{} (epoch {}), but the batch of that producer before it, at "
-                            "offset {}, ends with sequence {} (epoch {})",
-                            names.partition(partition.partition), batch->base_offset.value,
-                            batch->base_sequence, batch->producer_id.value, batch->producer_epoch,
-                            before.base_offset.value,
-                            before.base_sequence + before.record_count - 1,
-                            before.producer_epoch)));
+                        fmt::format("{}: the batch at offset {} starts with sequence {} for "
+                                    "producer {} (epoch {}), but the producer's previous batch, at "
+                                    "offset {}, ends with sequence {} (epoch {})",
+                                    names.partition(partition.partition), batch->base_offset.value,
+                                    batch->base_sequence, batch->producer_id.value,
+                                    batch->producer_epoch, before.base_offset.value,
+                                    before.base_sequence + before.record_count - 1,
+                                    before.producer_epoch)));
         }
     }
 }

@@ -13,9 +13,9 @@ std::string GroupLaws::committer_text(std::string const& group, Commit const& co
                                       Names const& names) const
 {
     if (commit.member.empty())
-        return commit.transactional ? "a transaction" : "somebody who is not in the group";
+        return commit.transactional ? "a transaction" : "a client outside the group";
     auto const client = members_.find(commit.member);
-    return fmt::format("{} of {}",
+    return fmt::format("{} in {}",
                        client == members_.end() ? commit.member : names.client(client->second),
                        generation_text(group, commit.generation));
 }
@@ -35,9 +35,8 @@ void GroupLaws::acknowledged(Fact const& fact, OffsetsAcknowledged const& now)
 std::vector<Proof> GroupLaws::against_what_it_knew(Fact const& fact, Progress const& progress,
                                                    std::string const& where, std::string told)
 {
-    return {{progress.acknowledged_at,
-             fmt::format("the group is told that offset {} of {} is committed",
-                         progress.acknowledged, where)},
+    return {{progress.acknowledged_at, fmt::format("the commit of offset {} for {} is acknowledged",
+                                                   progress.acknowledged, where)},
             {{fact.time, fact.event}, std::move(told)}};
 }
 
@@ -58,14 +57,14 @@ void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Name
         std::string const where = names.partition(now.partition);
         verdicts.violated(
             law("committed-offset-monotonic"),
-            violation_at(fact, now.partition,
-                         fmt::format("group {}: {} goes on at offset {} of {}, although the commit "
-                                     "of {} was acknowledged",
-                                     now.group, who, now.offset.value, where,
-                                     progress.acknowledged),
-                         against_what_it_knew(
-                             fact, progress, where,
-                             fmt::format("{} is told that offset {} is", who, now.offset.value))));
+            violation_at(
+                fact, now.partition,
+                fmt::format("group {}: {} resumed at offset {} of {}, although the commit of "
+                            "offset {} was acknowledged",
+                            now.group, who, now.offset.value, where, progress.acknowledged),
+                against_what_it_knew(fact, progress, where,
+                                     fmt::format("{} fetches the committed offset and receives {}",
+                                                 who, now.offset.value))));
     }
     begins_at(now.group, now.partition, now.offset.value, false);
 }
@@ -101,13 +100,12 @@ void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names cons
         law("committed-offset-monotonic"),
         violation_at(
             fact, reset.partition,
-            fmt::format("group {}: {} finds nothing committed of {} and begins at offset {}, "
-                        "although the commit of {} was acknowledged and the group has had members "
-                        "since",
-                        group, who, where, reset.to.value, progress.acknowledged),
-            against_what_it_knew(
-                fact, progress, where,
-                fmt::format("{} is told that nothing is committed of {}", who, where))));
+            fmt::format(
+                "group {}: {} found no committed offset for {} and reset to offset {}, although "
+                "the commit of offset {} was acknowledged and the group has not been empty since",
+                group, who, where, reset.to.value, progress.acknowledged),
+            against_what_it_knew(fact, progress, where,
+                                 fmt::format("{} finds no committed offset for {}", who, where))));
 }
 
 // KIP-211, KAFKA-13636: whoever is in the group may need it; from when nobody is, it is kept for
@@ -129,21 +127,22 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
     constexpr std::int64_t minute = 60'000'000'000;
     std::string const where = names.partition(now.partition);
     std::string why = early ? fmt::format("after {}", to_ms(fact.time - since.time))
-                            : std::string("while a member reads it");
+                            : std::string("while a member owned the partition");
     if (rebalancing)
-        why = "while its members come together";
+        why = "during a rebalance";
     std::vector<Proof> proofs{
         {progress.last_commit.at,
-         fmt::format("offset {} of {} is committed, by {}", progress.last_commit.offset, where,
+         fmt::format("offset {} of {} is committed by {}", progress.last_commit.offset, where,
                      committer_text(now.group, progress.last_commit, names))},
-        {{fact.time, fact.event}, fmt::format("broker-{} forgets it", now.broker.value)}};
+        {{fact.time, fact.event},
+         fmt::format("broker-{} expires the committed offset", now.broker.value)}};
     if (empty)
         proofs.push_back({since, "the last member leaves the group"});
     verdicts.violated(
         law("offset-retention-kept"),
         violation_at(fact, now.partition,
-                     fmt::format("group {}: its coordinator broker-{} forgets what is "
-                                 "committed of {} {}, with offsets.retention.minutes={}",
+                     fmt::format("group {}: coordinator broker-{} expired the committed offset for "
+                                 "{} {}, with offsets.retention.minutes={}",
                                  now.group, now.broker.value, where, why,
                                  now.retention.ns / minute),
                      std::move(proofs)));
@@ -161,13 +160,12 @@ void GroupLaws::processed(Fact const& fact, RecordsProcessed const& done, Names 
         return;
     verdicts.violated(
         law("double-processing"),
-        violation_of(
-            done.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(again),
-            fmt::format("group {}, at most once: {} has worked on {} of {}, though somebody of the "
-                        "group had worked on {} of these before",
-                        done.group, names.client(done.client),
-                        offsets_text(done.from.value, done.to.value),
-                        names.partition(done.partition), again)));
+        violation_of(done.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(again),
+                     fmt::format("group {} (at-most-once): {} processed {} of {}, although the "
+                                 "group had already processed {} of these records",
+                                 done.group, names.client(done.client),
+                                 offsets_text(done.from.value, done.to.value),
+                                 names.partition(done.partition), again)));
 }
 
 void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names const& names,
@@ -188,7 +186,7 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
         progress.last_commit,
         {now.member, now.transactional, now.generation, offset, {fact.time, fact.event}});
     auto const commits = [&](Commit const& commit) {
-        return Proof{commit.at, fmt::format("offset {} of {} is committed, by {}", commit.offset,
+        return Proof{commit.at, fmt::format("offset {} of {} is committed by {}", commit.offset,
                                             where, committer_text(now.group, commit, names))};
     };
     if (now.member.empty() && now.generation < 0 && !now.transactional) {
@@ -201,13 +199,12 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
     if (offset < progress.committed && !offsets_given_up_)
         verdicts.violated(
             law("committed-offset-monotonic"),
-            violation_at(
-                fact, now.partition,
-                fmt::format("group {}: the committed offset of {} goes back from {} to {}, "
-                            "by {}",
-                            now.group, where, progress.committed, offset,
-                            committer_text(now.group, progress.last_commit, names)),
-                {commits(before), commits(progress.last_commit)}));
+            violation_at(fact, now.partition,
+                         fmt::format("group {}: the committed offset for {} decreased from {} to "
+                                     "{} in a commit by {}",
+                                     now.group, where, progress.committed, offset,
+                                     committer_text(now.group, progress.last_commit, names)),
+                         {commits(before), commits(progress.last_commit)}));
     progress.committed = offset;
     auto const pattern = at_most_once_.find(now.group);
     if (pattern == at_most_once_.end() || pattern->second || progress.start < 0)
@@ -219,9 +216,8 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
             law("lost-processing"),
             violation_of(
                 now.partition, {fact.time, fact.event}, static_cast<std::uint64_t>(offset - done),
-                fmt::format(
-                    "group {}: {} is committed up to offset {}, but nobody has worked on {}",
-                    now.group, where, offset, offsets_text(done, offset)),
+                fmt::format("group {}: {} is committed up to offset {}, but no member processed {}",
+                            now.group, where, offset, offsets_text(done, offset)),
                 {commits(progress.last_commit)}));
     }
     // Said once: what follows is judged by itself.

@@ -127,12 +127,12 @@ void GroupLaws::moved(Fact const& fact, TargetAssigned const& now, Verdicts& ver
         shares += fmt::format("{}{}", shares.empty() ? "" : ", ", one);
     verdicts.violated(
         law("group-moves-few"),
-        violation_of(
-            {}, {fact.time, fact.event}, static_cast<std::uint64_t>(now.moved - needed),
-            fmt::format(
-                "group {}: with epoch {} the assignor {} moves {} partitions from one member to "
-                "another, where {} would balance them (the members had {} of {})",
-                now.group, now.epoch, now.assignor, now.moved, needed, shares, now.partitions)));
+        violation_of({}, {fact.time, fact.event}, static_cast<std::uint64_t>(now.moved - needed),
+                     fmt::format("group {}: in epoch {}, the {} assignor moved {} partitions "
+                                 "between members, although moving {} would have balanced the "
+                                 "group (the members owned {} of {} partitions)",
+                                 now.group, now.epoch, now.assignor, now.moved, needed, shares,
+                                 now.partitions)));
 }
 
 // Whoever coordinates it now says whether it goes on; what the last one has said may never have
@@ -159,11 +159,10 @@ void GroupLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verd
             law("group-rebalance-ends"),
             violation_of(
                 {}, {end.time, 0}, 1,
-                fmt::format(
-                    "group {}: its rebalance, with {} members, goes on for {} ({}), although "
-                    "everything has been healed for {}",
-                    group, state.members, to_ms(end.time - state.since.time), name_of(state.is),
-                    to_string(end.settled_for)),
+                fmt::format("group {}: a rebalance with {} members has been stuck for {} in state "
+                            "{}, although all faults were healed {} ago",
+                            group, state.members, to_ms(end.time - state.since.time),
+                            name_of(state.is), to_string(end.settled_for)),
                 {{state.since,
                   fmt::format("the group is {} in {} with {} members{}{}", name_of(state.is),
                               generation_text(group, state.generation), state.members,
@@ -216,11 +215,12 @@ void GroupLaws::is_read(ClusterEnd const& end, std::string const& group, TopicPa
         law("group-owns-all"),
         violation_of(
             partition, {end.time, 0}, 1,
-            fmt::format("group {}: nobody reads {}, although the group is stable in {} for {}",
-                        group, where, generation_text(group, state.generation),
-                        to_ms(end.time - state.since.time)),
+            fmt::format(
+                "group {}: {} has no owner, although the group has been stable in {} for {}", group,
+                where, generation_text(group, state.generation),
+                to_ms(end.time - state.since.time)),
             {{progress.given_up,
-              fmt::format("{} no longer has {}", names.client(progress.former), where)},
+              fmt::format("{} no longer owns {}", names.client(progress.former), where)},
              {state.since, fmt::format("the group is stable in {} with {} members",
                                        generation_text(group, state.generation), state.members)}}));
 }
@@ -262,7 +262,7 @@ Proof GroupLaws::given(std::string const& group, TopicPartition partition, std::
                        Owner const& owner, Names const& names) const
 {
     return {owner.since,
-            fmt::format("{} has {} in {}", names.client(client), names.partition(partition),
+            fmt::format("{} owns {} in {}", names.client(client), names.partition(partition),
                         generation_text(group, owner.generation))};
 }
 
@@ -289,18 +289,17 @@ void GroupLaws::gave_back(Fact const& fact, PartitionsRevoked const& back, Names
             std::vector<Proof> proofs{
                 given(back.group, partition, client, owner, names),
                 {{fact.time, fact.event},
-                 fmt::format("{} gives {} back", who, names.partition(partition))}};
+                 fmt::format("{} revokes {}", who, names.partition(partition))}};
             if (mine != owners.end())
                 proofs.push_back(given(back.group, partition, back.client, mine->second, names));
             verdicts.violated(
                 law("group-single-owner"),
-                violation_at(fact, partition,
-                             fmt::format("group {}: {} has got {} in {}, in which {} has yet to "
-                                         "give it back",
-                                         back.group, names.client(client),
-                                         names.partition(partition),
-                                         generation_text(back.group, back.generation), who),
-                             std::move(proofs)));
+                violation_at(
+                    fact, partition,
+                    fmt::format("group {}: {} was assigned {} in {} before {} had revoked it",
+                                back.group, names.client(client), names.partition(partition),
+                                generation_text(back.group, back.generation), who),
+                    std::move(proofs)));
         }
         gives_up(progress, back.client, fact);
     }

@@ -58,15 +58,15 @@ void ResetLaws::reset(Fact const& fact, OffsetReset const& now, Names const& nam
         violation_of(
             now.partition, {fact.time, fact.event},
             static_cast<std::uint64_t>(now.to.value - before.next),
-            fmt::format("{} was never given {} of {}: auto.offset.reset has put it behind "
-                        "them, at offset {} ({})",
-                        who, offsets_text(before.next, now.to.value), where, now.to.value,
-                        to_string(now.reason)),
+            fmt::format(
+                "{} never received {} of {}: auto.offset.reset skipped ahead to offset {} ({})",
+                who, offsets_text(before.next, now.to.value), where, now.to.value,
+                to_string(now.reason)),
             {{before.at,
               !known ? fmt::format("{} is created", where)
                      : fmt::format("{} has read {} up to offset {}", who, where, before.next)},
              {{fact.time, fact.event},
-              fmt::format("{} goes on at offset {}", names.client(now.client), now.to.value)}}));
+              fmt::format("{} resumes at offset {}", names.client(now.client), now.to.value)}}));
 }
 
 }  // namespace odradek::kafka::check

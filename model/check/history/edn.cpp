@@ -32,7 +32,8 @@ public:
     {
         value(0);
         if (next() != '\0')
-            throw Malformed{at_, "more behind the end of the operation", "one operation a line"};
+            throw Malformed{at_, "unexpected text after the end of the operation",
+                            "write one operation per line"};
         return std::move(json_);
     }
 
@@ -52,7 +53,7 @@ private:
     void value(int depth)
     {
         if (depth > deepest_form)
-            throw Malformed{at_, "lists or maps within each other, more than a hundred deep"};
+            throw Malformed{at_, "lists or maps are nested more than 100 levels deep"};
         switch (next()) {
         case '\0':
             fail_at_end();
@@ -75,7 +76,7 @@ private:
         case ']':
         case ')':
             throw Malformed{at_,
-                            std::string("a ") + text_[at_] + " where a value would have to come"};
+                            std::string("found a ") + text_[at_] + " where a value was expected"};
         default:
             scalar(word());
         }

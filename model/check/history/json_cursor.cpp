@@ -34,7 +34,7 @@ void append_escaped(std::string& text, std::uint32_t character)
 
 void JsonCursor::fail_to_find(char punctuation, char const* where)
 {
-    fail(fmt::format("{} where a {} would have to come, {}", found(), punctuation, where));
+    fail(fmt::format("found {}, but expected '{}' {}", found(), punctuation, where));
 }
 
 bool JsonCursor::take_null()
@@ -50,7 +50,7 @@ bool JsonCursor::next_in_list(bool& more)
     if (take(']'))
         return false;
     if (more)
-        expect(',', "or a ] that ends the list");
+        expect(',', "or ']' in the list");
     more = true;
     return true;
 }
@@ -60,7 +60,7 @@ bool JsonCursor::next_in_object(bool& more)
     if (take('}'))
         return false;
     if (more)
-        expect(',', "or a } that ends the object");
+        expect(',', "or '}' in the object");
     more = true;
     return true;
 }
@@ -68,7 +68,7 @@ bool JsonCursor::next_in_object(bool& more)
 std::string_view JsonCursor::text(char const* what)
 {
     if (peek() != '"')
-        fail(fmt::format("{} where {} would have to come, in quotes", found(), what));
+        fail(fmt::format("found {}, but expected {} as a quoted string", found(), what));
     std::size_t const begin = ++at_;
     for (; at_ < text_.size(); ++at_) {
         char const c = text_[at_];
@@ -77,7 +77,8 @@ std::string_view JsonCursor::text(char const* what)
         if (c == '\\')
             break;
         if (static_cast<unsigned char>(c) < 0x20)
-            fail("a control character within a text", "\\t or \\u0009 for a tab, and so on");
+            fail("the string contains an unescaped control character",
+                 "escape the character, for example \\t or \\u0009 for a tab");
     }
     unescaped_.assign(text_, begin, at_ - begin);
     while (at_ < text_.size() && text_[at_] != '"')
@@ -86,7 +87,7 @@ std::string_view JsonCursor::text(char const* what)
         else
             unescaped_ += text_[at_++];
     if (at_ == text_.size())
-        fail("the text has no closing quote");
+        fail("the string has no closing quote");
     ++at_;
     return unescaped_;
 }
@@ -101,7 +102,7 @@ void JsonCursor::escape()
         auto const read = std::from_chars(begin, end, value, 16);
         if (read.ptr != begin + 4) {
             at_ = from + 4 > text_.size() ? text_.size() : at_;
-            fail("a \\u without four hexadecimal digits");
+            fail("\\u must be followed by four hexadecimal digits");
         }
         return value;
     };
@@ -116,7 +117,7 @@ void JsonCursor::escape()
     if (sign == '\0')
         at_ = text_.size();
     if (sign != 'u')
-        fail("a backslash before what needs none", "\\\\ for a backslash");
+        fail("invalid escape sequence", "write \\\\ for a literal backslash");
     std::uint32_t character = four_digits(at_ + 2);
     at_ += 6;
     bool const is_first_half = character >= 0xd800 && character < 0xdc00;
@@ -155,7 +156,7 @@ std::string_view JsonCursor::number()
         good = digits();
     }
     if (!good)
-        fail("a number without digits");
+        fail("invalid number: expected a digit");
     return text_.substr(begin, at_ - begin);
 }
 
@@ -163,7 +164,7 @@ std::int64_t JsonCursor::integer(char const* what)
 {
     char const next = peek();
     if (next != '-' && !is_digit(next))
-        fail(fmt::format("{} where {} would have to come, a whole number", found(), what));
+        fail(fmt::format("found {}, but expected {} as an integer", found(), what));
     std::size_t const begin = at_;
     std::string_view const digits = number();
     // Data frames write 12 as 12.0.
@@ -174,7 +175,7 @@ std::int64_t JsonCursor::integer(char const* what)
     auto const read = std::from_chars(whole.data(), whole.data() + whole.size(), value);
     if (read.ec != std::errc{} || read.ptr != whole.data() + whole.size()) {
         at_ = begin;
-        fail(fmt::format("{} is {}, and has to be a whole number of 64 bits", what, digits));
+        fail(fmt::format("{} is {}, but must be a 64-bit integer", what, digits));
     }
     return value;
 }
@@ -187,9 +188,9 @@ std::string_view JsonCursor::word()
     std::string_view const word = text_.substr(begin, at_ - begin);
     if (word != "true" && word != "false" && word != "null") {
         if (at_ == text_.size())
-            fail("a word is not whole");
+            fail("the line ends in the middle of a literal");
         at_ = begin;
-        fail(fmt::format("{} is no JSON", found()), "texts stand in double quotes");
+        fail(fmt::format("{} is not valid JSON", found()), "put strings in double quotes");
     }
     return word;
 }
@@ -202,7 +203,7 @@ std::string_view JsonCursor::scalar(char const* what)
     if (is_letter(next))
         return word();
     if (next != '"')
-        fail(fmt::format("{} where {} would have to come, a number or a text", found(), what));
+        fail(fmt::format("found {}, but expected {} as a number or string", found(), what));
     std::size_t const begin = at_;
     std::string_view const inside = text(what);
     if (inside.data() != unescaped_.data())
@@ -217,15 +218,15 @@ void JsonCursor::skip() { skip(0); }
 void JsonCursor::skip(int depth)
 {
     if (depth > deepest_value)
-        fail("lists or objects within each other, more than a hundred deep");
+        fail("lists or objects are nested more than 100 levels deep");
     bool more = false;
     if (take('[')) {
         while (next_in_list(more))
             skip(depth + 1);
     } else if (take('{')) {
         while (next_in_object(more)) {
-            text("a name");
-            expect(':', "behind the name");
+            text("a field name");
+            expect(':', "after the field name");
             skip(depth + 1);
         }
     } else {
@@ -236,7 +237,8 @@ void JsonCursor::skip(int depth)
 void JsonCursor::end()
 {
     if (peek() != '\0' || at_ < text_.size())
-        fail(fmt::format("{} behind the end of the object", found()), "one object a line");
+        fail(fmt::format("found {} after the end of the object", found()),
+             "write one object per line");
 }
 
 std::string JsonCursor::found()
@@ -245,7 +247,7 @@ std::string JsonCursor::found()
     if (at_ == text_.size())
         return "the end of the line";
     if (next == '"')
-        return "a text";
+        return "a string";
     if (next == '[')
         return "a list";
     if (next == '{')
@@ -258,8 +260,8 @@ std::string JsonCursor::found()
     if (end > at_)
         return fmt::format("\"{}\"", text_.substr(at_, end - at_));
     return static_cast<unsigned char>(next) < 0x80 && static_cast<unsigned char>(next) > 0x20
-               ? fmt::format("a {}", next)
-               : "what is no JSON";
+               ? fmt::format("'{}'", next)
+               : "an invalid character";
 }
 
 void JsonCursor::fail(std::string message, std::string suggestion)

@@ -17,7 +17,7 @@ consteval Row breach_of(std::string_view name)
     for (Law const& law : laws)
         if (law.name == name && !law.broken.empty())
             return {law.name, law.broken};
-    throw "no law of that name says what its breach is called";
+    throw "no invariant with this name has a violation description";
 }
 
 constexpr std::array<Row, kind_count> rows{{
@@ -36,12 +36,13 @@ constexpr std::array<Row, kind_count> rows{{
     breach_of("poll-skip"),
     breach_of("int-send-skip"),
     breach_of("G1c"),
-    {"G1c-process", "what was read contradicts the order in which a process did its operations"},
-    {"G1c-realtime", "what was read contradicts that one operation was over before another began"},
+    {"G1c-process", "the reads contradict the order in which a process performed its operations"},
+    {"G1c-realtime", "the reads contradict the real-time order of the operations"},
     breach_of("G0"),
-    {"G0-process", "a log contradicts the order in which a process did its operations"},
-    {"G0-realtime", "a log contradicts that one operation was over before another began"},
-    {"empty-transaction-graph", "no operation depends on another: the history shows nothing"},
+    {"G0-process",
+     "the log order contradicts the order in which a process performed its operations"},
+    {"G0-realtime", "the log order contradicts the real-time order of the operations"},
+    {"empty-transaction-graph", "no operation depends on another, so the history is inconclusive"},
 }};
 
 }  // namespace

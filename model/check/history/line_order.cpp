@@ -26,8 +26,8 @@ bool is_same_text(HistoryLine const& a, HistoryLine const& b)
 
 OrderFault given_twice(HistoryLine const& one, HistoryLine const& again)
 {
-    return {again, fmt::format("this operation stands in line {} already", one.line),
-            "leave one of the two out"};
+    return {again, fmt::format("this operation duplicates line {}", one.line),
+            "remove one of the two lines"};
 }
 
 // What the indexes of a history are worth.
@@ -163,18 +163,16 @@ std::vector<OrderFault> put_in_order(std::vector<HistoryLine>& lines)
         return put_by_time(begin, end);
     if (numbering.first != nullptr)
         return {{*numbering.second,
-                 fmt::format("index {} is that of line {} too, and without a time for each line "
-                             "nobody can tell which came first",
+                 fmt::format("index {} is also used on line {}, and the order cannot be determined "
+                             "unless every line has a time",
                              *numbering.second->moment.index, numbering.first->line),
-                 "\"time\" in ns, by one clock"}};
+                 "add \"time\" to every line, in nanoseconds from a single clock"}};
     auto const no_index =
         std::find_if(begin, end, [](HistoryLine const& one) { return !one.moment.index; });
     if (no_index == end)
         return {};  // An index for each operation, not for each line: they are as they happened.
-    return {{*no_index,
-             "the lines are not in the order in which things happened, and this one "
-             "has no index",
-             "an \"index\" or a \"time\" in every line"}};
+    return {{*no_index, "the lines are not in chronological order, and this line has no index",
+             "add \"index\" or \"time\" to every line"}};
 }
 
 }  // namespace odradek::kafka::history

@@ -62,14 +62,13 @@ T one_of(std::array<std::pair<std::string_view, T>, size> const& table, std::str
         names.push_back(row.first);
     std::string suggestion = did_you_mean(nearest_names(name, names));
     if (suggestion.empty())
-        suggestion = "there is " + quoted_list(names, "and");
-    throw Malformed{at, fmt::format("there is no {} \"{}\"", what, name), std::move(suggestion)};
+        suggestion = "valid values are " + quoted_list(names, "and");
+    throw Malformed{at, fmt::format("unknown {} \"{}\"", what, name), std::move(suggestion)};
 }
 
 constexpr char const* in_a_send = R"(as in ["send","x","a"])";
 constexpr char const* in_a_poll = R"(as in ["poll",{"x":[[3,"b"]]}])";
-constexpr char const* in_dropped =
-    R"(as in {"x":["a"]}, the values that the log of x has given up)";
+constexpr char const* in_dropped = R"(as in {"x":["a"]}, listing the values removed from log x)";
 constexpr char const* in_rebalances = R"(as in [{"keys":["x"]}])";
 
 // One line on its way.
@@ -94,20 +93,20 @@ public:
     void read()
     {
         if (cursor_.peek() == '[')
-            cursor_.fail("a list, where each line has to be one object",
-                         "`jq -c '.[]'` makes them of a list in JSON");
-        cursor_.expect('{', "which begins an operation");
+            cursor_.fail("found a list, but expected one object per line",
+                         "convert a JSON array with `jq -c '.[]'`");
+        cursor_.expect('{', "at the start of an operation");
         bool more = false;
         while (cursor_.next_in_object(more)) {
             std::size_t const at = cursor_.here();
-            std::string_view const name = cursor_.text("the name of a field");
+            std::string_view const name = cursor_.text("a field name");
             auto const known = std::find_if(fields.begin(), fields.end(),
                                             [&](auto const& row) { return row.first == name; });
             Field const field = known != fields.end() ? known->second : Field::other;
             if (has(field) && field != Field::other)
-                throw Malformed{at, fmt::format("\"{}\" is given twice", name)};
+                throw Malformed{at, fmt::format("duplicate field \"{}\"", name)};
             seen_ |= 1U << static_cast<unsigned>(field);
-            cursor_.expect(':', "behind the name of a field");
+            cursor_.expect(':', "after the field name");
             read_field(field);
         }
         if (cursor_.peek() != '{')
@@ -122,8 +121,8 @@ public:
     void tell(std::int64_t number, bool was_sorted)
     {
         if (!has(Field::process))
-            throw Malformed{begin_, "the operation has no process",
-                            R"("process":0 for the first client)"};
+            throw Malformed{begin_, "the operation has no \"process\" field",
+                            R"(add "process":0 for the first client)"};
         if (!process_) {
             if (unknown_function_ == dropped && value_at_) {
                 cursor_.go_back(*value_at_);
@@ -132,11 +131,11 @@ public:
             return;
         }
         if (!has(Field::type))
-            throw Malformed{begin_, "the operation has no type",
-                            R"("type":"invoke" when it begins; then "ok", "fail" or "info")"};
+            throw Malformed{begin_, "the operation has no \"type\" field",
+                            R"(use "type":"invoke" to start, then "ok", "fail" or "info")"};
         if (!has(Field::f))
-            throw Malformed{begin_, "the operation does not say what is done",
-                            R"("f":"send", "poll", ...)"};
+            throw Malformed{begin_, "the operation has no \"f\" field",
+                            R"(add the operation name, such as "f":"send" or "f":"poll")"};
         if (!function_) {
             if (std::find(silent.begin(), silent.end(), unknown_function_) == silent.end())
                 one_of(functions, unknown_function_, "operation", function_at_);
@@ -148,21 +147,21 @@ public:
         }
         if (Account const* const open = history_.open(*process_)) {
             if (type_ == Type::invoke)
-                throw Malformed{
-                    process_at_,
-                    fmt::format("process {} begins an operation, and the one that it began "
-                                "at index {} is not complete",
-                                *process_, open->index),
-                    was_sorted
-                        ? "clients whose files are put together need processes of their own"
-                        : "a process does one at a time; one that crashed goes on as another"};
+                throw Malformed{process_at_,
+                                fmt::format("process {} invokes an operation before its operation "
+                                            "at index {} has completed",
+                                            *process_, open->index),
+                                was_sorted
+                                    ? "when merging files, give each client its own process numbers"
+                                    : "a process runs one operation at a time; use a new process "
+                                      "number after a crash"};
             if (open->function != *function_)
                 throw Malformed{function_at_,
-                                fmt::format("process {} completes a {}, and what it began at "
-                                            "index {} is a {}",
+                                fmt::format("process {} completes a {} operation, but its "
+                                            "invocation at index {} was a {} operation",
                                             *process_, to_string(*function_), open->index,
                                             to_string(open->function)),
-                                "\"f\" is the same when an operation begins and when it completes"};
+                                "use the same \"f\" for an invocation and its completion"};
         }
         account_.function = *function_;
         account_.index = index_.value_or(number);
@@ -228,7 +227,7 @@ private:
 
     void read_function(std::size_t at)
     {
-        std::string_view const name = cursor_.text("what is done");
+        std::string_view const name = cursor_.text("the operation name");
         auto const known = std::find_if(functions.begin(), functions.end(),
                                         [&](auto const& row) { return row.first == name; });
         if (known != functions.end())
@@ -243,8 +242,8 @@ private:
         if (cursor_.take_null())
             return;
         account_.told = true;
-        cursor_.expect('[', is_subscription() ? "which begins a list of keys"
-                                              : "which begins a list of sends and polls");
+        cursor_.expect('[', is_subscription() ? "at the start of the list of keys"
+                                              : "at the start of the list of sends and polls");
         bool more = false;
         for (std::uint32_t step = 0; cursor_.next_in_list(more); ++step)
             if (is_subscription())
@@ -268,7 +267,7 @@ private:
         } else if (cursor_.take(',') && !cursor_.take_null()) {
             read_polled(step);
         }
-        cursor_.expect(']', sends ? "which ends the send" : "which ends the poll");
+        cursor_.expect(']', sends ? "at the end of the send" : "at the end of the poll");
     }
 
     void read_polled(std::uint32_t step)
@@ -310,11 +309,11 @@ private:
         if (!cursor_.take_null())
             touch.offset = Offset{cursor_.integer("the offset")};
         if (touch.offset < no_offset)
-            throw Malformed{at, fmt::format("there is no offset {}", touch.offset.value),
-                            "null where nobody was told"};
+            throw Malformed{at, fmt::format("invalid offset {}", touch.offset.value),
+                            "use null for an unknown offset"};
         cursor_.expect(',', "between an offset and its value");
         touch.message = read_message(key);
-        cursor_.expect(']', "behind an offset and its value");
+        cursor_.expect(']', "after an offset and its value");
         return touch;
     }
 
@@ -336,7 +335,7 @@ private:
             cursor_.expect('{', in_rebalances);
             bool more_fields = false;
             while (cursor_.next_in_object(more_fields)) {
-                bool const names_keys = cursor_.text("the name of a field") == "keys";
+                bool const names_keys = cursor_.text("a field name") == "keys";
                 cursor_.expect(':', in_rebalances);
                 if (!names_keys) {
                     cursor_.skip();
@@ -375,15 +374,15 @@ Moment read_moment(std::string_view line, std::size_t& at)
     JsonCursor cursor(line);
     cursor.go_back(at);
     Moment moment;
-    cursor.expect('{', "which begins an operation");
+    cursor.expect('{', "at the start of an operation");
     bool more = false;
     while (cursor.next_in_object(more)) {
-        std::string_view const name = cursor.text("the name of a field");
+        std::string_view const name = cursor.text("a field name");
         bool const is_process = name == "process";
         bool const is_index = name == "index";
         bool const is_time = name == "time";
         bool const is_type = name == "type";
-        cursor.expect(':', "behind the name of a field");
+        cursor.expect(':', "after the field name");
         char const next = cursor.peek();
         bool const is_number = next == '-' || (next >= '0' && next <= '9');
         if (is_number && (is_process || is_index || is_time))

@@ -124,7 +124,7 @@ std::size_t Reader::read_operation(std::string_view line, std::size_t at, bool i
         bool const is_ascii = std::none_of(
             line.begin(), line.end(), [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
         if (std::size_t const good = is_ascii ? line.size() : utf8_until(line); good < line.size())
-            throw Malformed{good, "this byte is no UTF-8", "save the file as UTF-8",
+            throw Malformed{good, "this byte is not valid UTF-8", "save the file as UTF-8",
                             good + 4 > line.size()};
         std::size_t const whole = line.size();
         bool const is_translated = is_edn(line);
@@ -137,8 +137,8 @@ std::size_t Reader::read_operation(std::string_view line, std::size_t at, bool i
             disputed_ = true;
             complain(
                 Severity::warning, line,
-                {at, "by its index this happened later than what is before it, by its time earlier",
-                 "the index counts; without \"index\" the time does"});
+                {at, "this operation has a higher index than the previous one, but an earlier time",
+                 "operations are ordered by index; remove \"index\" to order them by time"});
         }
         return is_translated ? whole : end;
     } catch (OutOfOrder const&) {
@@ -146,8 +146,8 @@ std::size_t Reader::read_operation(std::string_view line, std::size_t at, bool i
     } catch (Malformed const& malformed) {
         if (is_last && malformed.at_end) {
             complain(Severity::warning, line,
-                     {malformed.at, "the file breaks off here",
-                      "this operation is left out, as if it had not been written"});
+                     {malformed.at, "the file is truncated here",
+                      "the incomplete operation is ignored"});
         } else {
             ++errors_;
             complain(Severity::error, line, malformed);

@@ -54,10 +54,9 @@ void EnsembleLaws::on_committed(Fact const& fact, ZnodesCommitted const& committ
     if (behind == 0 || committed_[behind - 1] != step)
         verdicts.violated(
             law("znodes-one-order"),
-            ensemble_violation(fact,
-                               fmt::format("{} takes step {:#x} of the ensemble's history, and "
-                                           "others have taken another one there",
-                                           server_of(fact), committed.zxid)));
+            ensemble_violation(fact, fmt::format("{} committed a different transaction at zxid "
+                                                 "{:#x} than the other ZooKeeper servers",
+                                                 server_of(fact), committed.zxid)));
 }
 
 void EnsembleLaws::on_leader(Fact const& fact, EnsembleLeaderEstablished const& leader,
@@ -81,13 +80,13 @@ void EnsembleLaws::on_leader(Fact const& fact, EnsembleLeaderEstablished const& 
     if (missing != 0)
         verdicts.violated(
             law("znodes-committed-kept"),
-            ensemble_violation(
-                fact,
-                fmt::format("{} leads epoch {} of the ensemble without {} that a "
-                            "majority had acknowledged, from {:#x} on",
-                            server_of(fact), leader.epoch,
-                            missing == 1 ? std::string("a step") : fmt::format("{} steps", missing),
-                            first)));
+            ensemble_violation(fact,
+                               fmt::format("{} became ZooKeeper leader in epoch {} without {} that "
+                                           "a majority had acknowledged, starting at zxid {:#x}",
+                                           server_of(fact), leader.epoch,
+                                           missing == 1 ? std::string("a transaction")
+                                                        : fmt::format("{} transactions", missing),
+                                           first)));
     // What nobody had called committed is from now on.
     for (Step const& step : history)
         if (committed_.empty() || (*committed_.back())->zxid < (*step)->zxid)
@@ -112,9 +111,10 @@ void EnsembleLaws::take(Fact const& fact, Step const& step, Verdicts& verdicts)
     if (!left.empty())
         verdicts.violated(
             law("session-takes-ephemerals"),
-            ensemble_violation(fact, fmt::format("session {:#x} is over, and its ephemeral "
-                                                 "znode {} is still there",
-                                                 is.session, *left.begin())));
+            ensemble_violation(
+                fact,
+                fmt::format("session {:#x} has ended, but its ephemeral znode {} still exists",
+                            is.session, *left.begin())));
 }
 
 void EnsembleLaws::on_read(Fact const& fact, ZnodesRead const& read, Verdicts& verdicts)
@@ -124,10 +124,10 @@ void EnsembleLaws::on_read(Fact const& fact, ZnodesRead const& read, Verdicts& v
     if (read.zxid < seen)
         verdicts.violated(
             law("znodes-never-older"),
-            ensemble_violation(fact,
-                               fmt::format("{} is answered with znodes as they were after step "
-                                           "{:#x}, and had seen step {:#x} before",
-                                           server_of(fact), read.zxid, seen)));
+            ensemble_violation(
+                fact,
+                fmt::format("{} read znodes as of zxid {:#x} after it had already seen zxid {:#x}",
+                            server_of(fact), read.zxid, seen)));
     seen = std::max(seen, read.zxid);
 }
 

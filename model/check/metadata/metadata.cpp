@@ -42,7 +42,7 @@ std::string difference(std::string_view a, std::string_view b)
     std::string text;
     while (!a.empty() && !b.empty())
         if (std::string_view const one = next_field(a), other = next_field(b); one != other)
-            text += fmt::format("{}{} against {}", text.empty() ? "" : ", ", one,
+            text += fmt::format("{}{} versus {}", text.empty() ? "" : ", ", one,
                                 other.substr(std::min(other.find(' ') + 1, other.size())));
     return text;
 }
@@ -96,11 +96,10 @@ void MetadataLaws::see(Fact const& fact, Names const&, Verdicts& verdicts)
         if (registered->broker_epoch < at->second) {
             Violation violation;
             violation.partition = {metadata_topic, 0};
-            violation.what =
-                fmt::format("broker-{} was registered with broker epoch {} at {}, after "
-                            "it had the later epoch {}",
-                            registered->broker.value, registered->broker_epoch.value,
-                            sim::to_string(fact.time), at->second.value);
+            violation.what = fmt::format("broker-{} registered with broker epoch {} at {}, "
+                                         "although it previously had the higher epoch {}",
+                                         registered->broker.value, registered->broker_epoch.value,
+                                         sim::to_string(fact.time), at->second.value);
             violation.time = fact.time;
             violation.events.push_back(fact.event);
             verdicts.violated(law("broker-epoch-monotonic"), std::move(violation));
@@ -152,8 +151,8 @@ void MetadataLaws::finish_images(ClusterEnd const& end, Verdicts& verdicts)
             continue;
         std::string const what = difference(at->second->image, node.image);
         if (!what.empty())
-            accuse(fmt::format("{} and {} have different images at offset {}: {}", at->second->name,
-                               node.name, node.image.end_offset().value, what));
+            accuse(fmt::format("{} and {} have different metadata images at offset {}: {}",
+                               at->second->name, node.name, node.image.end_offset().value, what));
     }
     if (end.metadata_log.size() > folded_max)
         return;
@@ -168,8 +167,9 @@ void MetadataLaws::finish_images(ClusterEnd const& end, Verdicts& verdicts)
         verdicts.exercised(law("metadata-image-agree"));
         std::string const what = difference(folded, at->second->image);
         if (!what.empty())
-            accuse(fmt::format("the image of {} at offset {} is not what the log says: {}",
-                               at->second->name, folded.end_offset().value, what));
+            accuse(fmt::format(
+                "the metadata image of {} at offset {} does not match the metadata log: {}",
+                at->second->name, folded.end_offset().value, what));
     }
 }
 
@@ -194,8 +194,8 @@ void MetadataLaws::finish_followers(ClusterEnd const& end, Verdicts& verdicts)
         verdicts.violated(
             law("metadata-followed"),
             violation_of({metadata_topic, 0}, now, 1,
-                         fmt::format("{} has the metadata up to offset {} only, although "
-                                     "everything before {} was committed more than {} ago",
+                         fmt::format("{} has applied metadata only up to offset {}, although all "
+                                     "records below offset {} were committed more than {} ago",
                                      node.name, node.image.end_offset().value, due.value,
                                      sim::to_string(behind_at_most)),
                          std::move(proofs)));
@@ -230,14 +230,15 @@ void MetadataLaws::finish_leaders(ClusterEnd const& end, Names const& names, Ver
             if (auto const since = leaderless_.find(partition.partition);
                 since != leaderless_.end())
                 proofs.push_back({{since->second.since, since->second.event},
-                                  fmt::format("{} has lost its leader", where)});
+                                  fmt::format("{} loses its leader", where)});
             verdicts.violated(
                 law("led-when-possible"),
                 violation_of(
                     partition.partition, now, 1,
-                    fmt::format("{} has no leader, although broker-{} of its {} {} is running",
-                                where, broker.value, partition.isr.empty() ? "ELR" : "ISR",
-                                sim::print(partition.isr.empty() ? partition.elr : partition.isr)),
+                    fmt::format(
+                        "{} has no leader, although broker-{} is in its {} {} and is running",
+                        where, broker.value, partition.isr.empty() ? "ELR" : "ISR",
+                        sim::print(partition.isr.empty() ? partition.elr : partition.isr)),
                     std::move(proofs)));
             break;
         }

@@ -89,15 +89,15 @@ void MigrationLaws::on_state(Fact const& fact, TopicPartition partition,
     }
     std::vector<Proof> proofs;
     if (!committed.empty())
-        proofs.push_back({committed.back().at,
-                          "the metadata log says " + described(committed.back().leader,
-                                                               committed.back().leader_epoch,
-                                                               committed.back().isr)});
+        proofs.push_back(
+            {committed.back().at, "the metadata log has " + described(committed.back().leader,
+                                                                      committed.back().leader_epoch,
+                                                                      committed.back().isr)});
     verdicts.violated(
         law("log-before-zookeeper"),
         violation_at(fact, partition,
-                     fmt::format("{} is written to ZooKeeper with {}, which the metadata log does "
-                                 "not say, or not any more",
+                     fmt::format("{} was written to ZooKeeper with {}, but that state is outdated "
+                                 "or not committed in the metadata log",
                                  names.partition(partition),
                                  described(state.leader, state.leader_epoch, state.isr)),
                      std::move(proofs)));
@@ -127,25 +127,24 @@ void MigrationLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& 
             TopicPartition const partition{topic.id(), i};
             std::string const says = described(is.leader, is.leader_epoch, is.isr);
             if (node == nullptr) {
-                violated(partition, fmt::format("ZooKeeper has nothing of {}, and the metadata log "
-                                                "says {}",
-                                                names.partition(partition), says));
+                violated(partition,
+                         fmt::format("ZooKeeper has no state for {}, but the metadata log has {}",
+                                     names.partition(partition), says));
                 continue;
             }
             auto const& state = read<TopicPartitionStateZNode>(node->data);
             if (std::string const has = described(state.leader, state.leader_epoch, state.isr);
                 has != says)
-                violated(partition,
-                         fmt::format("of {} ZooKeeper has {}, and the metadata log says {}",
-                                     names.partition(partition), has, says));
+                violated(partition, fmt::format("{}: ZooKeeper has {}, but the metadata log has {}",
+                                                names.partition(partition), has, says));
         }
     }
     if (zookeeper::Znode const* const topics = end.znodes->find(TopicZNode::parent()))
         for (auto const& [name, node] : topics->children)
             if (!image.topic(name))
-                violated({names.topic_id(name), 0},
-                         fmt::format("ZooKeeper has the topic {}, which the metadata log has not",
-                                     name));
+                violated(
+                    {names.topic_id(name), 0},
+                    fmt::format("topic {} exists in ZooKeeper but not in the metadata log", name));
 }
 
 }  // namespace odradek::kafka::check

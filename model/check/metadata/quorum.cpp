@@ -73,8 +73,8 @@ void QuorumLaws::see(Fact const& fact, Verdicts& verdicts)
         if (loaded->as_leader && loaded->fetched)
             verdicts.violated(
                 law("leader-never-loads-snapshot"),
-                violation_at(fact, fmt::format("{} leads the quorum, and loads a snapshot "
-                                               "of another node that ends at {}",
+                violation_at(fact, fmt::format("{} is the quorum leader, but loaded a snapshot "
+                                               "with end offset {} from another node",
                                                name_of(loaded->node.id),
                                                loaded->snapshot.end_offset.value)));
     }
@@ -99,10 +99,10 @@ void QuorumLaws::on_started(Fact const& fact, QuorumNodeStarted const& started, 
         if (started.epoch < node.stored)
             verdicts.violated(
                 law("quorum-epoch-monotonic"),
-                violation_at(fact, fmt::format("{} begins in epoch {}, but it was in epoch {} "
-                                               "before",
-                                               name_of(started.node.id), started.epoch.value,
-                                               node.stored.value)));
+                violation_at(
+                    fact,
+                    fmt::format("{} restarted in epoch {}, but had already reached epoch {}",
+                                name_of(started.node.id), started.epoch.value, node.stored.value)));
     }
     for (Epoch const epoch : node.unwritten_votes)
         votes_.erase({node.is, epoch});
@@ -122,8 +122,8 @@ void QuorumLaws::on_started(Fact const& fact, QuorumNodeStarted const& started, 
         if (started.snapshot < started.log_start)
             verdicts.violated(
                 law("snapshot-at-log-start"),
-                violation_at(fact, fmt::format("the metadata log of {} begins at offset {}, "
-                                               "and its newest snapshot ends before that, at {}",
+                violation_at(fact, fmt::format("the metadata log of {} starts at offset {}, but "
+                                               "its latest snapshot ends at offset {}",
                                                name_of(started.node.id), started.log_start.value,
                                                started.snapshot.value)));
     }
@@ -134,10 +134,11 @@ void QuorumLaws::on_epoch(Fact const& fact, QuorumEpochChanged const& change, Ve
     Node& node = nodes_[change.node.id];
     verdicts.exercised(law("quorum-epoch-monotonic"));
     if (change.epoch < node.epoch)
-        verdicts.violated(law("quorum-epoch-monotonic"),
-                          violation_at(fact, fmt::format("{} goes from epoch {} back to {}",
-                                                         name_of(change.node.id), node.epoch.value,
-                                                         change.epoch.value)));
+        verdicts.violated(
+            law("quorum-epoch-monotonic"),
+            violation_at(fact, fmt::format("the quorum epoch of {} decreased from {} to {}",
+                                           name_of(change.node.id), node.epoch.value,
+                                           change.epoch.value)));
     node.epoch = change.epoch;
     node.stored = change.epoch;
     node.unwritten_votes.clear();
@@ -153,8 +154,9 @@ void QuorumLaws::name_leader(Fact const& fact, Epoch epoch, BrokerId leader, Ver
     if (!is_new && known->second != leader)
         verdicts.violated(
             law("controller-unique-per-epoch"),
-            violation_at(fact, fmt::format("{} is taken for the leader of epoch {}, and so is {}",
-                                           name_of(leader), epoch.value, name_of(known->second))));
+            violation_at(
+                fact, fmt::format("{} is recognized as the quorum leader in epoch {}, but so is {}",
+                                  name_of(leader), epoch.value, name_of(known->second))));
 }
 
 void QuorumLaws::cast(Fact const& fact, Identity const& voter, Epoch epoch, ReplicaKey candidate,
@@ -176,7 +178,7 @@ void QuorumLaws::cast(Fact const& fact, Identity const& voter, Epoch epoch, Repl
         verdicts.violated(
             law("vote-once-per-epoch"),
             violation_at(fact,
-                         fmt::format("{}, although it has voted for {} in that epoch before",
+                         fmt::format("{}, although it has already voted for {} in that epoch",
                                      votes(candidate), name(before)),
                          {{known->second.second, votes(before)}, {now, votes(candidate)}}));
     }
@@ -213,8 +215,8 @@ void QuorumLaws::on_elected(Fact const& fact, QuorumLeaderElected const& elected
     if (!is_new)
         verdicts.violated(
             law("controller-unique-per-epoch"),
-            violation_at(fact, fmt::format("{} is elected leader of epoch {}, which has begun "
-                                           "before, at {}, with {} as leader",
+            violation_at(fact, fmt::format("{} was elected quorum leader in epoch {}, but that "
+                                           "epoch had already started at {} with {} as leader",
                                            name_of(elected.node.id), elected.epoch.value,
                                            sim::to_string(known->second.second),
                                            known->second.first == elected.node.id
@@ -231,13 +233,13 @@ void QuorumLaws::on_elected(Fact const& fact, QuorumLeaderElected const& elected
         BatchRef const* const lost = committed_at(leader.agreed);
         verdicts.violated(
             law("metadata-committed-kept"),
-            violation_of({metadata_topic, 0}, {fact.time, fact.event},
-                         static_cast<std::uint64_t>(committed_end_ - leader.agreed),
-                         fmt::format("{} is elected leader of epoch {} with a log that ends at {}, "
-                                     "although {} had been committed",
-                                     name_of(elected.node.id), elected.epoch.value,
-                                     leader.log_end().value,
-                                     lost != nullptr ? describe(**lost) : std::string("more"))));
+            violation_of(
+                {metadata_topic, 0}, {fact.time, fact.event},
+                static_cast<std::uint64_t>(committed_end_ - leader.agreed),
+                fmt::format("{} was elected quorum leader in epoch {} with log end offset "
+                            "{}, although {} had been committed",
+                            name_of(elected.node.id), elected.epoch.value, leader.log_end().value,
+                            lost != nullptr ? describe(**lost) : std::string("later records"))));
         // Said once: what it lacks is given up.
         while (!committed_.empty() && committed_.back()->end_offset() > leader.agreed)
             committed_.pop_back();
@@ -265,11 +267,11 @@ void QuorumLaws::on_resigned(Fact const& fact, QuorumLeaderResigned const& resig
         return;
     verdicts.exercised(law("lone-voter-keeps-leading"));
     if (resigned.reason.find("majority") != std::string::npos)
-        verdicts.violated(law("lone-voter-keeps-leading"),
-                          violation_at(fact, fmt::format("{} is the only voter, and resigns from "
-                                                         "epoch {}: {}",
-                                                         name_of(resigned.node.id),
-                                                         resigned.epoch.value, resigned.reason)));
+        verdicts.violated(
+            law("lone-voter-keeps-leading"),
+            violation_at(fact, fmt::format("{} is the only voter, but resigned in epoch {}: {}",
+                                           name_of(resigned.node.id), resigned.epoch.value,
+                                           resigned.reason)));
 }
 
 void QuorumLaws::on_deposed(Fact const& fact, QuorumLeaderDeposed const& deposed,
@@ -284,11 +286,10 @@ void QuorumLaws::on_deposed(Fact const& fact, QuorumLeaderDeposed const& deposed
         return;
     verdicts.violated(
         law("healthy-leader-not-deposed"),
-        violation_at(fact,
-                     fmt::format("{} leads epoch {}, and a majority has just fetched "
-                                 "from it, but epoch {} was begun by a candidate that no "
-                                 "majority was ready to elect",
-                                 name_of(deposed.node.id), deposed.epoch.value, unasked->value)));
+        violation_at(
+            fact, fmt::format("{} was deposed as leader of epoch {} while a majority was fetching "
+                              "from it: a candidate without majority support started epoch {}",
+                              name_of(deposed.node.id), deposed.epoch.value, unasked->value)));
 }
 
 // -- Logs ----------------------------------------------------------------------------------------
@@ -337,12 +338,12 @@ void QuorumLaws::on_appended(Fact const& fact, MetadataAppended const& appended,
     if (fact.time - *node.superseded > bound && appended.majority_heard > bound)
         verdicts.violated(
             law("deposed-leader-steps-down"),
-            violation_at(fact, fmt::format("{} still appends as leader of epoch {}, {} after "
-                                           "another was elected and {} after it last heard a "
-                                           "majority",
-                                           name_of(appended.node.id), node.leads->value,
-                                           to_ms(fact.time - *node.superseded),
-                                           to_ms(appended.majority_heard))));
+            violation_at(
+                fact,
+                fmt::format("{} is still appending as leader of epoch {}, {} after a new leader "
+                            "was elected and {} after its last contact with a majority",
+                            name_of(appended.node.id), node.leads->value,
+                            to_ms(fact.time - *node.superseded), to_ms(appended.majority_heard))));
 }
 
 void QuorumLaws::on_truncated(Fact const& fact, MetadataTruncated const& truncated,
@@ -353,12 +354,12 @@ void QuorumLaws::on_truncated(Fact const& fact, MetadataTruncated const& truncat
     if (truncated.high_watermark != no_offset && truncated.to < truncated.high_watermark) {
         verdicts.violated(
             law("metadata-committed-kept"),
-            violation_of(
-                {metadata_topic, 0}, {fact.time, fact.event},
-                static_cast<std::uint64_t>(truncated.high_watermark - truncated.to),
-                fmt::format("{} is to cut its log from {} to {}, below its high watermark {}",
-                            name_of(truncated.node.id), truncated.from.value, truncated.to.value,
-                            truncated.high_watermark.value)));
+            violation_of({metadata_topic, 0}, {fact.time, fact.event},
+                         static_cast<std::uint64_t>(truncated.high_watermark - truncated.to),
+                         fmt::format("{} attempted to truncate its metadata log from offset {} to "
+                                     "{}, below its high watermark {}",
+                                     name_of(truncated.node.id), truncated.from.value,
+                                     truncated.to.value, truncated.high_watermark.value)));
     }
     while (!node.rest.empty() && node.rest.back()->end_offset() > truncated.to)
         node.rest.pop_back();
@@ -373,9 +374,10 @@ void QuorumLaws::on_high_watermark(Fact const& fact, MetadataHighWatermarkAdvanc
     if (moved.to < node.high_watermark) {
         verdicts.violated(
             law("metadata-hw-monotonic"),
-            violation_at(fact, fmt::format("the high watermark of {} goes from {} back to {}",
-                                           name_of(moved.node.id), node.high_watermark.value,
-                                           moved.to.value)));
+            violation_at(fact,
+                         fmt::format("the metadata high watermark of {} decreased from {} to {}",
+                                     name_of(moved.node.id), node.high_watermark.value,
+                                     moved.to.value)));
         return;
     }
     node.high_watermark = moved.to;
@@ -417,8 +419,8 @@ void QuorumLaws::on_high_watermark(Fact const& fact, MetadataHighWatermarkAdvanc
     if (static_cast<std::size_t>(reached) < majority_of(moved.voters.size()))
         verdicts.violated(
             law("majority-reached-hw"),
-            violation_at(fact, fmt::format("{}, the leader, has its high watermark at {}, but the "
-                                           "logs of only {} of the {} voters go that far",
+            violation_at(fact, fmt::format("quorum leader {} advanced its high watermark to {}, "
+                                           "but only {} of the {} voters have reached that offset",
                                            name_of(moved.node.id), moved.to.value, reached,
                                            moved.voters.size())));
 }
@@ -429,8 +431,8 @@ void QuorumLaws::on_cleaned(Fact const& fact, MetadataLogCleaned const& cleaned,
     if (cleaned.snapshot < cleaned.log_start)
         verdicts.violated(
             law("snapshot-at-log-start"),
-            violation_at(fact, fmt::format("the metadata log of {} begins at offset {}, "
-                                           "and there is no snapshot of what is before",
+            violation_at(fact, fmt::format("the metadata log of {} starts at offset {}, but no "
+                                           "snapshot covers the earlier records",
                                            name_of(cleaned.node.id), cleaned.log_start.value)));
     Node& node = nodes_[cleaned.node.id];
     if (cleaned.emptied) {
@@ -453,7 +455,8 @@ void QuorumLaws::finish(sim::Instant end, Verdicts& verdicts)
     Violation violation;
     violation.partition = {metadata_topic, 0};
     violation.what = fmt::format(
-        "epoch {} of the metadata quorum, the newest, has no leader that commits", newest.value);
+        "the metadata quorum has no leader that has committed records in its latest epoch, {}",
+        newest.value);
     violation.time = end;
     verdicts.violated(law("quorum-led-after-settle"), std::move(violation));
 }

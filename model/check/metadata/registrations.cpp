@@ -83,8 +83,8 @@ void RegistrationLaws::on_registered(Fact const& fact, BrokerRegistered const& b
         verdicts.violated(
             law("incarnation-keeps-epoch"),
             violation_at(fact, {},
-                         fmt::format("broker-{} was registered with broker epoch {} and, in the "
-                                     "same life, with broker epoch {} at {}",
+                         fmt::format("broker-{} registered with broker epoch {} and then, in the "
+                                     "same incarnation, with broker epoch {} at {}",
                                      broker.broker.value, known->second.value,
                                      broker.broker_epoch.value, to_string(fact.time))));
 }
@@ -127,7 +127,7 @@ void RegistrationLaws::check_elr(Fact const& fact, PartitionChanged const& chang
             verdicts.violated(
                 law("isr-elr-disjoint"),
                 violation_at(fact, change.partition,
-                             fmt::format("{}: broker-{} is in the ISR {} and the ELR {} at once",
+                             fmt::format("{}: broker-{} is in both the ISR {} and the ELR {}",
                                          names.partition(change.partition), broker.value,
                                          sim::print(change.isr), sim::print(change.elr))));
     // Who was there and is not may have come back without knowing what it has, or been given up:
@@ -148,9 +148,9 @@ void RegistrationLaws::check_elr(Fact const& fact, PartitionChanged const& chang
                     law("elr-keeps-minimum"),
                     violation_at(
                         fact, change.partition,
-                        fmt::format("{}: since {} ISR {} and ELR {} are fewer than "
-                                    "min.insync.replicas={}: broker-{} was dropped from ISR {} and "
-                                    "ELR {} without a reason",
+                        fmt::format("{}: at {}, the combined size of ISR {} and ELR {} fell below "
+                                    "min.insync.replicas={}: broker-{} was removed from ISR {} and "
+                                    "ELR {} without an unclean restart",
                                     names.partition(change.partition), to_string(fact.time),
                                     sim::print(change.isr), sim::print(change.elr), change.min_isr,
                                     broker.value, sim::print(before.isr), sim::print(before.elr))));
@@ -191,14 +191,14 @@ void RegistrationLaws::check_alive(Fact const& fact, PartitionChanged const& cha
         if (is_fenced(member))
             verdicts.violated(
                 law("isr-members-alive"),
-                violation_at(
-                    fact, change.partition,
-                    fmt::format("{}: broker-{} joined the ISR {} while it was fenced",
-                                names.partition(change.partition), member.value,
-                                sim::print(change.isr)),
-                    {tell_fenced(member),
-                     {{fact.time, fact.event},
-                      fmt::format("the controller has the ISR {}", sim::print(change.isr))}}));
+                violation_at(fact, change.partition,
+                             fmt::format("{}: broker-{} joined the ISR {} while it was fenced",
+                                         names.partition(change.partition), member.value,
+                                         sim::print(change.isr)),
+                             {tell_fenced(member),
+                              {{fact.time, fact.event},
+                               fmt::format("the controller changes the ISR to {}",
+                                           sim::print(change.isr))}}));
     }
 }
 
@@ -214,12 +214,12 @@ void RegistrationLaws::check_holds(Fact const& fact, TopicPartition partition, B
     verdicts.violated(
         law("elr-holds-committed"),
         violation_at(fact, partition,
-                     fmt::format("{}: broker-{} is an eligible leader replica and lacks "
-                                 "offset {}, which is committed",
+                     fmt::format("{}: broker-{} is an eligible leader replica, but lacks the "
+                                 "committed record at offset {}",
                                  names.partition(partition), broker.value, lacks->value),
                      {{{fact.time, fact.event},
-                       fmt::format("broker-{} may be elected, and its log ends at {}", broker.value,
-                                   ledger.of(partition).mirror(broker).end.value)}}));
+                       fmt::format("broker-{} is eligible for election with log end offset {}",
+                                   broker.value, ledger.of(partition).mirror(broker).end.value)}}));
 }
 
 }  // namespace odradek::kafka::check

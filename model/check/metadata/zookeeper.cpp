@@ -63,8 +63,8 @@ void ZooKeeperLaws::on_elected(Fact const& fact, BrokerId broker, Verdicts& verd
         verdicts.violated(
             law("controller-epoch-once"),
             violation_at(fact, {metadata_topic, 0},
-                         fmt::format("broker-{} was elected controller in epoch {}, "
-                                     "which was that of broker-{}",
+                         fmt::format("broker-{} was elected controller in epoch {}, but broker-{} "
+                                     "had already been elected in that epoch",
                                      broker.value, epoch_.value, known->second.value)));
     elected_ = {fact.time, fact.event};
 }
@@ -81,8 +81,8 @@ void ZooKeeperLaws::on_state(Fact const& fact, std::string const& path,
         verdicts.violated(
             law("deposed-controller-fenced"),
             violation_at(fact, partition,
-                         fmt::format("the controller of epoch {} changes {}, and that of epoch {} "
-                                     "has been elected",
+                         fmt::format("the controller of epoch {} changed the state of {} after the "
+                                     "controller of epoch {} was elected",
                                      state.controller_epoch.value, name, states_epoch_.value),
                          {{elected_, fmt::format("the controller of epoch {} is elected",
                                                  states_epoch_.value)}}));
@@ -92,7 +92,7 @@ void ZooKeeperLaws::on_state(Fact const& fact, std::string const& path,
         verdicts.violated(
             law("partition-state-forward"),
             violation_at(fact, partition,
-                         fmt::format("the leader epoch of {} goes from {} back to {}", name,
+                         fmt::format("the leader epoch of {} decreased from {} to {}", name,
                                      known->second.value, state.leader_epoch.value)));
     known->second = state.leader_epoch;
 }
@@ -104,10 +104,11 @@ void ZooKeeperLaws::look_for_deleted(ClusterEnd const& end, Names const& names,
         verdicts.exercised(law("deleted-topic-gone"));
     for (PartitionEnd const& partition : end.partitions)
         if (partition.partition.partition == 0 && deleted_.contains(partition.partition.topic))
-            verdicts.violated(law("deleted-topic-gone"),
-                              violation_of(partition.partition, {end.time, 0}, 1,
-                                           fmt::format("{} was to be deleted, and is there",
-                                                       names.partition(partition.partition))));
+            verdicts.violated(
+                law("deleted-topic-gone"),
+                violation_of(partition.partition, {end.time, 0}, 1,
+                             fmt::format("{} was marked for deletion but still exists",
+                                         names.partition(partition.partition))));
 }
 
 void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const
@@ -131,9 +132,9 @@ void ZooKeeperLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& 
                 law("metadata-cache-agrees"),
                 violation_of(partition.partition, {end.time, 0}, 1,
                              known == nullptr
-                                 ? fmt::format("{} does not know {}", node.name, name)
-                                 : fmt::format("{} has broker {} as the leader of {}, and the "
-                                               "controller has broker {}",
+                                 ? fmt::format("{} has no metadata for {}", node.name, name)
+                                 : fmt::format("{} lists broker {} as the leader of {}, but the "
+                                               "controller lists broker {}",
                                                node.name, known->leader.value, name,
                                                partition.leader.value)));
             break;

@@ -14,7 +14,7 @@ namespace {
 std::string obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* leader)
 {
     if (leader == nullptr)
-        return "nobody leads the partition";
+        return "the partition has no leader";
     RecordBatch const* damaged = nullptr;
     for (auto const& [known, fate] : fates_of(*leader)) {
         if (known->damaged && damaged == nullptr)
@@ -22,17 +22,17 @@ std::string obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* lead
         if (BatchIdentity(*known) != BatchIdentity(batch))
             continue;
         if (fate == Fate::aborted)
-            return "the log has its transaction as aborted";
+            return "its transaction is marked as aborted in the log";
         if (fate == Fate::open && known->end_offset() > leader->high_watermark)
-            return fmt::format("the high watermark has stayed below it, at {}",
+            return fmt::format("the high watermark is still below it, at {}",
                                leader->high_watermark.value);
         if (fate == Fate::open)
-            return "the log has no end of its transaction, so nobody is given it";
+            return "its transaction has no end marker, so read_committed consumers cannot read it";
         if (damaged != nullptr)
-            return fmt::format("no reader gets past the damaged batch at offset {}",
+            return fmt::format("consumers cannot read past the corrupt batch at offset {}",
                                damaged->base_offset.value);
     }
-    return "is not there";
+    return "is missing from the log";
 }
 
 // The acknowledged records of one batch that the final read did not return, by their places.
@@ -61,11 +61,11 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
     if (missing.count == 0 || verdicts.violated_again(invariant, end.partition, missing.count))
         return;
     std::string const sentence =
-        fmt::format("{} was acknowledged (acks={}) at {} for {} {}, and {}",
+        fmt::format("{} was acknowledged (acks={}) at {} for {} {}, but {}",
                     records_text(*send.batch, missing.first, missing.last, names),
                     send.acks == -1 ? std::string("all") : std::to_string(send.acks),
                     to_string(send.settled.time), names.partition(end.partition),
-                    offset == no_offset ? std::string("an offset nobody was told")
+                    offset == no_offset ? std::string("with an unknown offset")
                                         : fmt::format("offset {}", offset.value),
                     obstacle_to_reading(*send.batch, end.leader));
     verdicts.violated(invariant,

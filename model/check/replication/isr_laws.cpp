@@ -99,7 +99,7 @@ void IsrLaws::check_member(Fact const& fact, TopicPartition id, Partition const&
         return;
     std::string const has =
         is_short
-            ? fmt::format("a log that ends at {}", mirror.end.value)
+            ? fmt::format("log end offset {}", mirror.end.value)
             : fmt::format("{} of epoch {} at offset {}, where the leader has {} of epoch {}",
                           records_text(*other->batch, names), other->batch->leader_epoch.value,
                           other->batch->base_offset.value, records_text(*partition.last, names),
@@ -112,8 +112,8 @@ void IsrLaws::check_member(Fact const& fact, TopicPartition id, Partition const&
     verdicts.violated(
         law("isr-has-committed"),
         violation_at(fact, id,
-                     fmt::format("{}: broker-{} {} the ISR {} with {}, although broker-{} has had "
-                                 "its high watermark at {} since {}",
+                     fmt::format("{}: broker-{} {} the ISR {} with {}, although broker-{} advanced "
+                                 "the high watermark to {} at {}",
                                  names.partition(id), member.value, joins ? "joins" : "is in",
                                  sim::print(partition.isr), has, partition.committed_by.value,
                                  partition.committed.value, to_string(partition.committed_at.time)),
@@ -124,7 +124,7 @@ void IsrLaws::check_member(Fact const& fact, TopicPartition id, Partition const&
 Proof IsrLaws::tell_committed(Partition const& partition)
 {
     return {partition.committed_at,
-            fmt::format("broker-{} has its high watermark at {}, as leader",
+            fmt::format("leader broker-{} advances the high watermark to {}",
                         partition.committed_by.value, partition.committed.value)};
 }
 
@@ -155,8 +155,8 @@ void IsrLaws::check_maximal(Fact const& fact, TopicPartition id, Partition const
                 law("isr-within-maximal"),
                 violation_at(
                     fact, id,
-                    fmt::format("{}: the controller has ISR {} in leader epoch {}, but the high "
-                                "watermark of its leader broker-{} waits for {} only (since {})",
+                    fmt::format("{}: the controller has ISR {} in leader epoch {}, but leader "
+                                "broker-{} computes its high watermark from only {} (since {})",
                                 names.partition(id), sim::print(partition.isr),
                                 partition.leader_epoch.value, partition.leader.value,
                                 sim::print(partition.maximal), to_string(fact.time))));
@@ -171,8 +171,8 @@ void IsrLaws::on_high_watermark(Fact const& fact, HighWatermarkAdvanced const& m
         verdicts.violated(
             law("log-offsets-ordered"),
             violation_at(fact, moved.partition,
-                         fmt::format("{}: broker-{} has its high watermark at {} at {}, and its "
-                                     "log ends at {}",
+                         fmt::format("{}: broker-{} advanced its high watermark to {} at {}, "
+                                     "beyond its log end offset {}",
                                      names.partition(moved.partition), moved.broker.value,
                                      moved.to.value, to_string(fact.time), mirror.end.value)));
     Partition& partition = partitions_[moved.partition];
@@ -201,8 +201,8 @@ void IsrLaws::on_truncated(Fact const& fact, LogTruncated const& truncated, Name
         law("isr-has-committed"),
         violation_at(
             fact, truncated.partition,
-            fmt::format("{}: broker-{}, in the ISR {}, truncates its log from {} to {}, but "
-                        "broker-{} had its high watermark at {} at {}",
+            fmt::format("{}: broker-{} is in the ISR {} and truncated its log from offset {} to "
+                        "{}, although broker-{} advanced the high watermark to {} at {}",
                         names.partition(truncated.partition), truncated.broker.value,
                         sim::print(partition.isr), truncated.from.value, truncated.to.value,
                         partition.committed_by.value, partition.committed.value,
@@ -223,8 +223,8 @@ void IsrLaws::on_leader(Fact const& fact, BecameLeader const& leader, Ledger& le
         verdicts.violated(
             law("log-offsets-ordered"),
             violation_at(fact, leader.partition,
-                         fmt::format("{}: broker-{} becomes leader of epoch {} at {}, with its log "
-                                     "start at {}, its high watermark at {} and its log end at {}",
+                         fmt::format("{}: broker-{} became leader in epoch {} at {} with log start "
+                                     "offset {}, high watermark {} and log end offset {}",
                                      names.partition(leader.partition), leader.broker.value,
                                      leader.leader_epoch.value, to_string(fact.time),
                                      leader.log_start.value, leader.high_watermark.value,
@@ -246,17 +246,16 @@ void IsrLaws::on_leader(Fact const& fact, BecameLeader const& leader, Ledger& le
                     law("uncommitted-read"),
                     violation_at(
                         fact, leader.partition,
-                        fmt::format(
-                            "broker-{} was elected leader of {} (epoch {}) with log end {}, "
-                            "and does not have {} at offset {}, which {} was given at {}",
-                            leader.broker.value, names.partition(leader.partition),
-                            leader.leader_epoch.value, leader.log_end.value, records,
-                            partition.read->base_offset.value, reader,
-                            to_string(partition.read_at.time)),
-                        {{partition.read_at, fmt::format("{} is given {}", reader, records)},
+                        fmt::format("broker-{} was elected leader of {} (epoch {}) with log end "
+                                    "offset {}, but lacks {} at offset {}, which {} read at {}",
+                                    leader.broker.value, names.partition(leader.partition),
+                                    leader.leader_epoch.value, leader.log_end.value, records,
+                                    partition.read->base_offset.value, reader,
+                                    to_string(partition.read_at.time)),
+                        {{partition.read_at, fmt::format("{} receives {}", reader, records)},
                          {{fact.time, fact.event},
                           fmt::format(
-                              "broker-{} becomes leader of {} (epoch {}), its log ends at {}",
+                              "broker-{} becomes leader of {} (epoch {}) with log end offset {}",
                               leader.broker.value, names.partition(leader.partition),
                               leader.leader_epoch.value, leader.log_end.value)}}),
                     {first_record(*partition.read)});
@@ -290,13 +289,14 @@ void IsrLaws::on_appended(Fact const& fact, RecordsAppended const& appended, Led
     if (batch.base_offset < at->end)
         verdicts.violated(
             law("offset-epoch-unique"),
-            violation_at(fact, appended.partition,
-                         fmt::format("{}: broker-{} gives offset {} to {} in epoch {} at {}, "
-                                     "although the offsets before {} were given in that epoch",
-                                     names.partition(appended.partition), appended.broker.value,
-                                     batch.base_offset.value, records_text(batch, names),
-                                     batch.leader_epoch.value, to_string(fact.time), at->end.value),
-                         ledger.fate_of_others(batch, appended.partition, names)),
+            violation_at(
+                fact, appended.partition,
+                fmt::format("{}: broker-{} assigned offset {} to {} in epoch {} at {}, although "
+                            "the offsets below {} had already been assigned in that epoch",
+                            names.partition(appended.partition), appended.broker.value,
+                            batch.base_offset.value, records_text(batch, names),
+                            batch.leader_epoch.value, to_string(fact.time), at->end.value),
+                ledger.fate_of_others(batch, appended.partition, names)),
             {first_record(batch)});
     at->end = std::max(at->end, batch.end_offset());
 }
@@ -313,17 +313,17 @@ void IsrLaws::on_told(Fact const& fact, LatestOffsetTold const& told, Names cons
         verdicts.violated(
             law("hw-regress"),
             violation_at(fact, told.partition,
-                         fmt::format("{}: broker-{}, leader in epoch {}, tells a client that the "
-                                     "end is {}, but clients have seen it at {} at {}",
+                         fmt::format("{}: leader broker-{} (epoch {}) reported latest offset {} to "
+                                     "a client, but clients had already seen offset {} at {}",
                                      names.partition(told.partition), told.broker.value,
                                      told.leader_epoch.value, told.offset.value,
                                      partition.seen.value, to_string(partition.seen_at.time)),
                          {{partition.seen_at,
-                           fmt::format("a client has seen the end of {} at {}",
+                           fmt::format("a client sees that the latest offset of {} is {}",
                                        names.partition(told.partition), partition.seen.value)},
                           {{fact.time, fact.event},
-                           fmt::format("broker-{} tells a client that it is {}", told.broker.value,
-                                       told.offset.value)}}));
+                           fmt::format("broker-{} reports latest offset {} to a client",
+                                       told.broker.value, told.offset.value)}}));
     if (told.offset > partition.seen) {
         partition.seen = told.offset;
         partition.seen_at = {fact.time, fact.event};
@@ -340,7 +340,7 @@ void IsrLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdic
         Violation violation;
         violation.partition = replica.partition;
         violation.what = fmt::format(
-            "{}: broker-{} has log start {}, high watermark {}, log end {}",
+            "{}: broker-{} has log start offset {}, high watermark {} and log end offset {}",
             names.partition(replica.partition), replica.broker.value, replica.log_start.value,
             replica.high_watermark.value, replica.log_end.value);
         violation.time = end.time;

@@ -24,13 +24,13 @@ std::string loss_text(Cut const& cut, TopicPartition partition, Names const& nam
 {
     switch (cut.how) {
     case Loss::not_on_disk:
-        return fmt::format("broker-{} comes back from its disk without offset {}", cut.broker.value,
-                           cut.batch->base_offset.value);
+        return fmt::format("broker-{} recovers its log from disk without offset {}",
+                           cut.broker.value, cut.batch->base_offset.value);
     case Loss::deleted:
         return fmt::format("broker-{} deletes its replica of {}", cut.broker.value,
                            names.partition(partition));
     case Loss::begun_anew:
-        return fmt::format("broker-{} deletes its log and begins anew at offset {}",
+        return fmt::format("broker-{} discards its log and starts a new one at offset {}",
                            cut.broker.value, cut.to.value);
     case Loss::truncated:
         break;
@@ -294,12 +294,13 @@ std::vector<Proof> Ledger::life_of(RecordBatch const& batch, TopicPartition part
             life.push_back({copy.cut->cut, loss_text(*copy.cut, partition, names)});
     life.push_back(
         {acknowledged,
-         fmt::format("{} is told that it is written (acks={}); {}", names.client(batch.client),
-                     acks == -1 ? "all" : std::to_string(acks),
-                     !holders.empty()   ? "it is on " + holders
-                     : ledger.compacted ? "who had it is not known since the log was "
-                                          "compacted"
-                                        : "no broker has appended it")});
+         fmt::format(
+             "{} receives the acknowledgement (acks={}); {}", names.client(batch.client),
+             acks == -1 ? "all" : std::to_string(acks),
+             !holders.empty() ? "the record is on " + holders
+             : ledger.compacted
+                 ? "the replicas that had the record are unknown because the log was compacted"
+                 : "no broker has appended the record")});
     // Who was deposed and does not know it takes what nobody will keep.
     auto const ruling =
         std::find_if(ledger.eras.rbegin(), ledger.eras.rend(),
@@ -307,18 +308,17 @@ std::vector<Proof> Ledger::life_of(RecordBatch const& batch, TopicPartition part
     if (ruling != ledger.eras.rend() && !copies.empty() &&
         copies.front().batch->leader_epoch < ruling->epoch &&
         copies.front().appended.time > ruling->begun.time)
-        life.push_back(
-            {ruling->begun,
-             fmt::format("broker-{} becomes leader of {} (epoch {}); broker-{} goes on "
-                         "in epoch {}",
-                         ruling->broker.value, names.partition(partition), ruling->epoch.value,
-                         copies.front().broker.value, copies.front().batch->leader_epoch.value)});
+        life.push_back({ruling->begun, fmt::format("broker-{} becomes leader of {} (epoch {}); "
+                                                   "broker-{} still acts as leader in epoch {}",
+                                                   ruling->broker.value, names.partition(partition),
+                                                   ruling->epoch.value, copies.front().broker.value,
+                                                   copies.front().batch->leader_epoch.value)});
     for (LeaderEra const& era : ledger.eras)
         if (era.begun.event > acknowledged.event && era.log_end <= offset) {
             life.push_back(
                 {era.begun,
-                 fmt::format("broker-{} becomes leader of {} (epoch {}{}), its log ends at {}: it "
-                             "does not have the record",
+                 fmt::format("broker-{} becomes leader of {} (epoch {}{}) with log end offset {}, "
+                             "so it does not have the record",
                              era.broker.value, names.partition(partition), era.epoch.value,
                              era.unclean ? ", unclean election" : "", era.log_end.value)});
             break;

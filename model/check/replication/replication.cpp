@@ -29,9 +29,9 @@ std::string difference(ReplicaEnd const& a, RecordBatch const& in_a, ReplicaEnd 
                            describe(batch, names), batch.base_offset.value);
     };
     if (in_a.base_offset == in_b.base_offset)
-        return fmt::format("{}, and {}", has(a, in_a), has(b, in_b));
+        return fmt::format("{}, but {}", has(a, in_a), has(b, in_b));
     bool const first = in_a.base_offset < in_b.base_offset;
-    return fmt::format("{}, and broker-{} has nothing there before offset {}",
+    return fmt::format("{}, but the next batch on broker-{} starts at offset {}",
                        first ? has(a, in_a) : has(b, in_b), (first ? b : a).broker.value,
                        (first ? in_b : in_a).base_offset.value);
 }
@@ -152,18 +152,17 @@ void ReplicationLaws::on_leader(Fact const& fact, BecameLeader const& leader, Le
     if (!is_new && known->second.first != leader.broker)
         verdicts.violated(
             law("leader-epoch-unique"),
-            violation_at(
-                fact, leader.partition,
-                fmt::format("{}: broker-{} became leader in epoch {}, which broker-{} has led "
-                            "since {}",
-                            names.partition(leader.partition), leader.broker.value,
-                            leader.leader_epoch.value, known->second.first.value,
-                            to_string(known->second.second.time)),
-                {{known->second.second,
-                  fmt::format("broker-{} becomes leader in epoch {}", known->second.first.value,
-                              leader.leader_epoch.value)},
-                 {now, fmt::format("broker-{} becomes leader in epoch {}", leader.broker.value,
-                                   leader.leader_epoch.value)}}));
+            violation_at(fact, leader.partition,
+                         fmt::format("{}: broker-{} became leader in epoch {}, but broker-{} has "
+                                     "been leader in that epoch since {}",
+                                     names.partition(leader.partition), leader.broker.value,
+                                     leader.leader_epoch.value, known->second.first.value,
+                                     to_string(known->second.second.time)),
+                         {{known->second.second,
+                           fmt::format("broker-{} becomes leader in epoch {}",
+                                       known->second.first.value, leader.leader_epoch.value)},
+                          {now, fmt::format("broker-{} becomes leader in epoch {}",
+                                            leader.broker.value, leader.leader_epoch.value)}}));
 
     PartitionLedger& known_logs = ledger.of(leader.partition);
     if (known_logs.led_later(leader.leader_epoch))
@@ -204,12 +203,11 @@ void ReplicationLaws::on_leader(Fact const& fact, BecameLeader const& leader, Le
         law("leader-has-committed"),
         violation_of(
             leader.partition, {fact.time, fact.event}, records,
-            fmt::format(
-                "broker-{} was elected leader of {} (epoch {}) with log end {}, but offset {} ({}) "
-                "was acknowledged with acks=all at {}",
-                leader.broker.value, names.partition(leader.partition), leader.leader_epoch.value,
-                leader.log_end.value, lost->base_offset.value, records_text(*lost->batch, names),
-                to_string(lost->at.time)),
+            fmt::format("broker-{} was elected leader of {} (epoch {}) with log end offset {}, but "
+                        "lacks offset {} ({}), which was acknowledged with acks=all at {}",
+                        leader.broker.value, names.partition(leader.partition),
+                        leader.leader_epoch.value, leader.log_end.value, lost->base_offset.value,
+                        records_text(*lost->batch, names), to_string(lost->at.time)),
             ledger.life_of(*lost->batch, leader.partition, lost->base_offset, lost->at, -1, names)),
         {first_record(*lost->batch)});
     committed.acknowledged.truncate(held);  // Said once.
@@ -223,13 +221,12 @@ void ReplicationLaws::on_high_watermark(Fact const& fact, HighWatermarkAdvanced 
         if (moved.to < moved.from)
             verdicts.violated(
                 law("hw-monotonic"),
-                violation_at(
-                    fact, moved.partition,
-                    fmt::format("{}: the high watermark of leader broker-{} (epoch {}) went "
-                                "back from {} to {} at {}",
-                                names.partition(moved.partition), moved.broker.value,
-                                moved.leader_epoch.value, moved.from.value, moved.to.value,
-                                to_string(fact.time))));
+                violation_at(fact, moved.partition,
+                             fmt::format("{}: the high watermark of leader broker-{} (epoch {}) "
+                                         "decreased from {} to {} at {}",
+                                         names.partition(moved.partition), moved.broker.value,
+                                         moved.leader_epoch.value, moved.from.value, moved.to.value,
+                                         to_string(fact.time))));
     }
     compare(fact, moved.partition, moved.broker, moved.to, ledger, names, verdicts);
 }
@@ -272,7 +269,7 @@ void ReplicationLaws::compare(Fact const& fact, TopicPartition partition, Broker
                     {entry.appended, fmt::format("broker-{} appends {} at offset {}", broker.value,
                                                  describe(batch, names), entry.base.value)},
                     {{fact.time, fact.event},
-                     fmt::format("broker-{} has its high watermark at {}", broker.value,
+                     fmt::format("broker-{} advances its high watermark to {}", broker.value,
                                  to.value)}};
                 if (known != nullptr)
                     if (auto append = ledger.first_append(*known->batch, partition, known->base,
@@ -287,7 +284,7 @@ void ReplicationLaws::compare(Fact const& fact, TopicPartition partition, Broker
                             "where {} was committed",
                             names.partition(partition), broker.value, describe(batch, names),
                             entry.base.value, to.value,
-                            known == nullptr ? std::string("something else")
+                            known == nullptr ? std::string("a different batch")
                                              : describe(*known->batch, names)),
                         std::move(proofs)),
                     {first_record(batch)});
@@ -307,7 +304,7 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
             verdicts.exercised(law("replicas-identical-after-settle"));
             Violation violation;
             violation.partition = partition.partition;
-            violation.what = fmt::format("{}: broker-{} is to have a replica, and has none",
+            violation.what = fmt::format("{}: broker-{} is an assigned replica but has no log",
                                          names.partition(partition.partition), id.value);
             violation.time = end.time;
             verdicts.violated(law("replicas-identical-after-settle"), std::move(violation));
@@ -353,8 +350,7 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
             }
             if (ours[i]->damaged != theirs[j]->damaged)
                 what = fmt::format(
-                    "the bits of the batch at offset {} have rotted on broker-{}, and "
-                    "not on broker-{}",
+                    "the batch at offset {} is corrupt on broker-{} but intact on broker-{}",
                     ours[i]->base_offset.value, (ours[i]->damaged ? first : &replica)->broker.value,
                     (ours[i]->damaged ? &replica : first)->broker.value);
             else if (!same_batch(*ours[i], *theirs[j]))
@@ -362,9 +358,10 @@ void ReplicationLaws::finish(ClusterEnd const& end, Ledger& ledger, Names const&
         }
         if (what.empty() && first->log_end != replica.log_end &&
             !is_on_its_way(ledger.of(replica.partition), *first, replica, end.time))
-            what = fmt::format("the log of broker-{} ends at {}, that of broker-{} at {}",
-                               first->broker.value, first->log_end.value, replica.broker.value,
-                               replica.log_end.value);
+            what =
+                fmt::format("broker-{} has log end offset {}, but broker-{} has log end offset {}",
+                            first->broker.value, first->log_end.value, replica.broker.value,
+                            replica.log_end.value);
         if (what.empty())
             continue;
         Violation violation;

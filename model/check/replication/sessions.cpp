@@ -19,13 +19,13 @@ void SessionLaws::see(Fact const& fact, Verdicts& verdicts) const
     if (verdicts.violated_again(law("fetch-session-agrees"), {}))
         return;
     Violation violation;
-    violation.what = fmt::format(
-        "broker-{} and {} disagree about fetch session {} (epoch {}, partitions: {}): what the "
-        "broker would send is of other partitions, or from other offsets or leader epochs on",
-        used->broker.value,
-        used->replica == no_broker ? std::string("a consumer")
-                                   : fmt::format("broker-{}", used->replica.value),
-        used->session, used->epoch, used->partitions);
+    violation.what =
+        fmt::format("broker-{} and {} disagree about fetch session {} (epoch {}, partitions: {}): "
+                    "the broker has cached different partitions, fetch offsets or leader epochs",
+                    used->broker.value,
+                    used->replica == no_broker ? std::string("a consumer")
+                                               : fmt::format("broker-{}", used->replica.value),
+                    used->session, used->epoch, used->partitions);
     violation.time = fact.time;
     violation.events.push_back(fact.event);
     verdicts.violated(law("fetch-session-agrees"), std::move(violation));
@@ -38,7 +38,7 @@ void SessionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& ve
         Violation violation;
         violation.partition = untold.partition;
         violation.what = fmt::format(
-            "{}: broker-{} keeps back from {}, in their fetch session, what it has yet to tell: {}",
+            "{}: broker-{} has not sent {} a pending update in their fetch session: {}",
             names.partition(untold.partition), untold.broker.value,
             untold.replica == no_broker ? std::string("a consumer")
                                         : fmt::format("broker-{}", untold.replica.value),

@@ -26,7 +26,7 @@ struct Gone {
     std::string text(Names const& names) const
     {
         if (CoordinatorRecords const* const written = coordinator_records_of(*batch))
-            return "the record of " +
+            return "the record for " +
                    written->records[static_cast<std::size_t>(batch->offset_delta(place))].name;
         return names.record(batch->record(place));
     }
@@ -137,18 +137,18 @@ void CompactionLaws::see(Fact const& fact, Ledger& ledger, Names const& names, V
     if (compacted == nullptr)
         return;
     std::string const who = fmt::format(
-        "{}: broker-{} has compacted {}", names.partition(compacted->partition),
+        "{}: broker-{} compacted {}", names.partition(compacted->partition),
         compacted->broker.value, offsets_text(compacted->from.value, compacted->to.value));
     verdicts.exercised(law("compaction-below-high-watermark"));
     Replica const& replica = replicas_[{compacted->partition, compacted->broker}];
     if (compacted->mapped > std::max(compacted->high_watermark, replica.peak))
         verdicts.violated(
             law("compaction-below-high-watermark"),
-            violation_at(fact, compacted->partition,
-                         fmt::format("{} by the latest records of their keys before offset {}, and "
-                                     "its high watermark was {} only",
-                                     who, compacted->mapped.value,
-                                     compacted->high_watermark.value)));
+            violation_at(
+                fact, compacted->partition,
+                fmt::format(
+                    "{} using records up to offset {}, although its high watermark was only {}",
+                    who, compacted->mapped.value, compacted->high_watermark.value)));
     Mirror const& mirror = ledger.of(compacted->partition).mirror(compacted->broker);
     check_records(fact, *compacted, mirror, who, names, verdicts);
     check_markers(fact, *compacted, mirror, who, verdicts);
@@ -170,7 +170,7 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
         RecordBatch const& before = *entry->batch;
         RecordBatch const* const after = stretch.after(*entry);
         if (after != nullptr && !same_batch(before, *after))
-            wrong.add(fmt::format("at offset {} was {}, and {} is there now", entry->base.value,
+            wrong.add(fmt::format("offset {} contained {} and now contains {}", entry->base.value,
                                   names.record(first_record(before)),
                                   names.record(first_record(*after))),
                       {first_record(before), first_record(*after)});
@@ -190,11 +190,12 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
                 gone[*key].push_back({before.offset(place), entry->batch, place});
         }
         if (after != nullptr && kept != after->record_count)
-            wrong.add(fmt::format("the batch at offset {} has records now that it had not",
-                                  entry->base.value));
+            wrong.add(fmt::format(
+                "the batch at offset {} contains records that it did not contain before",
+                entry->base.value));
     }
     if (RecordBatch const* const unknown = stretch.unknown())
-        wrong.add(fmt::format("a batch is at offset {} now, and none began there",
+        wrong.add(fmt::format("a batch now starts at offset {}, where none started before",
                               unknown->base_offset.value));
     verdicts.exercised(law("compaction-keeps-latest"), looked);
 
@@ -230,18 +231,20 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
             if (record.tombstone() && horizon && *horizon <= compacted.wall) {
                 auto const older = oldest_left.find(key);
                 if (older != oldest_left.end() && older->second < record.offset)
-                    wrong.add(fmt::format("the tombstone {} at offset {} is gone, and what it "
-                                          "deleted is still there, at offset {}",
+                    wrong.add(fmt::format("the tombstone {} at offset {} was removed, but an older "
+                                          "record with its key remains at offset {}",
                                           record.text(names), record.offset.value,
                                           older->second.value),
                               record.named());
                 continue;
             }
-            wrong.add(fmt::format("{} at offset {} is gone, and no later record of its key is "
-                                  "committed{}",
-                                  record.text(names), record.offset.value,
-                                  record.tombstone() ? "; it is a tombstone before its time" : ""),
-                      record.named());
+            wrong.add(
+                fmt::format(
+                    "{} at offset {} was removed, but no later record with its key is committed{}",
+                    record.text(names), record.offset.value,
+                    record.tombstone() ? "; the record is a tombstone that had not yet expired"
+                                       : ""),
+                record.named());
         }
     wrong.tell(law("compaction-keeps-latest"), fact, compacted.partition, who, verdicts);
 }
@@ -271,12 +274,13 @@ void CompactionLaws::check_markers(Fact const& fact, LogCompacted const& compact
         if (after != nullptr && after->record_count != 0)
             continue;
         if (!rest.empty())
-            wrong.add(fmt::format("the marker of producer {} at offset {} is gone, and of the "
-                                  "transaction that it ends the record at offset {} is still there",
+            wrong.add(fmt::format("the marker of producer {} at offset {} was removed, but a "
+                                  "record of its transaction remains at offset {}",
                                   before.producer_id.value, entry->base.value,
                                   rest.mapped().value));
         else if (!before.delete_horizon || *before.delete_horizon > compacted.wall)
-            wrong.add(fmt::format("the marker of producer {} at offset {} is gone before its time",
+            wrong.add(fmt::format("the marker of producer {} at offset {} was removed before "
+                                  "delete.retention.ms had passed",
                                   before.producer_id.value, entry->base.value));
     }
     wrong.tell(law("compaction-keeps-markers"), fact, compacted.partition, who, verdicts);
@@ -297,11 +301,9 @@ void CompactionLaws::check_empty(Fact const& fact, LogCompacted const& compacted
         bool const markers = batch->control && known->second->control &&
                              batch->producer_epoch == known->second->producer_epoch;
         if (!first && !markers)
-            wrong.add(
-                fmt::format("of producer {} two batches without a record are left, at offsets "
-                            "{} and {}",
-                            batch->producer_id.value, known->second->base_offset.value,
-                            batch->base_offset.value));
+            wrong.add(fmt::format("producer {} still has two empty batches, at offsets {} and {}",
+                                  batch->producer_id.value, known->second->base_offset.value,
+                                  batch->base_offset.value));
     }
     wrong.tell(law("compaction-drops-empty"), fact, compacted.partition, who, verdicts);
 }

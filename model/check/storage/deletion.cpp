@@ -44,15 +44,13 @@ void DeletionLaws::raised(Fact const& fact, LogStartRaised const& raised, Names 
         law("log-start-asked"),
         violation_at(
             fact, raised.partition,
-            fmt::format(
-                "{}: the log of broker-{} starts at {} ({}), but {}",
-                names.partition(raised.partition), raised.broker.value, raised.to.value,
-                to_string(raised.reason),
-                raised.to > raised.high_watermark
-                    ? fmt::format("its high watermark is {}", raised.high_watermark.value)
-                    : fmt::format(
-                          "nobody has asked for more than what lies before {} to be deleted",
-                          partition.explained.value))));
+            fmt::format("{}: broker-{} advanced its log start offset to {} ({}), but {}",
+                        names.partition(raised.partition), raised.broker.value, raised.to.value,
+                        to_string(raised.reason),
+                        raised.to > raised.high_watermark
+                            ? fmt::format("its high watermark is {}", raised.high_watermark.value)
+                            : fmt::format("deletion was requested only below offset {}",
+                                          partition.explained.value))));
 }
 
 void DeletionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts)
@@ -74,13 +72,13 @@ void DeletionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
             continue;
         verdicts.violated(
             law("deleted-stays-deleted"),
-            violation_of(partition.partition, {end.time, known.event}, back,
-                         fmt::format("{}: the log of broker-{} starts at offset {}, but at "
-                                     "{} an operator was told that "
-                                     "everything before {} is deleted",
-                                     names.partition(partition.partition), leader->broker.value,
-                                     leader->log_start.value, to_string(known.told),
-                                     known.deleted_to.value)));
+            violation_of(
+                partition.partition, {end.time, known.event}, back,
+                fmt::format("{}: broker-{} has log start offset {}, but a DeleteRecords response "
+                            "at {} confirmed that all records below offset {} were deleted",
+                            names.partition(partition.partition), leader->broker.value,
+                            leader->log_start.value, to_string(known.told),
+                            known.deleted_to.value)));
     }
 }
 

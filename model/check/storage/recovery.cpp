@@ -33,11 +33,10 @@ void RecoveryLaws::see(Fact const& fact, Ledger& ledger, Names const& names,
     if (known.compacted)
         return;
     auto const tell = [&](LawId broken, std::string what) {
-        verdicts.violated(
-            broken,
-            violation_at(fact, log->partition,
-                         fmt::format("{}: broker-{} has read back its log, {}",
-                                     names.partition(log->partition), log->broker.value, what)));
+        verdicts.violated(broken, violation_at(fact, log->partition,
+                                               fmt::format("{}: broker-{} recovered its log {}",
+                                                           names.partition(log->partition),
+                                                           log->broker.value, what)));
     };
     verdicts.exercised(law("recovered-was-written"), log->batches.size());
     verdicts.exercised(law("offsets-contiguous"), log->batches.size());
@@ -45,7 +44,7 @@ void RecoveryLaws::see(Fact const& fact, Ledger& ledger, Names const& names,
     for (BatchRef const& batch : log->batches) {
         if (batch->base_offset != end)
             return tell(law("offsets-contiguous"),
-                        fmt::format("and nothing is there between offsets {} and {}", end.value,
+                        fmt::format("with a gap between offsets {} and {}", end.value,
                                     batch->base_offset.value));
         end = batch->end_offset();
         if (!was_written(known, log->broker, *batch))

@@ -57,14 +57,14 @@ void StorageLaws::recovered(Fact const& fact, LogRecovered const& log, Names con
             verdicts.violated(
                 law("flushed-kept"),
                 violation_at(fact, log.partition,
-                             fmt::format("{}: the log of {} ends at {} after its recovery, but "
-                                         "everything before {} had been flushed",
+                             fmt::format("{}: {} has log end offset {} after recovery, but all "
+                                         "records below offset {} had been flushed",
                                          names.partition(log.partition), who, log.log_end.value,
                                          at->second.end.value),
-                             {{at->second.at, fmt::format("{} has flushed everything before {}",
+                             {{at->second.at, fmt::format("{} flushes all records below offset {}",
                                                           who, at->second.end.value)},
                               {{fact.time, fact.event},
-                               fmt::format("{} has read back its log, which ends at {}", who,
+                               fmt::format("{} recovers its log with log end offset {}", who,
                                            log.log_end.value)}}));
         }
         at->second.end = std::min(at->second.end, log.log_end);
@@ -74,13 +74,12 @@ void StorageLaws::recovered(Fact const& fact, LogRecovered const& log, Names con
         return;
     verdicts.violated(
         law("recovery-point-durable"),
-        violation_at(
-            fact, log.partition,
-            fmt::format(
-                "{}: broker-{} has read back its log at {}, and it ends at {}, although the "
-                "checkpoint says that all before the recovery point {} is durable",
-                names.partition(log.partition), log.broker.value, to_string(fact.time),
-                log.log_end.value, log.recovery_point.value)));
+        violation_at(fact, log.partition,
+                     fmt::format("{}: broker-{} recovered its log at {} with log end offset {}, "
+                                 "below the checkpointed recovery point {}",
+                                 names.partition(log.partition), log.broker.value,
+                                 to_string(fact.time), log.log_end.value,
+                                 log.recovery_point.value)));
 }
 
 void StorageLaws::check_epochs(Fact const& fact, LogRecovered const& log, Names const& names,
@@ -108,8 +107,8 @@ void StorageLaws::check_epochs(Fact const& fact, LogRecovered const& log, Names 
             law("leader-epochs-recovered"),
             violation_at(
                 fact, log.partition,
-                fmt::format("{}: broker-{} has read back its log, with a batch of epoch {} "
-                            "at offset {}, and does not know where that epoch began",
+                fmt::format("{}: broker-{} recovered a batch of epoch {} at offset {}, but its "
+                            "leader epoch cache lacks the start offset of that epoch",
                             names.partition(log.partition), log.broker.value, seen.value,
                             batch->base_offset.value)));
         return;
@@ -124,11 +123,11 @@ void StorageLaws::check_fenced(Fact const& fact, RecordsAppended const& appended
         return;
     Violation violation = violation_at(
         fact, appended.partition,
-        fmt::format("{}: broker-{} appends a batch at offset {} although its disk has refused one "
-                    "before it",
+        fmt::format("{}: broker-{} appended a batch at offset {} after an earlier append had "
+                    "failed with a disk error",
                     names.partition(appended.partition), appended.broker.value,
                     appended.batch->base_offset.value),
-        {{at->second, fmt::format("the disk of broker-{} refuses a batch of {}",
+        {{at->second, fmt::format("broker-{} fails to append a batch to {} because of a disk error",
                                   appended.broker.value, names.partition(appended.partition))},
          {{fact.time, fact.event},
           fmt::format("broker-{} appends {} at offset {}", appended.broker.value,
@@ -144,16 +143,17 @@ void StorageLaws::deleted(Fact const& fact, SegmentDeleted const& segment, Names
     violation.time = fact.time;
     violation.events = {fact.event};
     std::string const who =
-        fmt::format("{}: broker-{} deletes the segment of {} ({})",
+        fmt::format("{}: broker-{} deleted the segment with {} ({})",
                     names.partition(segment.partition), segment.broker.value,
                     offsets_text(segment.from.value, segment.to.value), to_string(segment.reason));
     if (segment.reason == DeletionReason::time) {
         verdicts.exercised(law("retention-not-early"));
         if (segment.wall - segment.largest_timestamp <= segment.retention) {
             Violation early = violation;
-            early.what = fmt::format(
-                "{}, but its latest record is {} old by its clock, and retention.ms is {}", who,
-                to_string(segment.wall - segment.largest_timestamp), to_string(segment.retention));
+            early.what = fmt::format("{}, but the newest record was only {} old by the broker's "
+                                     "clock, and retention.ms is {}",
+                                     who, to_string(segment.wall - segment.largest_timestamp),
+                                     to_string(segment.retention));
             verdicts.violated(law("retention-not-early"), std::move(early));
         }
     }

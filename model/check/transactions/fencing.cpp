@@ -91,14 +91,14 @@ void FencingLaws::on_change(Fact const& fact, TransactionStateChanged const& cha
     if (now.epoch - before.epoch <= 1 + unseen)
         return;
     auto const takes = [&](std::int16_t epoch) {
-        return fmt::format("the coordinator of {} has producer {} in epoch {}",
+        return fmt::format("the coordinator of {} records producer {} with epoch {}",
                            change.transactional_id, now.producer_id.value, epoch);
     };
     verdicts.violated(
         law("epochs-not-wasted"),
         violation_at(fact, {},
-                     fmt::format("transactional id {}: broker-{}, its coordinator, goes from epoch "
-                                 "{} of producer {} to epoch {} in one step, where {} would do",
+                     fmt::format("transactional id {}: coordinator broker-{} bumped epoch {} of "
+                                 "producer {} directly to {}, but at most {} was expected",
                                  change.transactional_id, change.broker.value, before.epoch,
                                  now.producer_id.value, now.epoch, before.epoch + 1 + unseen),
                      {{before.at, takes(before.epoch)}, {now.at, takes(now.epoch)}}));
@@ -118,14 +118,13 @@ void FencingLaws::on_ended(Fact const& fact, TransactionEnded const& ended, Name
         return;
     verdicts.violated(
         law("fenced-for-a-reason"),
-        violation_at(
-            fact, {},
-            fmt::format("{} has failed for good with {}, but nobody else has asked for its "
-                        "transactional id {}, and no coordinator has fenced it",
-                        names.client(ended.client), to_string(ended.error), id->second),
-            {{{fact.time, fact.event},
-              fmt::format("transaction {} of {} ends with {}", ended.number,
-                          names.client(ended.client), to_string(ended.error))}}));
+        violation_at(fact, {},
+                     fmt::format("{} failed with the fatal error {}, but no other producer "
+                                 "requested its transactional id {} and no coordinator fenced it",
+                                 names.client(ended.client), to_string(ended.error), id->second),
+                     {{{fact.time, fact.event},
+                       fmt::format("transaction {} of {} ends with {}", ended.number,
+                                   names.client(ended.client), to_string(ended.error))}}));
 }
 
 // By who has aborted it, or who came after.
@@ -147,14 +146,14 @@ void FencingLaws::on_end_refused(Fact const& fact, EndRefused const& refused, Na
         law("fenced-is-told"),
         violation_at(
             fact, {},
-            fmt::format("{} asks broker-{} to end a transaction of {} that was aborted without it, "
-                        "and is told {}, not that it is fenced",
+            fmt::format("{} asked broker-{} to end a transaction of {} that the coordinator had "
+                        "already aborted, and received {} instead of a fencing error",
                         who, refused.broker.value, refused.transactional_id,
                         to_string(refused.error)),
             {{*held->second.fenced, fmt::format("the coordinator of {} aborts its transaction",
                                                 refused.transactional_id)},
              {{fact.time, fact.event},
-              fmt::format("broker-{} refuses to end the transaction of {} with {}",
+              fmt::format("broker-{} rejects the EndTxn request from {} with {}",
                           refused.broker.value, who, to_string(refused.error))}}));
 }
 
@@ -178,16 +177,17 @@ void FencingLaws::on_refused(Fact const& fact, BatchRefused const& refused, Name
         law("fenced-is-told"),
         violation_at(
             fact, refused.partition,
-            fmt::format("{}: broker-{} refuses a batch of {}, with {}, although the marker at "
-                        "offset {} is of epoch {}: the producer is fenced, and is not told so",
-                        where, refused.broker.value, who, to_string(refused.error),
-                        known->second.offset.value, known->second.producer_epoch),
+            fmt::format(
+                "{}: broker-{} rejected a batch from {} with {} instead of a fencing error, "
+                "although the marker at offset {} (epoch {}) had fenced the producer",
+                where, refused.broker.value, who, to_string(refused.error),
+                known->second.offset.value, known->second.producer_epoch),
             {{known->second.at,
               fmt::format("a marker of producer {} epoch {} is appended to {} at offset {}",
                           refused.producer_id.value, known->second.producer_epoch, where,
                           known->second.offset.value)},
              {{fact.time, fact.event},
-              fmt::format("broker-{} refuses a batch of {} with {}", refused.broker.value, who,
+              fmt::format("broker-{} rejects a batch from {} with {}", refused.broker.value, who,
                           to_string(refused.error))}}));
 }
 
@@ -212,22 +212,21 @@ void FencingLaws::on_marker(Fact const& fact, RecordsAppended const& appended, N
     verdicts.exercised(law("coordinator-epoch-regress"));
     if (!first && written.coordinator_epoch < known->second.coordinator_epoch) {
         auto const appended_by = [&](LastMarker const& one) {
-            return fmt::format("a marker of the coordinator of epoch {} is appended at offset {}",
+            return fmt::format("a marker with coordinator epoch {} is appended at offset {}",
                                one.coordinator_epoch, one.offset.value);
         };
         verdicts.violated(
             law("coordinator-epoch-regress"),
-            violation_at(
-                fact, appended.partition,
-                fmt::format("{}: broker-{} appends a marker for producer {} at offset {} that was "
-                            "decided in coordinator epoch {}, although the one before it, at "
-                            "offset {}, was decided in epoch {}",
-                            names.partition(appended.partition), appended.broker.value,
-                            batch.producer_id.value, batch.base_offset.value,
-                            written.coordinator_epoch, known->second.offset.value,
-                            known->second.coordinator_epoch),
-                {{known->second.at, appended_by(known->second)},
-                 {written.at, appended_by(written)}}));
+            violation_at(fact, appended.partition,
+                         fmt::format("{}: broker-{} appended a marker for producer {} at offset {} "
+                                     "with coordinator epoch {}, although the previous marker, at "
+                                     "offset {}, has coordinator epoch {}",
+                                     names.partition(appended.partition), appended.broker.value,
+                                     batch.producer_id.value, batch.base_offset.value,
+                                     written.coordinator_epoch, known->second.offset.value,
+                                     known->second.coordinator_epoch),
+                         {{known->second.at, appended_by(known->second)},
+                          {written.at, appended_by(written)}}));
         return;
     }
     known->second = written;

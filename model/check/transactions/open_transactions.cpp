@@ -23,16 +23,17 @@ std::string why_it_stays_open(TransactionSnapshot const& is, bool listed)
     switch (is.state) {
     case S::complete_commit:
     case S::complete_abort:
-        return fmt::format("has {} it and is done with it ({})",
+        return fmt::format("considers the transaction {} and complete ({})",
                            is.state == S::complete_commit ? "committed" : "aborted", known);
     case S::ongoing:
-        return listed ? fmt::format("has one of another epoch under way ({})", known)
-                      : fmt::format("does not know that it is in this partition ({})", known);
+        return listed ? fmt::format("has an ongoing transaction with a different epoch ({})", known)
+                      : fmt::format("does not list this partition in the transaction ({})", known);
     case S::prepare_commit:
     case S::prepare_abort:
-        return fmt::format("ends one that is not in this partition ({})", known);
+        return fmt::format("is completing a transaction that does not include this partition ({})",
+                           known);
     default:
-        return fmt::format("knows of no transaction ({})", known);
+        return fmt::format("has no ongoing transaction ({})", known);
     }
 }
 
@@ -43,8 +44,8 @@ std::string difference(TransactionSnapshot const& known, TransactionSnapshot con
     std::string text;
     auto const compare = [&text](char const* what, auto const& one, auto const& other) {
         if (one != other)
-            text += fmt::format("{}{} {} where its log says {}", text.empty() ? "" : ", ", what,
-                                one, other);
+            text += fmt::format("{}{} {} in memory but {} in its log", text.empty() ? "" : ", ",
+                                what, one, other);
     };
     auto const partitions = [&names](TransactionSnapshot const& is) {
         std::string list;
@@ -57,7 +58,7 @@ std::string difference(TransactionSnapshot const& known, TransactionSnapshot con
     compare("producer epoch", known.producer_epoch, written.producer_epoch);
     compare("partitions", partitions(known), partitions(written));
     compare("timeout", to_string(known.timeout), to_string(written.timeout));
-    return text.empty() ? "something else than its log says" : text;
+    return text.empty() ? "a different state in memory than in its log" : text;
 }
 
 }  // namespace
@@ -111,8 +112,8 @@ void OpenTransactionLaws::tell_two_open(Fact const& fact, RecordsAppended const&
         law("one-open-transaction"),
         violation_at(
             fact, appended.partition,
-            fmt::format("{}: broker-{} appends {} at offset {} for producer {} epoch {}, although "
-                        "the transaction of its epoch {} at offset {} is still open",
+            fmt::format("{}: broker-{} appended {} at offset {} for producer {} epoch {}, although "
+                        "the producer's transaction from epoch {} at offset {} is still open",
                         names.partition(appended.partition), appended.broker.value, what,
                         batch.base_offset.value, batch.producer_id.value, batch.producer_epoch,
                         open.epoch, open.first.value),
@@ -144,12 +145,12 @@ void OpenTransactionLaws::finish(ClusterEnd const& end, Ledger& ledger, Names co
         if (replica.last_stable_offset > replica.high_watermark)
             verdicts.violated(
                 law("lso-le-hw"),
-                violation_of(replica.partition, {end.time, 0}, 1,
-                             fmt::format("{}: broker-{} has its last stable offset at {}, above "
-                                         "its high watermark {}",
-                                         names.partition(replica.partition), replica.broker.value,
-                                         replica.last_stable_offset.value,
-                                         replica.high_watermark.value)));
+                violation_of(
+                    replica.partition, {end.time, 0}, 1,
+                    fmt::format(
+                        "{}: broker-{} has last stable offset {}, above its high watermark {}",
+                        names.partition(replica.partition), replica.broker.value,
+                        replica.last_stable_offset.value, replica.high_watermark.value)));
     if (!any_)
         return;
     verdicts.exercised(law("lso-le-hw"), end.replicas.size());
@@ -195,10 +196,10 @@ void OpenTransactionLaws::judge_open(ClusterEnd const& end, Ledger& ledger, Name
             if (listed && ending && end.settled_for < completion_bound)
                 continue;
             std::string const why =
-                known == nullptr ? std::string("no coordinator knows of it")
+                known == nullptr ? std::string("no coordinator tracks the transaction")
                 : ending && listed
-                    ? fmt::format("its coordinator broker-{} has not ended it ({}) although "
-                                  "everything has been healed for {}",
+                    ? fmt::format("its coordinator broker-{} has not completed it ({}), although "
+                                  "all faults were healed {} ago",
                                   known->broker.value, name_of(known->is.state),
                                   to_string(end.settled_for))
                     : fmt::format("its coordinator broker-{} {}", known->broker.value,
@@ -218,9 +219,9 @@ void OpenTransactionLaws::judge_open(ClusterEnd const& end, Ledger& ledger, Name
                 violation_of(
                     partition.partition, {end.time, 0}, 1,
                     fmt::format(
-                        "{}: the transaction of {} (producer {}, epoch {}) is open "
-                        "since offset {}, and readers get no further than the "
-                        "last stable offset {}, with the high watermark at {}: {}",
+                        "{}: the transaction of {} (producer {}, epoch {}) has been open since "
+                        "offset {} and blocks read_committed consumers at last stable offset {} "
+                        "(high watermark {}): {}",
                         names.partition(partition.partition),
                         known == nullptr ? names.client(batch->client) : known->transactional_id,
                         producer.value, batch->producer_epoch, batch->base_offset.value,
@@ -248,9 +249,9 @@ void OpenTransactionLaws::judge_coordinators(ClusterEnd const& end, Names const&
                 transaction.is.partitions.empty() ? TopicPartition{}
                                                   : transaction.is.partitions.front(),
                 {end.time, 0}, 1,
-                fmt::format("the transaction of {} (producer {}, epoch {}) is to be {}, "
-                            "and its coordinator broker-{} has not come to an end with it "
-                            "({}) although everything has been healed for {}",
+                fmt::format("the transaction of {} (producer {}, epoch {}) is being {}, but its "
+                            "coordinator broker-{} has not completed it ({}), although all faults "
+                            "were healed {} ago",
                             transaction.transactional_id, transaction.is.producer_id.value,
                             transaction.is.producer_epoch,
                             transaction.is.state == S::prepare_commit ? "committed" : "aborted",
@@ -291,7 +292,7 @@ void OpenTransactionLaws::judge_coordinators(ClusterEnd const& end, Names const&
                          fmt::format("transactional id {}: its coordinator broker-{} has {}",
                                      transaction.transactional_id, transaction.broker.value,
                                      written == fold.end()
-                                         ? fmt::format("{}, of which its log says nothing",
+                                         ? fmt::format("state {} in memory but no entry in its log",
                                                        name_of(transaction.is.state))
                                          : difference(known, written->second->is, names)),
                          std::move(story)));
@@ -308,7 +309,7 @@ void OpenTransactionLaws::tell_state(TransactionEnd const& is, std::vector<Proof
     if (change.broker != is.broker || change.to != is.is.state)
         return;
     story.push_back({known->second.second,
-                     fmt::format("broker-{}, coordinator of {}, has its transaction as {} "
+                     fmt::format("broker-{}, the coordinator of {}, moves the transaction to {} "
                                  "(producer {}, epoch {})",
                                  change.broker.value, is.transactional_id, name_of(change.to),
                                  change.producer_id.value, change.producer_epoch)});

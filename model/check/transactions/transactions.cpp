@@ -45,13 +45,12 @@ std::vector<Proof> TransactionLaws::story_of(Transaction const& transaction, Nam
         story.push_back({transaction.ending, fmt::format("{} calls {}Transaction()", who,
                                                          transaction.commit ? "commit" : "abort")});
     if (transaction.outcome != Outcome::open)
-        story.push_back(
-            {transaction.ended,
-             fmt::format("{} is told that transaction {} {}", who, transaction.number,
-                         transaction.outcome == Outcome::committed ? "is committed"
-                         : transaction.outcome == Outcome::aborted ? "is aborted"
-                                                                   : "has failed: nobody knows how "
-                                                                     "it ended")});
+        story.push_back({transaction.ended,
+                         fmt::format("{} learns that transaction {} {}", who, transaction.number,
+                                     transaction.outcome == Outcome::committed ? "is committed"
+                                     : transaction.outcome == Outcome::aborted
+                                         ? "is aborted"
+                                         : "has failed with an unknown outcome")});
     return story;
 }
 
@@ -67,7 +66,7 @@ void TransactionLaws::tell_batch(Transaction const& transaction, Sent const& sen
                                   : fmt::format("{} sends {} to {}",
                                                 names.client(transaction.client), records, where)});
     if (sent.was_read)
-        story.push_back({sent.read, fmt::format("{} is given {}, read_committed",
+        story.push_back({sent.read, fmt::format("{} receives {} (read_committed)",
                                                 names.client(sent.reader), records)});
     RecordBatch const* const marker =
         found.batch ? marker_behind(*found.batch, *found.leader) : nullptr;
@@ -77,11 +76,10 @@ void TransactionLaws::tell_batch(Transaction const& transaction, Sent const& sen
         ledger.of(sent.partition).mirror(found.leader->broker), marker->base_offset);
     if (entry != nullptr)
         story.push_back(
-            {entry->appended,
-             fmt::format("broker-{} appends the {} marker behind it, at offset {} of {}",
-                         found.leader->broker.value,
-                         end_marker_of(*marker)->committed() ? "commit" : "abort",
-                         marker->base_offset.value, where)});
+            {entry->appended, fmt::format("broker-{} appends the {} marker at offset {} of {}",
+                                          found.leader->broker.value,
+                                          end_marker_of(*marker)->committed() ? "commit" : "abort",
+                                          marker->base_offset.value, where)});
 }
 
 void TransactionLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
@@ -158,17 +156,16 @@ void TransactionLaws::on_ended(Fact const& fact, TransactionEnded const& ended, 
     std::vector<Proof> story = story_of(*transaction, names);
     story.push_back(
         {holder->second.second,
-         fmt::format("{} has the transactional id {}: initTransactions() returns",
+         fmt::format("{} completes initTransactions() and takes over transactional id {}",
                      names.client(holder->second.first), transaction->transactional_id)});
     verdicts.violated(
         law("zombie-never-commits"),
-        violation_of(
-            transaction->sent.front().partition, transaction->ended, 1,
-            fmt::format("{} was committed, although {} had the transactional id {} when it "
-                        "asked for that",
-                        name(*transaction, names), names.client(holder->second.first),
-                        transaction->transactional_id),
-            std::move(story)));
+        violation_of(transaction->sent.front().partition, transaction->ended, 1,
+                     fmt::format("{} was committed, although {} had taken over transactional id {} "
+                                 "before the commit started",
+                                 name(*transaction, names), names.client(holder->second.first),
+                                 transaction->transactional_id),
+                     std::move(story)));
 }
 
 void TransactionLaws::on_read(Fact const& fact, RecordsConsumed const& consumed, Names const& names,
@@ -197,23 +194,24 @@ void TransactionLaws::on_read(Fact const& fact, RecordsConsumed const& consumed,
             continue;
         std::string const who = names.client(consumed.client);
         std::string const what =
-            fmt::format("{}, offset {} of {}", records_text(*batch, names),
+            fmt::format("{} at offset {} of {}", records_text(*batch, names),
                         batch->base_offset.value, names.partition(consumed.partition));
         std::vector<Proof> story = story_of(*transaction, names);
         story.push_back({known->at, fmt::format("{} sends {}", names.client(transaction->client),
                                                 records_text(*batch, names))});
-        story.push_back(
-            {now, fmt::format("{} is given {}, read_committed", who, records_text(*batch, names))});
+        story.push_back({now, fmt::format("{} receives {} (read_committed)", who,
+                                          records_text(*batch, names))});
         verdicts.violated(
             broken,
-            violation_of(consumed.partition, now, records_of(*batch),
-                         fmt::format("{} has read {}, but {} {}", who, what,
-                                     name(*transaction, names),
-                                     aborted             ? "was aborted"
-                                     : transaction->ends ? "was to be aborted"
-                                                         : "was still open: its application "
-                                                           "had not asked for the commit"),
-                         std::move(story)),
+            violation_of(
+                consumed.partition, now, records_of(*batch),
+                fmt::format(
+                    "{} read {}, but {} {}", who, what, name(*transaction, names),
+                    aborted ? "was aborted"
+                    : transaction->ends
+                        ? "was being aborted"
+                        : "was still open: the application had not called commitTransaction()"),
+                std::move(story)),
             {first_record(*batch)});
     }
 }
@@ -323,13 +321,13 @@ void TransactionLaws::judge_outcomes(ClusterEnd const& end, Ledger& ledger,
                     lost->partition, now, records_lost,
                     fmt::format("{} {}, but {}, {}, {}", name(transaction, names),
                                 must_be_there ? std::string("was committed")
-                                              : fmt::format("is visible in part: {} is there",
+                                              : fmt::format("is partially visible: {} is readable",
                                                             text(*committed)),
                                 text(*lost),
                                 lost->failed ? "whose send failed" : "which was acknowledged",
-                                how == Fate::aborted ? "counts as aborted"
-                                : how == Fate::open  ? "is still open: no marker is behind it"
-                                                     : "is not there"),
+                                how == Fate::aborted ? "is marked as aborted"
+                                : how == Fate::open  ? "has no end marker"
+                                                     : "is missing from the log"),
                     story({lost, must_be_there ? nullptr : committed})),
                 {first_record(*lost->batch)});
     }
@@ -355,8 +353,8 @@ void TransactionLaws::judge_offsets(ClusterEnd const& end, Names const& names, V
                 verdicts.violated(
                     law("txn-atomic"),
                     violation_of(one.partition, {end.time, 0}, 1,
-                                 fmt::format("{} was committed, but not the offset {} of {} in it "
-                                             "for group {}, which has {}",
+                                 fmt::format("{} was committed, but its commit of offset {} of {} "
+                                             "for group {} was not applied (committed offset: {})",
                                              name(transactions_[i], names), one.offset.value,
                                              names.partition(one.partition), sent.group,
                                              there ? std::to_string(there->value) : "none"),

@@ -205,9 +205,9 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
         return;
     std::map<Input, std::vector<Output>> const matched = match(end);
     auto const makes = [&names](Input const& input, RecordId record, Moment at) {
-        return Proof{at, fmt::format("{} makes {} of offset {} of {}", names.client(record.client),
-                                     names.record(record), input.offset.value,
-                                     names.partition(input.partition))};
+        return Proof{at, fmt::format("{} produces {} from offset {} of {}",
+                                     names.client(record.client), names.record(record),
+                                     input.offset.value, names.partition(input.partition))};
     };
     for (auto const& [input, outputs] : matched) {
         Group const& group = groups_[input.group];
@@ -222,14 +222,13 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
         };
         verdicts.violated(
             law("double-processing"),
-            violation_of(input.partition, {end.time, 0}, 1,
-                         fmt::format("group {}: offset {} of {} is worked on twice: {}, "
-                                     "and {}",
-                                     group.name, input.offset.value,
-                                     names.partition(input.partition), place(outputs[0]),
-                                     place(outputs[1])),
-                         {makes(input, outputs[0].record, outputs[0].made),
-                          makes(input, outputs[1].record, outputs[1].made)}),
+            violation_of(
+                input.partition, {end.time, 0}, 1,
+                fmt::format("group {}: offset {} of {} was processed twice, producing {} and {}",
+                            group.name, input.offset.value, names.partition(input.partition),
+                            place(outputs[0]), place(outputs[1])),
+                {makes(input, outputs[0].record, outputs[0].made),
+                 makes(input, outputs[1].record, outputs[1].made)}),
             {outputs[0].record, outputs[1].record});
     }
     if (!outputs_have_leaders(end))
@@ -264,13 +263,13 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
                     continue;
                 verdicts.violated(
                     law("lost-processing"),
-                    violation_of(made.from, {end.time, 0}, 1,
-                                 fmt::format("group {}: {} is committed up to offset {}, but what "
-                                             "was made of offset {} is in no topic: {} was the "
-                                             "last try",
-                                             group.name, names.partition(made.from), done->value,
-                                             offset.value, names.record({client, number + i})),
-                                 {makes(input, {client, number + i}, made.at)}),
+                    violation_of(
+                        made.from, {end.time, 0}, 1,
+                        fmt::format("group {}: {} is committed up to offset {}, but the output for "
+                                    "offset {} is missing; the last attempt to write it was {}",
+                                    group.name, names.partition(made.from), done->value,
+                                    offset.value, names.record({client, number + i})),
+                        {makes(input, {client, number + i}, made.at)}),
                     {{client, number + i}});
             }
         }
