@@ -35,7 +35,7 @@ std::string number_problem(ConfigKey const& key, KafkaVersion version, std::stri
 {
     auto const number = to_number(value);
     if (!number)
-        return fmt::format("{} is a whole number, not \"{}\"", key.name, value);
+        return fmt::format("{} must be an integer, not \"{}\"", key.name, value);
     std::int64_t min = std::numeric_limits<std::int64_t>::min();
     std::int64_t max = std::numeric_limits<std::int64_t>::max();
     if (key.type_in(version) == "short") {
@@ -82,7 +82,7 @@ bool is_smaller(std::string_view a, std::string_view b)
 std::string decimal_problem(ConfigKey const& key, KafkaVersion version, std::string_view value)
 {
     if (!is_decimal(value))
-        return fmt::format("{} is a number, not \"{}\"", key.name, value);
+        return fmt::format("{} must be a number, not \"{}\"", key.name, value);
     RangeSince const range = key.range_in(version);
     if (!range.min.empty() && is_smaller(value, range.min))
         return fmt::format("{} must be at least {}, not {}", key.name, range.min, value);
@@ -98,10 +98,11 @@ std::string reset_problem(ConfigKey const& key, KafkaVersion version, std::strin
     if (!value.starts_with(by_duration) || !key.name.ends_with("auto.offset.reset"))
         return {};
     if (version < KafkaVersion{4, 0})
-        return fmt::format("{} cannot be by_duration in Kafka {}, it can since 4.0", key.name,
-                           to_string(version));
+        return fmt::format(
+            "{} cannot be by_duration in Kafka {}; that value requires Kafka 4.0 or later",
+            key.name, to_string(version));
     if (!to_iso_duration(value.substr(by_duration.size())))
-        return fmt::format("{}: \"{}\" is no duration such as PT1H30M", key.name,
+        return fmt::format("{}: \"{}\" is not an ISO 8601 duration such as PT1H30M", key.name,
                            value.substr(by_duration.size()));
     return {};
 }
@@ -111,7 +112,7 @@ std::string value_problem(ConfigKey const& key, KafkaVersion version, std::strin
     switch (key.type) {
     case ConfigType::boolean:
         if (lower(value) != "true" && lower(value) != "false")
-            return fmt::format("{} is true or false, not \"{}\"", key.name, value);
+            return fmt::format("{} must be true or false, not \"{}\"", key.name, value);
         return {};
     case ConfigType::integer:
     case ConfigType::long_integer:
@@ -131,7 +132,7 @@ std::string value_problem(ConfigKey const& key, KafkaVersion version, std::strin
         if (!key.values.empty()) {
             for (std::string_view item : split(value, ',')) {
                 if (!one_of(item, key.values_in(version)))
-                    return fmt::format("{} cannot hold \"{}\"", key.name, item);
+                    return fmt::format("{} cannot contain \"{}\"", key.name, item);
             }
         }
         return {};
@@ -180,14 +181,14 @@ ConfigProblem unknown_key(std::vector<Scope> const& scopes, std::string_view nam
         ConfigKey const* const topic =
             name.starts_with("log.") ? find_key(name.substr(4), Scope::topic) : nullptr;
         if (topic != nullptr && scopes.front() == Scope::topic)
-            problem.suggestion = fmt::format("a topic's own value is {}", topic->name);
+            problem.suggestion = fmt::format("the topic-level key is {}", topic->name);
         else if (topic != nullptr && !topic->broker_synonym.empty())
-            problem.suggestion = fmt::format("the broker's default for {} is {}", topic->name,
+            problem.suggestion = fmt::format("the broker-level key for {} is {}", topic->name,
                                              topic->broker_synonym);
         else
             problem.suggestion = did_you_mean(suggest_keys(name, scopes));
         if (problem.suggestion.empty())
-            problem.suggestion = "`odradek configs` lists those it has";
+            problem.suggestion = "run `odradek configs` to list the valid keys";
         return problem;
     }
     ConfigKey const& other = *elsewhere.front();
@@ -196,11 +197,10 @@ ConfigProblem unknown_key(std::vector<Scope> const& scopes, std::string_view nam
     std::string_view const strongest = server_synonyms(name).front();
     for (ConfigKey const& key : all_keys()) {
         if (server && key.name == name && !key.broker_synonym.empty())
-            problem.suggestion =
-                fmt::format("the broker's default for it is {}", key.broker_synonym);
+            problem.suggestion = fmt::format("the broker-level key is {}", key.broker_synonym);
         bool const own = scopes.front() == Scope::topic || scopes.front() == Scope::group;
         if (own && key.has_scope(scopes.front()) && key.broker_synonym == strongest)
-            problem.suggestion = fmt::format("a {}'s own value is {}", asked, key.name);
+            problem.suggestion = fmt::format("the {}-level key is {}", asked, key.name);
     }
     return problem;
 }
@@ -245,7 +245,7 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
     if (!problem.message.empty()) {
         problem.about_key = false;
         if (!key->values.empty())
-            problem.suggestion = "it can be " + quoted_list(key->values_in(version));
+            problem.suggestion = "use " + quoted_list(key->values_in(version));
         else if (std::string const number = number_meant(*key, value);
                  !number.empty() && number != value)
             problem.suggestion = "write it as " + number;
@@ -257,7 +257,7 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
         problem.about_key = false;
         problem.not_simulated = true;
         problem.message = fmt::format("{} = {} is not simulated yet", name, value);
-        problem.suggestion = listed("simulated", key->simulated_values);
+        problem.suggestion = "use " + quoted_list(key->simulated_values);
         if (!key->remark.empty())
             problem.suggestion += fmt::format(" ({})", key->remark);
         return {problem};
@@ -270,7 +270,7 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
                               ? fmt::format("{} is not set here", name)
                               : fmt::format("{} is not simulated yet{}", name, part_of(*key));
         problem.suggestion = key->remark.empty()
-                                 ? fmt::format("leave it out (its default is {})", shown)
+                                 ? fmt::format("remove the key (its default is {})", shown)
                                  : std::string{key->remark};
         return {problem};
     }
@@ -278,7 +278,7 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
         problem.severity = Severity::warning;
         problem.needs_machine = true;
         problem.message = fmt::format("{} has no effect without a machine", name);
-        problem.suggestion = "\"machine\": {} beside \"count\" gives one";
+        problem.suggestion = "add \"machine\": {} next to \"count\"";
         return {problem};
     }
     if (key->fidelity == Fidelity::no_effect) {
@@ -302,7 +302,7 @@ std::vector<ConfigProblem> check_server_rules(KafkaVersion version, ConfigMap co
                             .key = std::string{blamed},
                             .message = fmt::format("{} ({}) is larger than {} ({})", key,
                                                    values.number(key), limit, values.number(limit)),
-                            .suggestion = "Kafka does not start like this",
+                            .suggestion = "Kafka does not start with this configuration",
                             .about_key = false});
     };
     at_most("replica.fetch.wait.max.ms", "replica.lag.time.max.ms");
@@ -314,7 +314,7 @@ std::vector<ConfigProblem> check_server_rules(KafkaVersion version, ConfigMap co
             {.severity = Severity::warning,
              .key = interval ? "broker.heartbeat.interval.ms" : "broker.session.timeout.ms",
              .message = fmt::format(
-                 "broker.session.timeout.ms ({}) leaves no room for two heartbeats of {} ms",
+                 "broker.session.timeout.ms ({}) is too short for two heartbeat intervals of {} ms",
                  values.number("broker.session.timeout.ms"),
                  values.number("broker.heartbeat.interval.ms")),
              .suggestion = "one late heartbeat fences a healthy broker",
@@ -325,11 +325,12 @@ std::vector<ConfigProblem> check_server_rules(KafkaVersion version, ConfigMap co
     for (std::string_view const key :
          {"log.retention.ms", "log.retention.minutes", "log.retention.hours"})
         if (values.is_set(key) && values.number(key) == 0)
-            problems.push_back({.severity = Severity::error,
-                                .key = std::string{key},
-                                .message = fmt::format("{} is -1, for ever, or 1 and more", key),
-                                .suggestion = "Kafka does not start like this",
-                                .about_key = false});
+            problems.push_back(
+                {.severity = Severity::error,
+                 .key = std::string{key},
+                 .message = fmt::format("{} must be -1 (unlimited) or at least 1", key),
+                 .suggestion = "Kafka does not start with this configuration",
+                 .about_key = false});
     if (values.truth("log.cleaner.enable") && values.number("log.cleaner.threads") > 0 &&
         values.number("log.cleaner.dedupe.buffer.size") / values.number("log.cleaner.threads") <=
             1024 * 1024)
@@ -338,11 +339,11 @@ std::vector<ConfigProblem> check_server_rules(KafkaVersion version, ConfigMap co
              .key = values.is_set("log.cleaner.dedupe.buffer.size")
                         ? "log.cleaner.dedupe.buffer.size"
                         : "log.cleaner.threads",
-             .message = fmt::format("log.cleaner.dedupe.buffer.size ({}) is not more than 1 MiB "
-                                    "for each of log.cleaner.threads ({})",
+             .message = fmt::format("log.cleaner.dedupe.buffer.size ({}) must exceed 1 MiB per "
+                                    "thread (log.cleaner.threads is {})",
                                     values.number("log.cleaner.dedupe.buffer.size"),
                                     values.number("log.cleaner.threads")),
-             .suggestion = "Kafka does not start like this",
+             .suggestion = "Kafka does not start with this configuration",
              .about_key = false});
     return problems;
 }
@@ -367,7 +368,7 @@ std::vector<ConfigProblem> check_topic_rules(KafkaVersion version, ConfigMap con
         .message = fmt::format("conflict topic config setting min.compaction.lag.ms ({}) > "
                                "max.compaction.lag.ms ({})",
                                least.ms(), most.ms()),
-        .suggestion = "Kafka refuses such a topic",
+        .suggestion = "Kafka rejects this topic configuration",
         .about_key = false}};
 }
 
@@ -384,15 +385,16 @@ std::vector<ConfigProblem> check_client_limits(KafkaVersion version, ConfigMap c
         if (value && (*value < 0 || *value > brokers.number(limit)))
             problems.push_back({.severity = Severity::warning,
                                 .key = key,
-                                .message = fmt::format("{} ({}) is more than the brokers' {} ({})",
-                                                       key, *value, limit, brokers.number(limit)),
+                                .message = fmt::format("{} ({}) exceeds the brokers' {} ({})", key,
+                                                       *value, limit, brokers.number(limit)),
                                 .suggestion = what,
                                 .about_key = false});
     };
     compare("max.request.size", "socket.request.max.bytes",
-            "Kafka's close the connection of a larger request; here they take it");
+            "a real broker closes the connection on an oversized request, but a simulated broker "
+            "accepts it");
     compare("connections.max.idle.ms", "connections.max.idle.ms",
-            "Kafka's close the connection then; here they do not");
+            "a real broker closes the idle connection, but a simulated broker keeps it open");
     return problems;
 }
 
@@ -411,7 +413,7 @@ std::vector<ConfigProblem> check_producer_rules(KafkaVersion version, ConfigMap 
         problems.push_back({.severity = Severity::warning,
                             .key = std::string{key},
                             .message = std::move(message),
-                            .suggestion = "say \"enable.idempotence\": false to mean it",
+                            .suggestion = "set \"enable.idempotence\": false if this is intended",
                             .about_key = false});
     };
     if (values.is_set("delivery.timeout.ms")) {
@@ -429,27 +431,29 @@ std::vector<ConfigProblem> check_producer_rules(KafkaVersion version, ConfigMap 
         auto const known = partitioner_class_of(*name);
         if (!known)
             refuse("partitioner.class", fmt::format("the class {} is not simulated", *name),
-                   "org.apache.kafka.clients.producer.RoundRobinPartitioner is; what another does "
-                   "can be told by \"partitioner\": { \"keys\": ..., \"shares\": ... }");
+                   "use org.apache.kafka.clients.producer.RoundRobinPartitioner, or describe a "
+                   "custom partitioner with \"partitioner\": { \"keys\": ..., \"shares\": ... }");
         else if (*known != PartitionerClass::round_robin && version >= KafkaVersion{4, 0})
             refuse("partitioner.class", fmt::format("{} was removed in Kafka 4.0", *name),
-                   "leave it out: the built-in partitioner is sticky, too");
+                   "remove the key; the built-in partitioner is also sticky");
     }
     if (values.text("transactional.id")) {
         std::string const exception = "a Kafka producer throws a ConfigException";
         if (values.text("transactional.id")->empty())
-            refuse("transactional.id", "a transactional.id is not empty", "leave it out");
+            refuse("transactional.id", "transactional.id must not be empty",
+                   "remove the key or set an id");
         ProducerConfig const resolved = resolve_producer_config(version, overrides);
         if (!resolved.enable_idempotence)
             refuse("transactional.id",
-                   "a transactional.id needs idempotence: acks=all, retries above 0 and at most 5 "
+                   "transactional.id requires idempotence: acks=all, retries above 0 and at most 5 "
                    "requests in flight",
                    exception);
         if (values.number("transaction.timeout.ms") <= 0)
-            refuse("transaction.timeout.ms", "transaction.timeout.ms is above 0", exception);
+            refuse("transaction.timeout.ms", "transaction.timeout.ms must be greater than 0",
+                   exception);
     } else if (values.is_set("transaction.timeout.ms")) {
         warn("transaction.timeout.ms",
-             "transaction.timeout.ms says nothing without a transactional.id");
+             "transaction.timeout.ms has no effect without a transactional.id");
         problems.back().suggestion = "give the producer a \"transactional.id\"";
     }
     if (!values.truth("enable.idempotence"))
@@ -461,28 +465,30 @@ std::vector<ConfigProblem> check_producer_rules(KafkaVersion version, ConfigMap 
     std::string const acks = values.text("acks").value_or("");
     if (acks != "all" && acks != "-1") {
         if (wanted)
-            refuse("acks", fmt::format("acks is {}, but enable.idempotence needs acks=all", acks),
+            refuse("acks",
+                   fmt::format("acks is {}, but enable.idempotence requires acks=all", acks),
                    exception);
         else
-            warn("acks", fmt::format("acks={} switches idempotence off", acks));
+            warn("acks", fmt::format("acks={} disables idempotence", acks));
     }
     if (values.number("retries") == 0) {
         if (wanted)
-            refuse("retries", "retries is 0, but enable.idempotence needs at least one", exception);
+            refuse("retries", "retries is 0, but enable.idempotence requires at least 1",
+                   exception);
         else
-            warn("retries", "retries=0 switches idempotence off");
+            warn("retries", "retries=0 disables idempotence");
     }
     std::string_view const in_flight = "max.in.flight.requests.per.connection";
     if (values.number(in_flight) > 5) {
         // KAFKA-17927: since 4.0 an error also when idempotence is on by default.
         if (wanted || version >= KafkaVersion{4, 0})
             refuse(in_flight,
-                   fmt::format("{} is {}, but idempotence keeps order for at most 5", in_flight,
+                   fmt::format("{} is {}, but enable.idempotence allows at most 5", in_flight,
                                values.number(in_flight)),
                    exception);
         else
-            warn(in_flight, fmt::format("{}={} switches idempotence off", in_flight,
-                                        values.number(in_flight)));
+            warn(in_flight,
+                 fmt::format("{}={} disables idempotence", in_flight, values.number(in_flight)));
     }
     return problems;
 }

@@ -26,7 +26,7 @@ void check_group_rules(ConfigValues const& values, std::vector<ConfigProblem>& p
         refuse(values.is_set(less) ? less : more,
                fmt::format("{} ({}) is {} than {} ({})", less, values.number(less),
                            apart == 0 ? "larger" : "not less", more, values.number(more)),
-               "Kafka does not start like this");
+               "Kafka does not start with this configuration");
     };
     std::string const prefix = "group.consumer.";
     for (std::string const of :
@@ -38,14 +38,14 @@ void check_group_rules(ConfigValues const& values, std::vector<ConfigProblem>& p
     std::string const assignors = values.text(prefix + "assignors").value_or("");
     for (std::string_view const name : split(assignors, ','))
         if (std::string const known = server_assignor(name); known != "uniform" && known != "range")
-            refuse(prefix + "assignors", fmt::format("{} is no assignor of the broker", name),
-                   "it has \"uniform\" and \"range\"");
+            refuse(prefix + "assignors", fmt::format("{} is not a server-side assignor", name),
+                   "use \"uniform\" or \"range\"");
     std::string const protocols = values.text("group.coordinator.rebalance.protocols").value_or("");
     for (std::string_view const name : split(protocols, ','))
         if (name != "classic" && name != "consumer" && name != "share" && name != "streams")
             refuse("group.coordinator.rebalance.protocols",
-                   fmt::format("{} is no rebalance protocol", name),
-                   "there are \"classic\" and \"consumer\"");
+                   fmt::format("{} is not a rebalance protocol", name),
+                   "use \"classic\" or \"consumer\"");
 }
 
 namespace {
@@ -79,7 +79,7 @@ std::vector<ConfigProblem> check_group_values(ConfigMap const& group, GroupBound
                 fmt::format("{} ({}) is {} than group.consumer.{}.{} ({})", key, is,
                             short_of ? "less" : "more", short_of ? "min" : "max",
                             key.substr(key.find('.') + 1), short_of ? range.min : range.max),
-                "the servers say how far a group may go"));
+                "choose a value within the broker's limits, or change those limits"));
     };
     within(heartbeat_interval, server.heartbeat_interval);
     within(session_timeout, server.session_timeout);
@@ -101,7 +101,7 @@ std::vector<ConfigProblem> check_group_config(ConfigMap const& group, GroupBound
             refused(group.contains(session_timeout) ? session_timeout : heartbeat_interval,
                     fmt::format("{} ({}) is not more than {} ({})", session_timeout, timeout,
                                 heartbeat_interval, interval),
-                    "a member is heard of several times in a session"));
+                    "the session timeout should cover several heartbeat intervals"));
     return problems;
 }
 
@@ -120,13 +120,16 @@ std::vector<ConfigProblem> check_consumer_rules(KafkaVersion version, ConfigMap 
                                 .about_key = false});
     };
     if (!modern) {
-        refuse("group.remote.assignor", "\"partition.assignment.strategy\" names its assignors");
+        refuse(
+            "group.remote.assignor",
+            "use \"partition.assignment.strategy\" to choose assignors for the classic protocol");
         return problems;
     }
-    refuse("partition.assignment.strategy",
-           "the broker assigns: \"group.remote.assignor\" says how, \"uniform\" or \"range\"");
-    refuse("session.timeout.ms", "the broker has group.consumer.session.timeout.ms");
-    refuse("heartbeat.interval.ms", "the broker has group.consumer.heartbeat.interval.ms");
+    refuse("partition.assignment.strategy", "set \"group.remote.assignor\" to \"uniform\" or "
+                                            "\"range\" to choose a server-side assignor");
+    refuse("session.timeout.ms", "set group.consumer.session.timeout.ms on the broker instead");
+    refuse("heartbeat.interval.ms",
+           "set group.consumer.heartbeat.interval.ms on the broker instead");
     return problems;
 }
 

@@ -67,7 +67,7 @@ ConfigKey const& key_of_field(std::string_view field, Scope scope)
     for (std::string_view const unit : {".ms", ".seconds", ".minutes"})
         if (key == nullptr)
             key = find_key(name + std::string{unit}, scope);
-    ENSURE(key != nullptr, "a field that a key fills has the key's name");
+    ENSURE(key != nullptr, "a configuration field must be named after a known key");
     return *key;
 }
 

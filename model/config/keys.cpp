@@ -89,7 +89,7 @@ RangeSince parse_range(KafkaVersion since, std::string_view text)
     if (text.starts_with(">="))
         return {since, text.substr(2), {}};
     std::size_t const dots = text.find("..");
-    ENSURE(dots != std::string_view::npos, "every word of the configuration table is understood");
+    ENSURE(dots != std::string_view::npos, "every token in the configuration table must be valid");
     return {since, text.substr(0, dots), text.substr(dots + 2)};
 }
 
@@ -156,7 +156,8 @@ ConfigKey like_broker_key(std::string_view name, std::vector<ConfigKey> const& k
     auto const broker = std::find_if(known.begin(), known.end(), [&](ConfigKey const& key) {
         return key.name == name && key.has_scope(Scope::broker);
     });
-    ENSURE(broker != known.end(), "a key that is like a broker's stands behind it in the table");
+    ENSURE(broker != known.end(),
+           "a key must follow its broker synonym in the configuration table");
     ConfigKey key = *broker;
     key.scopes.clear();
     key.broker_synonym = name;
@@ -170,8 +171,9 @@ ConfigKey parse_row(std::string_view line, std::vector<ConfigKey> const& known)
 {
     std::vector<std::string_view> const words = split(line, ' ');
     bool const is_like = words.size() > 2 && words[2].starts_with('=');
-    ENSURE(is_like || words.size() >= 5,
-           "every row of the configuration table has five words or more, or says whom it is like");
+    ENSURE(
+        is_like || words.size() >= 5,
+        "a row of the configuration table must have at least five tokens or name a broker synonym");
     ConfigKey key;
     std::size_t next = 3;
     if (is_like) {

@@ -9,59 +9,59 @@ std::string_view group_key_table()
 {
     return R"table(
 consumer.session.timeout.ms G =group.consumer.session.timeout.ms +4.0
-    How long a member of the group may be silent under KIP-848.
+    The session timeout for members of this KIP-848 group.
 consumer.heartbeat.interval.ms G =group.consumer.heartbeat.interval.ms +4.0
-    How often a member of the group is to send heartbeats under KIP-848.
+    The heartbeat interval for members of this KIP-848 group.
 consumer.assignment.interval.ms G =group.consumer.assignment.interval.ms
-    How long lies at least between two assignments of the group.
+    The minimum interval between assignments for the group.
 consumer.assignor.offload.enable G =group.consumer.assignor.offload.enable internal
-    Whether assignments of the group are computed in a thread of their own.
+    Whether assignments of the group are computed on a background thread.
 share.session.timeout.ms G =group.share.session.timeout.ms +4.0
-    How long a member of the share group may be silent.
+    The session timeout for members of this share group.
 share.heartbeat.interval.ms G =group.share.heartbeat.interval.ms +4.0
-    How often a member of the share group is to send heartbeats.
+    The heartbeat interval for members of this share group.
 share.record.lock.duration.ms G int 30000 >=1000 refuse +4.0 =group.share.record.lock.duration.ms
     How long a delivered record of the share group is locked.
 share.auto.offset.reset G enum latest {by_duration:*,earliest,latest} refuse +4.0
     Where a share group begins to read a partition.
 share.isolation.level G enum read_uncommitted {read_committed,read_uncommitted} refuse +4.1
-    Whether a share group is given what was aborted.
+    Whether the share group receives records from aborted transactions.
 share.assignment.interval.ms G =group.share.assignment.interval.ms
-    How long lies at least between two assignments of the share group.
+    The minimum interval between assignments for the share group.
 share.assignor.offload.enable G =group.share.assignor.offload.enable internal
-    Whether assignments of the share group are computed in a thread of their own.
+    Whether assignments of the share group are computed on a background thread.
 share.delivery.count.limit G int 5 >=2 refuse +4.3 =group.share.delivery.count.limit
-    How often the share group gets a record before it is given up.
+    The maximum number of delivery attempts for a record in this share group.
 share.partition.max.record.locks G int 2000 >=100 refuse +4.3 =group.share.partition.max.record.locks
-    How many records of a partition may be under way in the share group.
+    The maximum number of in-flight records per partition in this share group.
 share.renew.acknowledge.enable G bool true refuse +4.3
-    Whether members of the share group may hold a record for longer.
+    Whether members of the share group can renew the lock on a record.
 errors.deadletterqueue.topic.name G string "" refuse +4.4
-    Where records go that the share group gave up (KIP-1191).
+    The dead-letter topic of the share group (KIP-1191).
 errors.deadletterqueue.copy.record.enable G bool false refuse +4.4
-    Whether a record that the share group gave up is written out whole.
+    Whether the full record is copied to the dead-letter topic.
 streams.session.timeout.ms G =group.streams.session.timeout.ms
-    How long a member of the streams group may be silent.
+    The session timeout for members of this streams group.
 streams.heartbeat.interval.ms G =group.streams.heartbeat.interval.ms
-    How often a member of the streams group is to send heartbeats.
+    The heartbeat interval for members of this streams group.
 streams.num.standby.replicas G =group.streams.num.standby.replicas
-    Standby copies of a task of the streams group.
+    The number of standby replicas per task in this streams group.
 streams.initial.rebalance.delay.ms G =group.streams.initial.rebalance.delay.ms
     How long the empty streams group waits for more members.
 streams.assignment.interval.ms G =group.streams.assignment.interval.ms
-    How long lies at least between two assignments of the streams group.
+    The minimum interval between assignments for the streams group.
 streams.assignor.offload.enable G =group.streams.assignor.offload.enable internal
-    Whether assignments of the streams group are computed in a thread of their own.
+    Whether assignments of the streams group are computed on a background thread.
 streams.num.warmup.replicas G =group.streams.num.warmup.replicas internal
-    Copies of tasks of the streams group that catch up at a time.
+    The maximum number of concurrent warm-up replicas in this streams group.
 streams.acceptable.recovery.lag G =group.streams.acceptable.recovery.lag internal
-    How far behind a copy may be and take over a task of the streams group.
+    The maximum lag at which a replica can take over an active task in this streams group.
 streams.assignor.name G string - refuse +4.4
     Assignor of the streams group.
 streams.rack.aware.assignment.tags G =group.streams.rack.aware.assignment.tags
-    Tags of clients over which standby copies of the streams group are spread.
+    The client tags across which this streams group distributes standby replicas.
 streams.task.offset.interval.ms G =group.streams.task.offset.interval.ms internal
-    How often members of the streams group tell how far their warming tasks are.
+    How often members of this streams group report the offsets of their warm-up tasks.
 )table";
 }
 

@@ -15,19 +15,19 @@ max.decompressed.message.bytes T =max.decompressed.message.bytes
     The largest record the topic accepts, uncompressed.
 flush.messages T =log.flush.interval.messages
 flush.ms T long 9223372036854775807 >=0 sim =log.flush.interval.ms
-    How long a record may stay unflushed; looked at every log.flush.scheduler.interval.ms: never.
+    The maximum time before a record is flushed; requires log.flush.scheduler.interval.ms to be set.
 segment.bytes T int 1073741824 >=14,4.1:>=1048576 sim =log.segment.bytes
-    The size at which a segment is closed.
+    The size at which a segment is rolled.
 segment.ms T long 604800000 >=1 sim =log.roll.ms
-    The age at which a segment is closed.
+    The age at which a segment is rolled.
 segment.jitter.ms T long 0 >=0 sim =log.roll.jitter.ms
-    How much of segment.ms is drawn at random.
+    The maximum random jitter subtracted from segment.ms.
 segment.index.bytes T =log.index.size.max.bytes
 index.interval.bytes T =log.index.interval.bytes
 retention.bytes T =log.retention.bytes
     How large a partition may grow before its oldest segments are deleted.
 retention.ms T long 604800000 >=-1 sim =log.retention.ms
-    How long closed segments are kept; -1: for ever.
+    How long a segment is retained before it is deleted; -1 means no limit.
 cleanup.policy T =log.cleanup.policy
 delete.retention.ms T =log.cleaner.delete.retention.ms
 min.compaction.lag.ms T =log.cleaner.min.compaction.lag.ms
@@ -46,25 +46,25 @@ message.timestamp.before.max.ms T =log.message.timestamp.before.max.ms
 message.timestamp.after.max.ms T =log.message.timestamp.after.max.ms
 message.downconversion.enable T =log.message.downconversion.enable
 leader.replication.throttled.replicas T list "" sim
-    Replicas whose outgoing copying is throttled.
+    The replicas whose replication is throttled on the leader side.
 follower.replication.throttled.replicas T list "" sim
-    Replicas whose incoming copying is throttled.
+    The replicas whose replication is throttled on the follower side.
 remote.storage.enable T bool false refuse
     Whether old segments move to remote storage.
 local.retention.ms T =log.local.retention.ms
-    How long segments stay local after they were copied; -2: as retention.ms.
+    How long tiered segments are kept locally; -2 uses retention.ms.
 local.retention.bytes T =log.local.retention.bytes
-    How much stays local after it was copied; -2: as retention.bytes.
+    How many bytes of a tiered log are kept locally; -2 uses retention.bytes.
 remote.copy.lag.ms T =log.remote.copy.lag.ms
-    How long a segment stays out of remote storage; -1: as local.retention.ms.
+    The delay before a segment is copied to remote storage; -1 uses local.retention.ms.
 remote.copy.lag.bytes T =log.remote.copy.lag.bytes
-    How many bytes stay out of remote storage; -1: as local.retention.bytes.
+    The number of bytes by which remote copying lags; -1 uses local.retention.bytes.
 remote.log.copy.disable T bool false refuse
-    Whether copying to remote storage is switched off.
+    Whether copying to remote storage is disabled.
 remote.log.delete.on.disable T bool false refuse
-    Whether switching remote storage off deletes what is there.
+    Whether disabling remote storage deletes the remote segments.
 errors.deadletterqueue.group.enable T bool false refuse +4.4
-    Whether share groups may write records that they gave up into this topic.
+    Whether share groups can use this topic as a dead-letter queue.
 )table";
 }
 

@@ -110,7 +110,7 @@ ConfigValue ConfigValues::operator[](std::string_view name) const
     if (auto const own = overrides_.find(name); own != overrides_.end())
         return {name, own->second};
     ConfigKey const* const key = find_key(name, scope_);
-    ENSURE(key != nullptr, "a resolved key is in the table");
+    ENSURE(key != nullptr, "a resolved key must be in the configuration table");
     return {name, key->default_in(version_)};
 }
 

@@ -52,8 +52,8 @@ constexpr std::array only_in_java{
     Construct{"}+", "possessive repetition"},
 };
 constexpr std::array only_in_classes_of_java{
-    Construct{"[", "a class within a class"},
-    Construct{"&&", "an intersection of classes"},
+    Construct{"[", "a nested character class"},
+    Construct{"&&", "a character class intersection"},
 };
 constexpr std::string_view escapes_of_both = "dDsSwWbBAzQEtnrfax";
 
@@ -132,7 +132,7 @@ std::string_view re2j_words(re2::RE2::ErrorCode code)
     case RE2::ErrorBadNamedCapture:
         return "invalid named capture";
     default:
-        return "it is too large, or no text";
+        return "the expression is too large or is not valid UTF-8";
     }
 }
 
@@ -143,7 +143,7 @@ NamePattern::NamePattern(std::string_view text, ReadBy by)
     if (by == ReadBy::client)
         problem_ = foreign_to_re2(text);
     if (!problem_.empty()) {
-        problem_ += " is not simulated, only java.util.regex has it";
+        problem_ += " is specific to java.util.regex and is not simulated";
         return;
     }
     re2::RE2::Options options(re2::RE2::Quiet);

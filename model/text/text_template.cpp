@@ -78,14 +78,14 @@ std::string TextTemplate::read_place(std::string_view inside, Place& place)
     if (known == fills.end()) {
         std::string const hint =
             did_you_mean(nearest_names(name, std::vector(fills.begin(), fills.end())));
-        return fmt::format("nothing is called {{{}}}{}{}", name, hint.empty() ? "" : "; ", hint);
+        return fmt::format("unknown placeholder {{{}}}{}{}", name, hint.empty() ? "" : "; ", hint);
     }
     place.fill = static_cast<Fill>(known - fills.begin());
     switch (place.fill) {
     case Fill::number: {
         auto const digits = how.empty() ? std::optional<std::int64_t>{1} : whole_number(how);
         if (!digits || *digits < 1 || *digits > 20)
-            return "{number} may have 1 to 20 digits: {number:8}";
+            return "{number} requires a width of 1 to 20 digits, such as {number:8}";
         place.least = *digits;
         return {};
     }
@@ -96,7 +96,7 @@ std::string TextTemplate::read_place(std::string_view inside, Place& place)
             dash == std::string_view::npos ? std::nullopt : whole_number(how.substr(dash + 1));
         constexpr std::int64_t limit = std::numeric_limits<std::int32_t>::max();
         if (!least || !most || *least > *most || *least < -limit || *most > limit)
-            return "{integer} needs its smallest and its largest: {integer:1-500}";
+            return "{integer} requires a range, such as {integer:1-500}";
         place.least = *least;
         place.most = *most;
         return {};
@@ -108,16 +108,16 @@ std::string TextTemplate::read_place(std::string_view inside, Place& place)
                 place.picks.emplace_back();
             else
                 place.picks.back() += how[i] == '\\' && i + 1 < how.size() ? how[++i] : how[i];
-        return how.empty() ? "{pick} needs what to pick from: {pick:tea|mint}" : "";
+        return how.empty() ? "{pick} requires a list of choices, such as {pick:tea|mint}" : "";
     default:
-        return how.empty() ? std::string{} : fmt::format("{{{}}} takes nothing behind it", name);
+        return how.empty() ? std::string{} : fmt::format("{{{}}} takes no argument", name);
     }
 }
 
 TextTemplate::TextTemplate(std::string const& text)
 {
     Parsed parsed = parse(text);
-    ENSURE(parsed.problem.empty(), "a template that the program makes is one");
+    ENSURE(parsed.problem.empty(), "a built-in template must be valid");
     *this = std::move(parsed.value);
 }
 
@@ -135,7 +135,7 @@ TextTemplate::Parsed TextTemplate::parse(std::string_view text)
         }
         std::size_t const end = end_of_place(text, at);
         if (end >= text.size()) {
-            parsed.problem = fmt::format("{} is not closed", text.substr(at));
+            parsed.problem = fmt::format("{} has no closing brace", text.substr(at));
             return parsed;
         }
         Place& place = made.places_.emplace_back();
