@@ -16,7 +16,7 @@ BrokenLaw::BrokenLaw(char const* where, int at_line, char const* broken) noexcep
 
 std::string to_string(BrokenLaw const& broken)
 {
-    return fmt::format("{}:{}: broken law: {}", broken.file, broken.line, broken.law);
+    return fmt::format("{}:{}: assertion failed: {}", broken.file, broken.line, broken.law);
 }
 
 void break_law(char const* file, int line, char const* law) { throw BrokenLaw(file, line, law); }

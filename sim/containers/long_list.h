@@ -155,7 +155,7 @@ private:
     void count()
     {
         std::size_t const older = older_ ? older_->size() : 0;
-        ENSURE(older + recent_.size() <= INT32_MAX, "a list has fewer than 2^31 items");
+        ENSURE(older + recent_.size() <= INT32_MAX, "a list must have fewer than 2^31 items");
         older_count_ = static_cast<std::uint32_t>(older);
         recent_count_ = static_cast<std::uint32_t>(recent_.size());
     }

@@ -77,7 +77,7 @@ public:
             if (pack.is_changed())
                 break;
             ENSURE(pack.packed.blobs && pack.packed.blobs->size() == pack_size(),
-                   "blobs are shared with a list that has one in each item");
+                   "a list that shares blobs must have one blob per item");
             packs_.push_back({{{}, pack.packed.blobs}, {}});
         }
         size_ = packs_.size() << bits_;

@@ -61,7 +61,8 @@ public:
     requires(!std::is_reference_v<T> && Kindred<T>) OneOf(T&& value)
         : kind_(&kind_of<std::remove_const_t<T>>()), id_(kind_id<std::remove_const_t<T>>)
     {
-        static_assert(sizeof(T) <= capacity, "give the family more room");
+        static_assert(sizeof(T) <= capacity,
+                      "the type is too large: increase the family's capacity");
         static_assert(alignof(T) <= alignof(std::uint64_t));
         ::new (static_cast<void*>(bytes_.data())) std::remove_const_t<T>(std::forward<T>(value));
     }
@@ -127,7 +128,7 @@ public:
     friend T const& get(OneOf const& one)
     {
         T const* const value = get_if<T>(&one);
-        ENSURE(value != nullptr, "the value is of the type that is asked for");
+        ENSURE(value != nullptr, "the value must have the requested type");
         return *value;
     }
     template <class T>
@@ -171,7 +172,7 @@ struct Kinds {
     {
         std::size_t at = id % places;
         while (table[at].id != id) {
-            ENSURE(table[at].id != 0, "the type is in the family's list");
+            ENSURE(table[at].id != 0, "the type must be a member of the family");
             at = (at + 1) % places;
         }
         return table[at];
@@ -212,11 +213,11 @@ private:
         std::uint32_t index = 0;
         for (Kind const& kind : {make<Ts>(index++)...}) {
             if (kind.id == 0)
-                throw "the id 0 stands for nothing: give the type another name";
+                throw "type id 0 is reserved: rename the type";
             std::size_t at = kind.id % places;
             while (made[at].id != 0) {
                 if (made[at].id == kind.id)
-                    throw "two types of one family have the same id: give one another name";
+                    throw "two types in the family have the same id: rename one of them";
                 at = (at + 1) % places;
             }
             made[at] = kind;

@@ -119,7 +119,7 @@ public:
 private:
     Blob const* blob()
     {
-        ENSURE(blobs_, "items are unpacked as what they were");
+        ENSURE(blobs_, "items must be unpacked with the type that they were packed with");
         return blobs_->next();
     }
     template <class T>

@@ -55,7 +55,7 @@ void CachedFile::turn(Turn::Kind kind, std::size_t kept)
 
 void CachedFile::cut(std::size_t extents)
 {
-    ENSURE(extents <= extents_.size(), "a file is cut to extents it has");
+    ENSURE(extents <= extents_.size(), "a file must not be truncated beyond its last extent");
     turn(Turn::Kind::cut, extents);
 }
 
@@ -90,14 +90,14 @@ std::string const& CachedFile::durable_path() const
 
 void CachedFile::forget()
 {
-    ENSURE(extents_.empty() && changes_ == 0, "only a file without content is forgotten");
+    ENSURE(extents_.empty() && changes_ == 0, "a file entry must be empty before it is discarded");
     exists_ = false;
 }
 
 void CachedFile::make_again()
 {
-    ENSURE(!exists_, "a file is made where there is none");
-    ENSURE(durable_ == changes_, "a file is made again only after its removal is durable");
+    ENSURE(!exists_, "a file must not exist before it is created");
+    ENSURE(durable_ == changes_, "a file's removal must be durable before the file is recreated");
     exists_ = true;
 }
 
@@ -303,7 +303,7 @@ void CachedFile::commit(std::uint64_t change, Backend* backend, FileName name)
             return;  // A replacement before it has yet to be renamed.
         least = std::min(least, turns_[turn].kept);
     }
-    ENSURE(turn < turns_.size(), "a turn that is not durable is remembered");
+    ENSURE(turn < turns_.size(), "every file operation that is not yet durable must be tracked");
     if (turns_[turn].kind == Turn::Kind::removal || turns_[turn].kind == Turn::Kind::replacement) {
         make_durable(change + 1, backend, name);
         return;
@@ -351,7 +351,7 @@ CachedFile::Flaw const* CachedFile::flaw_at(std::size_t position) const
 void CachedFile::rot(std::size_t position, std::uint64_t bit, bool hidden, Backend* backend,
                      FileName const& name)
 {
-    ENSURE(position < durable_extents_, "only what is on the disk rots there");
+    ENSURE(position < durable_extents_, "only durable data may be corrupted");
     Extent& shown = shown_durable(position);
     Flaw const* const flaw = flaw_at(position);
     Extent const before = flaw != nullptr ? flaw->is : shown;
@@ -428,7 +428,7 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
     if (torn == 0) {
         make_durable(changes, backend, name);
     } else {
-        ENSURE(torn <= tearable(changes), "only the last append that is not durable is torn");
+        ENSURE(torn <= tearable(changes), "only the last unflushed append may be torn");
         make_durable(changes - 1, backend, name);
         Extent last = extent_of(changes - 1, durable_extents_);
         last.valid -= torn;
@@ -447,7 +447,7 @@ CachedFile::Loss CachedFile::lose_power(std::uint64_t changes, std::uint64_t tor
     trouble_ = {};
     size_ = durable_bytes_;
     changes_ = taken_ = aged_ = durable_ = appends_from_ = 0;
-    ENSURE(bytes_of(extents_) == size_, "what a power loss leaves is what is durable");
+    ENSURE(bytes_of(extents_) == size_, "all data that remains after a power loss must be durable");
 
     Loss loss{durable_valid_, 0, 0};
     LongList<Extent>::Reader before(shown);

@@ -51,13 +51,14 @@ private:
 
 Extent with_rotten_bit(Extent const& extent, std::uint64_t bit)
 {
-    ENSURE(bit / 8 < extent.blob->size(), "a bit that rots is one of the extent");
+    ENSURE(bit / 8 < extent.blob->size(), "a corrupted bit must be within its extent");
     return {share<RottenBlob>(extent, bit), std::min(extent.valid, bit / 8)};
 }
 
 Ref<Blob> front_of(Ref<Blob> const& blob, std::uint64_t bytes)
 {
-    ENSURE(bytes != 0 && bytes < blob->size(), "a write that is cut short has written something");
+    ENSURE(bytes != 0 && bytes < blob->size(),
+           "a partial write must contain some but not all of the data");
     return share<FrontBlob>(blob, bytes);
 }
 

@@ -82,9 +82,9 @@ BackendOwner::BackendOwner(BackendOwner const& other)
 {
     if (other.backend_ == nullptr)
         return;
-    ENSURE(other.backend_->can_clone(), "a disk is copied only if its backend can be copied");
+    ENSURE(other.backend_->can_clone(), "copying a disk requires a backend that supports cloning");
     backend_ = other.backend_->clone();
-    ENSURE(backend_ != nullptr, "a backend that can be copied gives its copy");
+    ENSURE(backend_ != nullptr, "a backend that supports cloning must return a clone");
 }
 
 BackendOwner::BackendOwner(BackendOwner&&) noexcept = default;
@@ -112,13 +112,13 @@ Disk::Disk(HostId host, DiskQuality quality, std::unique_ptr<Backend> backend)
 
 CachedFile const& Disk::file(FileId id) const
 {
-    ENSURE(id.value < files_.size(), "a file has been opened before it is named");
+    ENSURE(id.value < files_.size(), "the file id must refer to an opened file");
     return files_[id];
 }
 
 CachedFile& Disk::existing(FileId id)
 {
-    ENSURE(file(id).exists(), "only a file that exists is changed");
+    ENSURE(file(id).exists(), "a file must exist to be modified");
     return files_.change(id);
 }
 
@@ -151,7 +151,7 @@ void Disk::tell_settled(Instant now, Backend::Why why)
 
 std::string const& Disk::path(FileId id) const
 {
-    ENSURE(id.value < files_.size(), "a file has been opened before it is named");
+    ENSURE(id.value < files_.size(), "the file id must refer to an opened file");
     return files_.path(id);
 }
 
@@ -307,9 +307,9 @@ Completion Disk::append_with_care(Instant now, Chance& chance, FileId id, Ref<Bl
 Completion Disk::truncate(Instant now, Chance& chance, FileId id, std::size_t extents)
 {
     settle(now);
-    ENSURE(file(id).exists(), "only a file that exists is changed");
+    ENSURE(file(id).exists(), "a file must exist to be modified");
     std::size_t const had = file(id).extents().size();
-    ENSURE(extents <= had, "a file is cut to extents it has");
+    ENSURE(extents <= had, "a file must not be truncated beyond its last extent");
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none && extents < had) {
@@ -344,7 +344,7 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
 {
     settle(now);
     CachedFile& file = existing(id);
-    ENSURE(!path.empty() && !find(path), "a file is given a path that no other has");
+    ENSURE(!path.empty() && !find(path), "a file must be renamed to an unused path");
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none) {
@@ -362,7 +362,7 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
 Completion Disk::flush(Instant now, Chance& chance, FileId id)
 {
     settle(now);
-    ENSURE(id.value < files_.size(), "a file has been opened before it is named");
+    ENSURE(id.value < files_.size(), "the file id must refer to an opened file");
     Operation flush{.kind = Operation::Kind::flush, .file = id};
     flush.latency = draw(chance, flush_latency, actor(id), conditions_.flush);
     Errors const errors = errors_of(id);
@@ -423,7 +423,7 @@ Completion Disk::replace(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
 Completion Disk::read(Instant now, Chance& chance, FileId id, std::uint64_t bytes)
 {
     settle(now);
-    ENSURE(bytes <= file(id).size(), "only bytes that are there are read");
+    ENSURE(bytes <= file(id).size(), "a read must not extend past the end of the file");
     return read_device(now, chance, id, bytes);
 }
 

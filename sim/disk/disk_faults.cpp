@@ -79,7 +79,7 @@ std::uint32_t Disk::add_fault(Instant now, DiskFault fault)
     settle(now);
     ENSURE(!fault.of_part() || !(fault.stalled || fault.full || fault.free_bytes || fault.read ||
                                  fault.write || fault.flush || fault.bandwidth),
-           "a part of a disk can be gone or have errors; how fast and how large is the disk's");
+           "speed and capacity faults must apply to the whole disk, not to a directory");
     std::uint64_t room = unlimited;
     if (fault.free_bytes && *fault.free_bytes < unlimited - used_)
         room = used_ + *fault.free_bytes;
@@ -96,7 +96,7 @@ std::vector<Resumed> Disk::remove_fault(Instant now, std::uint32_t fault)
     settle(now);
     auto const at = std::find_if(faults_.begin(), faults_.end(),
                                  [fault](Fault const& one) { return one.number == fault; });
-    ENSURE(at != faults_.end(), "a fault is taken away once");
+    ENSURE(at != faults_.end(), "a fault must be active to be removed");
     faults_.erase(at);
     refresh_conditions();
     frozen_ = conditions_.stalled || conditions_.gone;

@@ -13,7 +13,7 @@ namespace odradek::sim {
 
 FileId Disk::open(std::string_view path)
 {
-    ENSURE(!path.empty(), "a file has a path");
+    ENSURE(!path.empty(), "a file path must not be empty");
     if (put_off_)
         settle(*put_off_);
     if (std::optional<FileId> const known = by_path_.find(path, files_)) {

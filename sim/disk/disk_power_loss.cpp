@@ -154,7 +154,7 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
             report.push_back({id, loss.kept, loss.lost, loss.restored});
         ENSURE(backend_.get() == nullptr || !backend().failure().empty() ||
                    backend().size(name_of(id)) == file.size(),
-               "a backend keeps as many bytes as it was told");
+               "the disk and its backend must agree on the file size");
     }
     for (NewName const& name : new_names_)
         if (name.entry >= kept && files_[name.file].exists()) {
@@ -173,7 +173,7 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
 void Disk::wipe()
 {
     ENSURE(flushes_.empty() && dirty_->empty() && held_.empty() && journal_.empty(),
-           "a disk is exchanged while its host has no power");
+           "a host must be powered off when its disk is replaced");
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         CachedFile& file = files_.change(FileId{i});
         if (!file.exists())

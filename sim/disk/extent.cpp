@@ -8,7 +8,7 @@ void Extent::write_to(std::string& bytes) const
 {
     std::size_t const start = bytes.size();
     blob->write_to(bytes);
-    ENSURE(bytes.size() - start == blob->size(), "a blob writes as many bytes as it says");
+    ENSURE(bytes.size() - start == blob->size(), "a blob must write exactly its declared size");
     if (blob->damage() == Damage::rot)
         return;
     bytes.resize(start + valid);

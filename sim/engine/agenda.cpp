@@ -29,8 +29,8 @@ char const* to_string(EventKind kind)
 
 void Agenda::advance_to(Instant time)
 {
-    ENSURE(time >= now_, "time never goes back");
-    ENSURE(time <= queue_.next_time(), "time never passes an event that has not happened");
+    ENSURE(time >= now_, "simulated time must not move backward");
+    ENSURE(time <= queue_.next_time(), "simulated time must not advance past a pending event");
     now_ = time;
     current_ = 0;
 }

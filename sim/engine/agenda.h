@@ -32,7 +32,7 @@ public:
     std::uint64_t schedule(Instant time, EventKind kind, std::uint8_t aux, NodeId node,
                            std::uint64_t payload)
     {
-        ENSURE(time >= now_, "nothing is scheduled in the past");
+        ENSURE(time >= now_, "an event must not be scheduled in the past");
         return queue_.push({.time = time,
                             .node = node.value,
                             .kind = static_cast<std::uint8_t>(kind),

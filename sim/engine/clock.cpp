@@ -8,8 +8,8 @@ namespace odradek::sim {
 
 Clock::Clock(Duration offset, std::int64_t drift_ppm) : rate_(million + drift_ppm), offset_(offset)
 {
-    ENSURE(rate_ > 0, "a clock does not run backwards");
-    ENSURE(rate_ < 2 * million, "a clock is less than twice as fast as the world");
+    ENSURE(rate_ > 0, "the clock rate must be positive");
+    ENSURE(rate_ < 2 * million, "a clock must run less than twice as fast as simulated time");
 }
 
 // Whole millions and the rest apart, so that nothing overflows in a hundred years.
@@ -53,8 +53,8 @@ void Clock::add_drift(Instant now, std::int64_t ppm)
     start_parts_ = parts % million;
     start_ = now;
     rate_ += ppm;
-    ENSURE(rate_ > 0, "a clock does not run backwards");
-    ENSURE(rate_ < 2 * million, "a clock is less than twice as fast as the world");
+    ENSURE(rate_ > 0, "the clock rate must be positive");
+    ENSURE(rate_ < 2 * million, "a clock must run less than twice as fast as simulated time");
 }
 
 void Clock::freeze(Instant now)
@@ -65,7 +65,7 @@ void Clock::freeze(Instant now)
 
 void Clock::unfreeze(Instant now)
 {
-    ENSURE(freezes_ > 0, "only a frozen clock goes on");
+    ENSURE(freezes_ > 0, "a clock must be frozen to be resumed");
     if (--freezes_ == 0)
         lost_ += ticks(now) - frozen_at_;
 }

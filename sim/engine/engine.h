@@ -112,7 +112,7 @@ public:
     // From its next start on it is this program: another version, say, over the same disk.
     void install(NodeId node, Process process)
     {
-        ENSURE(!running(node), "a program is replaced while it does not run");
+        ENSURE(!running(node), "a process must be stopped before its program is replaced");
         nodes_[node.value].blueprint = std::move(process);
     }
 

@@ -443,9 +443,9 @@ void Engine<Model>::check_messages() const
     for (Work<Machine, Input> const& work : works_)
         work.for_each(list);
     std::sort(handles.begin(), handles.end());
-    ENSURE(handles.size() == messages_.size(), "every message is free or under way");
+    ENSURE(handles.size() == messages_.size(), "every message slot must be free or in flight");
     for (std::size_t i = 0; i < handles.size(); ++i)
-        ENSURE(handles[i] == i, "no message is in two places");
+        ENSURE(handles[i] == i, "each message must have exactly one owner");
 }
 
 }  // namespace odradek::sim

@@ -31,7 +31,8 @@ void Engine<Model>::start(NodeId id)
 template <class Model>
 void Engine<Model>::crash(NodeId id)
 {
-    ENSURE(network_.parked_count() == 0, "who disturbs the world says so first");
+    ENSURE(network_.parked_count() == 0,
+           "parked requests must be unparked before a process crashes");
     if (running(id))
         die(id);
 }
@@ -60,7 +61,8 @@ void Engine<Model>::die(NodeId id)
 template <class Model>
 void Engine<Model>::pause(NodeId id)
 {
-    ENSURE(network_.parked_count() == 0, "who disturbs the world says so first");
+    ENSURE(network_.parked_count() == 0,
+           "parked requests must be unparked before a process is paused");
     if (nodes_[id.value].state != ProcessState::running)
         return;
     nodes_[id.value].state = ProcessState::paused;

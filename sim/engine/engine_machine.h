@@ -12,7 +12,7 @@ namespace odradek::sim {
 template <class Model>
 void Engine<Model>::set_machine(NodeId id, Machine machine)
 {
-    ENSURE(!running(id), "a process is given its machine while it does not run");
+    ENSURE(!running(id), "a process must be stopped when it is assigned a machine");
     Node& node = nodes_[id.value];
     if (node.work == no_work) {
         node.work = static_cast<std::uint32_t>(works_.size());

@@ -94,7 +94,8 @@ void Engine<Model>::remove_disk_fault(HostId host, std::uint32_t fault)
         auto const operation =
             std::find_if(resumed.begin(), resumed.end(),
                          [&](Resumed const& one) { return one.completion.held == item.held; });
-        ENSURE(operation != resumed.end(), "every held operation goes on with its disk");
+        ENSURE(operation != resumed.end(),
+               "every stalled operation must resume when its disk resumes");
         ready = std::max(ready, operation->completion.at);
         DiskError const error = operation->completion.error;
         bool const failed = error != DiskError::none;

@@ -45,7 +45,8 @@ struct Queue::Batch {
 Queue::Queue()
 {
     static_assert(batch_max == 1u << key_place_bits);
-    static_assert(batch_max % block_events == 0, "the first part of a long slot ends with a block");
+    static_assert(batch_max % block_events == 0,
+                  "the first part of a long queue slot must end on a block boundary");
     set_unit(digit_bits);
 }
 
@@ -70,8 +71,8 @@ Event& Queue::add(Instant time, std::uint64_t cause)
 
 Event& Queue::add_with_care(Instant time, std::uint64_t cause)
 {
-    ENSURE(time >= last_, "no event is scheduled before the last one taken");
-    ENSURE(cause < next_seq_, "an event is scheduled after its cause");
+    ENSURE(time >= last_, "an event must not be scheduled before the last dequeued event");
+    ENSURE(cause < next_seq_, "an event must be scheduled after its cause");
     return number(moment_of(time) >= end_ ? room_in_slot(moment_of(time)) : room_in_front(time),
                   time, cause);
 }
@@ -143,7 +144,7 @@ void Queue::add_block(Slot& slot, Place place)
 void Queue::grow()
 {
     std::uint32_t const old_count = static_cast<std::uint32_t>(next_.size());
-    ENSURE(old_count < (1u << 27), "at most 2^31 events are pending");
+    ENSURE(old_count < (1u << 27), "at most 2^31 events may be pending");
     std::uint32_t const count = std::max(16u, old_count * 2);
     blocks_.resize(std::size_t{count} * block_events);
     next_.resize(count);
@@ -252,7 +253,8 @@ void Queue::refill()
 void Queue::sort_into_front(Batch const& batch)
 {
     std::uint32_t const count = batch.count;
-    ENSURE(count <= batch_max, "a batch fits into the front");  // Then no index is tested below.
+    ENSURE(count <= batch_max,
+           "a batch of events must fit in the front buffer");  // Then no index is tested below.
     std::uint64_t earliest = batch.times[0];
     std::uint64_t latest = batch.times[0];
     for (std::uint32_t i = 1; i < count; ++i) {

@@ -64,7 +64,7 @@ public:
     // The next event; not on an empty queue. Valid until the next push or pop.
     Event const& peek()
     {
-        ENSURE(size_ > 0, "only a queue with events is looked at");
+        ENSURE(size_ > 0, "the event queue must not be empty");
         if (front_begin_ == front_end_)
             refill();
         return front_[front_begin_];

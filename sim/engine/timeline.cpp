@@ -102,7 +102,7 @@ std::optional<Timeline::Due> Timeline::on_event(Agenda& agenda, Chance& chance, 
 
 void Timeline::finished(Agenda& agenda, Chance& chance, std::uint32_t step)
 {
-    ENSURE(steps_[step].step.open_end, "other steps end by themselves");
+    ENSURE(steps_[step].step.open_end, "only an open-ended step may be finished explicitly");
     ended(agenda, chance, step);
 }
 
@@ -128,7 +128,7 @@ bool Timeline::waits_for_condition(std::uint32_t step) const
 void Timeline::condition_met(Agenda& agenda, std::uint32_t step, Duration later)
 {
     ENSURE(std::holds_alternative<TimelineStep::When>(steps_[step].step.trigger),
-           "only a step with a condition waits for one");
+           "a triggered step must have a trigger condition");
     if (waits_for_condition(step))
         schedule_begin(agenda, agenda.now() + later, step);
 }

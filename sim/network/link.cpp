@@ -96,13 +96,13 @@ Instant Wire::reserve_in_gaps(Instant now, Instant earliest, Duration length)
 
 void Link::unblock()
 {
-    ENSURE(blocks_ > 0, "only a blocked link is unblocked");
+    ENSURE(blocks_ > 0, "a link must be blocked to be unblocked");
     --blocks_;
 }
 
 void Link::release()
 {
-    ENSURE(is_held(), "only a held link is released");
+    ENSURE(is_held(), "a link must be held to be released");
     --odds_->holds;
 }
 
@@ -121,12 +121,12 @@ void Link::add_fault(LinkQuality const& own, std::uint32_t number, LinkFault con
 
 void Link::remove_fault(LinkQuality const& own, std::uint32_t number)
 {
-    ENSURE(odds_, "only a fault that lasts is taken away");
+    ENSURE(odds_, "a fault must be active to be removed");
     std::vector<ActiveFault>& faults = odds_->faults;
     auto const found =
         std::find_if(faults.begin(), faults.end(),
                      [number](ActiveFault const& active) { return active.number == number; });
-    ENSURE(found != faults.end(), "only a fault that lasts is taken away");
+    ENSURE(found != faults.end(), "a fault must be active to be removed");
     faults.erase(found);
     compose(own);
 }

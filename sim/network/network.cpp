@@ -219,7 +219,7 @@ void Network::close(Agenda& agenda, Chance& chance, NodeId closer, Peer peer, In
 
 void Network::process_started(NodeId node)
 {
-    ENSURE(topology_.has_power(host_of(node)), "a process starts on a host with power");
+    ENSURE(topology_.has_power(host_of(node)), "a host must have power to start a process");
     nodes_[node.value].is_running = true;
     nodes_[node.value].is_paused = false;
     forget_waiting(node);
@@ -274,7 +274,7 @@ void Network::end_lost_power(Agenda& agenda, std::uint32_t index, End end)
     EndState const was = connection.ends[at(end)];
     if (was == EndState::none)
         return;
-    ENSURE(!is_parked(index), "who disturbs the world says so first");
+    ENSURE(!is_parked(index), "a parked request must be unparked before its connection closes");
     if (was == EndState::opening) {
         free_connection(index);
         return;

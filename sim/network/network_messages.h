@@ -64,7 +64,7 @@ inline bool Network::reply(Agenda& agenda, Chance& chance, NodeId server, Reques
         return false;
     Connection& connection = connections_[index];
     ENSURE(connection.is_serving && connection.serving == request.correlation,
-           "a request is answered once");
+           "a request must receive at most one response");
     connection.is_serving = false;
     if (connection.was_reset && (handle != no_handle || connection.unread.empty())) {
         free_connection(index);

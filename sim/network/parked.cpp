@@ -38,8 +38,8 @@ void Network::park(Agenda& agenda, Chance& chance, NodeId server, RequestId requ
                    Parking const& parking)
 {
     std::uint32_t const index = find_request(server, request);
-    ENSURE(index != nil && may_park(request), "only a request that may be parked is");
-    ENSURE(!is_parked(index), "a request is parked once");
+    ENSURE(index != nil && may_park(request), "the request must be eligible for parking");
+    ENSURE(!is_parked(index), "the request must not already be parked");
     Connection& connection = connections_[index];
     if (connection.rounds == nil) {
         if (free_rounds_.empty()) {

@@ -392,7 +392,7 @@ void Network::on_syn(Agenda& agenda, Chance& chance, std::uint32_t index)
 // Both ends see it; each is told by an event of its own.
 void Network::break_both(Agenda& agenda, std::uint32_t index, DisconnectReason reason)
 {
-    ENSURE(!is_parked(index), "who disturbs the world says so first");
+    ENSURE(!is_parked(index), "a parked request must be unparked before its connection closes");
     Connection& connection = connections_[index];
     if (connection.ends[at(End::client)] == EndState::opening)
         connection.ends[at(End::server)] = EndState::none;  // Its process never heard of it.

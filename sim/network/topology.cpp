@@ -15,15 +15,15 @@ Topology::Topology()
 
 HostId Topology::add_host(std::string name, std::string rack)
 {
-    ENSURE(hosts_.size() < UINT16_MAX, "there are at most 65,535 hosts");
+    ENSURE(hosts_.size() < UINT16_MAX, "there must be at most 65,535 hosts");
     hosts_.push_back({std::move(name), std::move(rack)});
     return HostId{static_cast<std::uint16_t>(hosts_.size() - 1)};
 }
 
 void Topology::add_node(NodeId node, HostId host)
 {
-    ENSURE(node.value == host_of_node_.size(), "nodes are added in order");
-    ENSURE(host.value < hosts_.size(), "a node is added to a host that exists");
+    ENSURE(node.value == host_of_node_.size(), "nodes must be added in id order");
+    ENSURE(host.value < hosts_.size(), "a node must be added to an existing host");
     host_of_node_.push_back(host);
 }
 
@@ -141,9 +141,9 @@ std::uint32_t Topology::add_fault(HostId from, HostId to, LinkFault const& fault
 
 void Topology::remove_fault(std::uint32_t number)
 {
-    ENSURE(number < link_of_fault_.size(), "only a fault that was added is taken away");
+    ENSURE(number < link_of_fault_.size(), "a fault must have been added to be removed");
     LinkId const id = std::exchange(link_of_fault_[number], no_link);
-    ENSURE(id != no_link, "a fault is taken away once");
+    ENSURE(id != no_link, "a fault must be active to be removed");
     if (id != loopback)
         link(id).remove_fault(quality_of(id), number);
 }

@@ -89,7 +89,9 @@ private:
         Link link;
         std::uint32_t quality{default_quality};  // Index into qualities_.
     };
-    static_assert(sizeof(Place) == 64, "a link is one cache line: each message looks at another");
+    static_assert(
+        sizeof(Place) == 64,
+        "a link must fill one cache line, because consecutive messages use different links");
 
     std::vector<Host> hosts_;
     std::vector<HostId> host_of_node_;

@@ -46,7 +46,8 @@ Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
     Seated& self = seated_[seat.value];
     if (self.key == nobody)
         self = {{key_of(site, actor), Words(start_of(site, actor))}};
-    ENSURE(self.key == key_of(site, actor), "a seat is of one actor and one question");
+    ENSURE(self.key == key_of(site, actor),
+           "a cached random stream must belong to a single actor and site");
     return self;
 }
 
@@ -103,7 +104,7 @@ std::uint64_t Chance::below_with_care(Site const& site, Actor actor, std::uint64
 
 bool Chance::happens(Site site, Actor actor, Ratio probability)
 {
-    ENSURE(probability.denominator >= 1, "a probability has a denominator");
+    ENSURE(probability.denominator >= 1, "a probability must have a positive denominator");
     if (probability.is_never())
         return false;
     if (probability.is_always())
@@ -161,8 +162,8 @@ std::int64_t Chance::settle(Site site, Actor actor, Asker const& self, std::int6
     if (found != overrides_.end() && order_of(*found) == wanted) {
         value = found->value;
         if (value < lowest || value > highest)
-            throw BadTape(fmt::format("the tape answers {} to {} of actor {}, ordinal {}; "
-                                      "possible is {} to {}",
+            throw BadTape(fmt::format("the tape has value {} for {} (actor {}, ordinal {}), but "
+                                      "the valid range is {} to {}",
                                       value, site.name, actor, ordinal, lowest, highest));
     }
     if (recording_)

@@ -84,7 +84,8 @@ public:
     // Uniform in [0, n). 1 <= n <= 2^63.
     std::uint64_t below(Site const& site, Actor actor, std::uint64_t n)
     {
-        ENSURE(n >= 1 && n <= std::uint64_t{1} << 63, "one of 1 to 2^63 numbers is asked for");
+        ENSURE(n >= 1 && n <= std::uint64_t{1} << 63,
+               "a random range must contain 1 to 2^63 values");
         if (n == 1)
             return 0;
         // What is rare has a function of its own, so that this one has no registers to save.

@@ -142,10 +142,11 @@ std::vector<std::uint64_t> running_sums(std::vector<std::uint64_t> const& weight
     UnsignedWide sum = 0;
     for (std::uint64_t const weight : weights) {
         sum += weight;
-        ENSURE(sum <= static_cast<UnsignedWide>(int64_max), "weights sum to at most 2^63 - 1");
+        ENSURE(sum <= static_cast<UnsignedWide>(int64_max),
+               "the weights must sum to at most 2^63 - 1");
         sums.push_back(static_cast<std::uint64_t>(sum));
     }
-    ENSURE(sum > 0, "some weight is positive");
+    ENSURE(sum > 0, "at least one weight must be positive");
     return sums;
 }
 
@@ -331,7 +332,7 @@ Distribution::Distribution(Pareto shape)
     : Distribution(Kind::pareto, shape.min.value, shape.alpha_milli)
 {
     ENSURE(a_ >= 1, "pareto: min >= 1");
-    ENSURE(b_ >= 1 && b_ <= 1'000'000, "pareto: alpha is 0.001 to 1000");
+    ENSURE(b_ >= 1 && b_ <= 1'000'000, "pareto: alpha must be between 0.001 and 1000");
     slope_ = static_cast<std::int64_t>(static_cast<Wide>(one_over_ln2_q62) * 1'000 / b_ >> 10);
     start_ = log2_q56_of(a_) >> 2;
     set_bounds(a_, at_word(0));
@@ -339,10 +340,11 @@ Distribution::Distribution(Pareto shape)
 
 Distribution::Distribution(Empirical shape) : Distribution(Kind::empirical, 0, 0)
 {
-    ENSURE(!shape.values.empty(), "empirical: at least one value");
+    ENSURE(!shape.values.empty(), "empirical: at least one value is required");
     if (shape.weights.empty())
         shape.weights.assign(shape.values.size(), 1);
-    ENSURE(shape.weights.size() == shape.values.size(), "empirical: one weight for each value");
+    ENSURE(shape.weights.size() == shape.values.size(),
+           "empirical: each value must have one weight");
     auto table = std::make_shared<Table>();
     table->sums = running_sums(shape.weights);
     std::int64_t lowest = int64_max;
@@ -361,8 +363,8 @@ Distribution::Distribution(Empirical shape) : Distribution(Kind::empirical, 0, 0
 
 Distribution::Distribution(Zipf shape) : Distribution(Kind::zipf, shape.cardinality, shape.s_milli)
 {
-    ENSURE(a_ >= 1 && a_ <= std::int64_t{1} << 31, "zipf: cardinality is 1 to 2^31");
-    ENSURE(b_ >= 0 && b_ <= 20'000, "zipf: s is 0 to 20");
+    ENSURE(a_ >= 1 && a_ <= std::int64_t{1} << 31, "zipf: cardinality must be between 1 and 2^31");
+    ENSURE(b_ >= 0 && b_ <= 20'000, "zipf: s must be between 0 and 20");
     auto table = std::make_shared<Table>();
     table->zipf = ZipfSampler(a_, b_);
     table_ = std::move(table);
@@ -371,7 +373,7 @@ Distribution::Distribution(Zipf shape) : Distribution(Kind::zipf, shape.cardinal
 
 Distribution::Distribution(Mix shape) : Distribution(Kind::mix, 0, 0)
 {
-    ENSURE(!shape.of.empty(), "mix: at least one part");
+    ENSURE(!shape.of.empty(), "mix: at least one component is required");
     auto table = std::make_shared<Table>();
     std::vector<std::uint64_t> weights;
     std::int64_t lowest = int64_max;
@@ -400,7 +402,7 @@ void Distribution::clamp()
 {
     std::int64_t const min = min_.value_or(std::numeric_limits<std::int64_t>::min());
     std::int64_t const max = max_.value_or(int64_max);
-    ENSURE(min <= max, "a distribution's lower bound is not above its upper bound");
+    ENSURE(min <= max, "a distribution's lower bound must not exceed its upper bound");
     lowest_ = std::clamp(lowest_unclamped_, min, max);
     highest_ = std::clamp(highest_unclamped_, min, max);
 }

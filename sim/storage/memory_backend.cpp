@@ -6,7 +6,7 @@ namespace odradek::sim {
 
 MemoryBackend::Content& MemoryBackend::content(FileName const& file)
 {
-    ENSURE(exists(file), "a backend is told of files that exist");
+    ENSURE(exists(file), "the file must exist in the backend");
     return contents_[file.file.value].get();
 }
 
@@ -17,7 +17,7 @@ MemoryBackend::Content const* MemoryBackend::written(FileName const& file) const
 
 void MemoryBackend::create(FileName const& file)
 {
-    ENSURE(!exists(file), "a file is created where there is none");
+    ENSURE(!exists(file), "a file must not exist before it is created");
     while (file.file.value >= contents_.size()) {
         exists_.push_back(false);
         contents_.emplace_back();
@@ -36,7 +36,7 @@ void MemoryBackend::append(FileName const& file, Extent const& extent)
 
 void MemoryBackend::cut(Content& kept, std::size_t extents)
 {
-    ENSURE(extents <= kept.blobs.size(), "a file is cut to extents it has");
+    ENSURE(extents <= kept.blobs.size(), "a file must not be truncated beyond its last extent");
     LongList<Ref<Blob>> const gone = kept.blobs.split(extents);
     for (Ref<Blob> const& blob : gone.one_by_one())
         kept.size -= blob->size();
@@ -48,7 +48,8 @@ void MemoryBackend::truncate(FileName const& file, std::size_t extents, std::uin
 {
     Content& kept = content(file);
     cut(kept, extents);
-    ENSURE(kept.size == bytes, "the disk and its backend agree on the length of a cut file");
+    ENSURE(kept.size == bytes,
+           "the disk and its backend must agree on the size of a truncated file");
 }
 
 void MemoryBackend::replace(FileName const& file, Extent const& extent)
@@ -59,14 +60,14 @@ void MemoryBackend::replace(FileName const& file, Extent const& extent)
 
 void MemoryBackend::remove(FileName const& file)
 {
-    ENSURE(exists(file), "a backend is told of files that exist");
+    ENSURE(exists(file), "the file must exist in the backend");
     exists_[file.file.value] = false;
     contents_[file.file.value] = {};
 }
 
 void MemoryBackend::rename(FileName const& file, std::string_view)
 {
-    ENSURE(exists(file), "a file that exists gets another name");  // It goes by the number.
+    ENSURE(exists(file), "a file must exist to be renamed");  // It goes by the number.
 }
 
 bool MemoryBackend::exists(FileName const& file) const

@@ -42,7 +42,8 @@ odradek_backend const& load_backend(std::string const& library)
 {
     std::error_code error;
     if (!std::filesystem::exists(library, error))
-        throw StorageError(library, "does not exist", "name the shared library of a backend");
+        throw StorageError(library, "does not exist",
+                           "specify the path of the backend's shared library");
     // Without a slash the system would look elsewhere.
     std::string const path = library.find('/') == library.npos ? "./" + library : library;
     void* const handle = ::dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
@@ -56,27 +57,31 @@ odradek_backend const& load_backend(std::string const& library)
     if (entry == nullptr)
         throw StorageError(
             library,
-            fmt::format("is no storage backend: it has no function {}", ODRADEK_BACKEND_ENTRY),
+            fmt::format("is not a storage backend: it does not export {}", ODRADEK_BACKEND_ENTRY),
             "see sim/backend_plugin.h");
     odradek_backend const* const backend = entry(ODRADEK_BACKEND_VERSION);
     if (backend == nullptr)
-        throw StorageError(library,
-                           fmt::format("does not offer version {} of the interface, the only one "
-                                       "that this build knows",
-                                       ODRADEK_BACKEND_VERSION));
+        throw StorageError(
+            library,
+            fmt::format("does not support backend interface version {}, which this build requires",
+                        ODRADEK_BACKEND_VERSION));
     if (backend->version != ODRADEK_BACKEND_VERSION)
-        throw StorageError(library, fmt::format("offers version {} of the interface; this build "
-                                                "knows version {}",
-                                                backend->version, ODRADEK_BACKEND_VERSION));
+        throw StorageError(
+            library,
+            fmt::format(
+                "implements backend interface version {}, but this build requires version {}",
+                backend->version, ODRADEK_BACKEND_VERSION));
     if (backend->size < sizeof(odradek_backend))
-        throw StorageError(library,
-                           fmt::format("has a table of {} bytes; version {} has {}", backend->size,
-                                       ODRADEK_BACKEND_VERSION, sizeof(odradek_backend)),
-                           "compile it against this build's sim/backend_plugin.h");
+        throw StorageError(
+            library,
+            fmt::format("has a function table of {} bytes, but interface version {} requires {}",
+                        backend->size, ODRADEK_BACKEND_VERSION, sizeof(odradek_backend)),
+            "compile it against this build's sim/backend_plugin.h");
     if (char const* const missing = missing_function(*backend))
-        throw StorageError(library, fmt::format("has no function \"{}\" in its table", missing));
+        throw StorageError(library,
+                           fmt::format("has no \"{}\" entry in its function table", missing));
     if (backend->name == nullptr || *backend->name == '\0')
-        throw StorageError(library, "has no name in its table");
+        throw StorageError(library, "has no backend name in its function table");
     return *backend;
 }
 
@@ -92,7 +97,7 @@ public:
 
     void create(FileName const& file) override
     {
-        ENSURE(!storage_->is_well() || !exists(file), "a file is created where there is none");
+        ENSURE(!storage_->is_well() || !exists(file), "a file must not exist before it is created");
         if (file.file.value >= paths_.size())
             paths_.resize(file.file.value + 1);
         if (paths_[file.file.value].empty())
@@ -167,7 +172,7 @@ private:
         if (!storage_->is_well())
             return;
         odradek_file const name = plain(file);
-        ENSURE(name.path != nullptr, "a backend is told of files that exist");
+        ENSURE(name.path != nullptr, "the file must exist in the backend");
         storage_->changed_ = true;
         storage_->note(function(storage_->store_, &name, values...));
     }
@@ -185,10 +190,11 @@ PluginStorage::PluginStorage(odradek_backend const& backend, DataDirectory direc
                         error.size());
     error.back() = '\0';
     if (store_ == nullptr)
-        throw StorageError(
-            directory_.path(),
-            fmt::format("cannot be used by the backend {}: {}", name_,
-                        error.front() != '\0' ? error.data() : "it gives no reason"));
+        throw StorageError(directory_.path(),
+                           fmt::format("cannot be used by the backend {}: {}", name_,
+                                       error.front() != '\0'
+                                           ? error.data()
+                                           : "the backend gave no error message"));
 }
 
 PluginStorage::~PluginStorage()
@@ -218,8 +224,9 @@ void PluginStorage::note(int error)
     if (error == 0 || !is_well())
         return;
     char const* const why = call_.failure(store_);
-    failure_ = fmt::format("{}: {}: {}", directory_.path(), name_,
-                           why != nullptr && *why != '\0' ? why : "it failed and gives no reason");
+    failure_ = fmt::format(
+        "{}: {}: {}", directory_.path(), name_,
+        why != nullptr && *why != '\0' ? why : "the backend failed without an error message");
 }
 
 void PluginStorage::finish(Instant now) { settled(now, Backend::Why::flushed); }

@@ -116,12 +116,12 @@ private:
     }
     std::uint32_t known(FileName const& file) const
     {
-        ENSURE(exists(file), "a backend is told of files that exist");
+        ENSURE(exists(file), "the file must exist in the backend");
         return numbers_[file.file.value];
     }
     std::uint32_t number_of(FileName const& file)
     {
-        ENSURE(!exists(file), "a file is created where there is none");
+        ENSURE(!exists(file), "a file must not exist before it is created");
         if (file.file.value >= numbers_.size())
             numbers_.resize(file.file.value + 1, none);
         std::uint32_t& number = numbers_[file.file.value];
@@ -143,7 +143,7 @@ PosixStorage::PosixStorage(DataDirectory directory, Options options)
     journal_ =
         Descriptor(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_APPEND, 0666));
     if (!journal_)
-        throw StorageError(path, fmt::format("cannot be made: {}", error_text(errno)));
+        throw StorageError(path, fmt::format("cannot be created: {}", error_text(errno)));
     if (options_.sync)
         touched_folders_.insert("");
 }
@@ -157,7 +157,7 @@ std::unique_ptr<Backend> PosixStorage::backend(HostId, std::string_view host_nam
 
 std::uint32_t PosixStorage::number_of(std::string path)
 {
-    ENSURE(is_good(path), "a path leads to a file below its host's directory");
+    ENSURE(is_good(path), "a file path must be inside its host's directory");
     files_.push_back({.path = std::move(path)});
     return static_cast<std::uint32_t>(files_.size() - 1);
 }
@@ -169,7 +169,7 @@ void PosixStorage::say(JournalChange::Kind kind, std::uint32_t number, std::uint
 {
     if (!is_well())
         return;
-    ENSURE(!finished_, "nothing is said to a storage that is finished");
+    ENSURE(!finished_, "storage must not be modified after it is closed");
     File& file = files_[number];
     if (!file.named) {
         append_change(changes_, {.kind = Kind::name, .file = number, .path = file.path});
@@ -205,7 +205,7 @@ void PosixStorage::append(std::uint32_t number, Extent const& extent)
 
 void PosixStorage::truncate(std::uint32_t number, std::uint64_t bytes)
 {
-    ENSURE(bytes <= files_[number].size, "a file is cut to bytes it has");
+    ENSURE(bytes <= files_[number].size, "a file must not be truncated beyond its size");
     files_[number].size = bytes;
     say(Kind::truncate, number, bytes, {});
 }
@@ -230,7 +230,7 @@ void PosixStorage::remove(std::uint32_t number)
 
 void PosixStorage::rename(std::uint32_t number, std::string path)
 {
-    ENSURE(is_good(path), "a path leads to a file below its host's directory");
+    ENSURE(is_good(path), "a file path must be inside its host's directory");
     say(Kind::rename, number, 0, {}, std::move(path));
 }
 
@@ -337,7 +337,7 @@ void PosixStorage::make_changes()
         case Kind::truncate: {
             int const open = descriptor(change.file);
             if (open >= 0 && ::ftruncate(open, static_cast<off_t>(bytes)) != 0)
-                fail(full(file.path), "cannot be cut", errno);
+                fail(full(file.path), "cannot be truncated", errno);
             file.ended = bytes;
             touch(change.file);
             break;
@@ -369,7 +369,7 @@ void PosixStorage::make_folder(std::string const& folder)
     std::string const above = folder_of(folder);
     make_folder(above);
     if (::mkdir(full(folder).c_str(), 0777) != 0 && errno != EEXIST)
-        return fail(full(folder), "cannot be made", errno);
+        return fail(full(folder), "cannot be created", errno);
     if (options_.sync)
         touched_folders_.insert(above);
 }
@@ -389,7 +389,7 @@ void PosixStorage::make_file(File& file)
         made = Descriptor(::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666));
     }
     if (!made)
-        return fail(path, "cannot be made", errno);
+        return fail(path, "cannot be created", errno);
     file.ended = 0;
     touch_folder_of(file);
 }

@@ -66,8 +66,8 @@ DataFacts read_marker(std::string const& path, std::string_view text)
         return first;
     };
     if (line() != first_line)
-        throw StorageError(path, "is no marker of a data directory of ours",
-                           "was it written by something else?");
+        throw StorageError(path, "is not the marker file of an Odradek data directory",
+                           "check whether another program wrote this file");
     std::string_view const format = line();
     int number = 0;
     bool good = format.starts_with("format=");
@@ -78,11 +78,12 @@ DataFacts read_marker(std::string const& path, std::string_view text)
         good = error == std::errc{} && end == value.data() + value.size();
     }
     if (!good)
-        throw StorageError(path, "does not say the format of its directory", "it is damaged");
+        throw StorageError(path, "does not specify a format version", "the marker file is corrupt");
     if (number != data_format)
-        throw StorageError(
-            path, fmt::format("is of format {}; this build reads format {}", number, data_format),
-            "use the build that wrote it");
+        throw StorageError(path,
+                           fmt::format("has format version {}, but this build reads version {}",
+                                       number, data_format),
+                           "use the build that wrote it");
     DataFacts facts;
     while (!text.empty()) {
         std::string_view const fact = line();
@@ -142,7 +143,7 @@ std::string error_text(int error)
     case EFBIG:
         return "File too large";
     }
-    return fmt::format("error {} of the system", error);
+    return fmt::format("system error {}", error);
 }
 
 bool sync_directory(std::string const& path)
@@ -207,7 +208,7 @@ void DataDirectory::take_lock()
             holder.pop_back();
         throw StorageError(
             path_, fmt::format("is in use by {}", holder.empty() ? "another process" : holder),
-            "wait until it is done, or choose another directory");
+            "wait for that process to finish, or choose another directory");
     }
     // For the message above.
     if (::ftruncate(lock_.number(), 0) == 0)
@@ -221,10 +222,10 @@ DataDirectory DataDirectory::create(std::string const& path, DataFacts facts)
     std::error_code error;
     fs::file_status const status = fs::status(path, error);
     if (fs::exists(status) && !fs::is_directory(status))
-        throw StorageError(path, "is no directory", "name a directory that is new or empty");
+        throw StorageError(path, "is not a directory", "specify a new or empty directory");
     fs::create_directories(path, error);
     if (error)
-        fail(path, "cannot be made", error.value());
+        fail(path, "cannot be created", error.value());
     // A foreign directory does not even get a lock file.
     bool empty = true;
     bool marked = false;
@@ -237,8 +238,9 @@ DataDirectory DataDirectory::create(std::string const& path, DataFacts facts)
     if (error)
         fail(path, "cannot be read", error.value());
     if (!empty && !marked)
-        throw StorageError(path, "is not empty and holds no data of ours, so it is left alone",
-                           "name a directory that is new or empty");
+        throw StorageError(
+            path, "is not empty and is not an Odradek data directory, so it was not modified",
+            "specify a new or empty directory");
     directory.take_lock();
     std::string const marker = path + "/" + data_marker;
     std::string text;
@@ -249,10 +251,10 @@ DataDirectory DataDirectory::create(std::string const& path, DataFacts facts)
             if (std::string const value = told(known, name); !value.empty())
                 earlier += fmt::format("{}{} {}", earlier.empty() ? "" : ", ", name, value);
         throw StorageError(path,
-                           fmt::format("holds the files of an earlier run{}{}{}",
+                           fmt::format("contains the files of an earlier run{}{}{}",
                                        earlier.empty() ? "" : " (", earlier,
                                        earlier.empty() ? "" : ")"),
-                           "remove it, or name a directory that is new or empty");
+                           "remove it, or specify a new or empty directory");
     }
     directory.facts_ = std::move(facts);
     if (!write_whole_file(marker, marker_text(directory.facts_)))
@@ -269,15 +271,18 @@ DataDirectory DataDirectory::open(std::string const& path)
     if (!fs::exists(status))
         throw StorageError(path, "does not exist");
     if (!fs::is_directory(status))
-        throw StorageError(path, "is no directory",
-                           "name one that `odradek run --backend posix --data DIR` has written");
+        throw StorageError(
+            path, "is not a directory",
+            "specify a directory written by `odradek run --backend posix --data DIR`");
     std::string const marker = path + "/" + data_marker;
     std::string text;
     if (!read_whole_file(marker, text)) {
         if (errno != ENOENT)
             fail(marker, "cannot be read", errno);
-        throw StorageError(path, fmt::format("holds no {}, so it is no data of ours", data_marker),
-                           "name one that `odradek run --backend posix --data DIR` has written");
+        throw StorageError(
+            path,
+            fmt::format("contains no {}, so it is not an Odradek data directory", data_marker),
+            "specify a directory written by `odradek run --backend posix --data DIR`");
     }
     directory.facts_ = read_marker(marker, text);
     directory.take_lock();

@@ -44,7 +44,7 @@ std::string change(Content& content, JournalChange const& is)
     switch (is.kind) {
     case JournalChange::Kind::create:
         if (content.exists)
-            return "is created where it is";
+            return "is created although it already exists";
         content = {.path = content.path, .exists = true};
         return {};
     case JournalChange::Kind::append:
@@ -57,7 +57,7 @@ std::string change(Content& content, JournalChange const& is)
             content.pieces.pop_back();
         }
         if (content.bytes != is.bytes)
-            return "is cut inside a piece";
+            return "is truncated in the middle of a recorded write";
         break;
     case JournalChange::Kind::replace:
         content.bytes = is.bytes;
@@ -74,7 +74,7 @@ std::string change(Content& content, JournalChange const& is)
         break;
     }
     if (!content.exists)
-        return "is changed where it is not";
+        return "is modified although it does not exist";
     content.exists = is.kind != JournalChange::Kind::remove;
     return {};
 }
@@ -87,7 +87,8 @@ std::string first_damage(Content const& content, FileWindow& file)
         if (file.size() - at < piece.bytes)
             return fmt::format("ends at byte {} of {}", file.size(), content.bytes);
         if (content_check(file.read(at, piece.bytes)) != piece.check)
-            return fmt::format("bytes {} to {} are not what was written", at, at + piece.bytes);
+            return fmt::format("bytes {} to {} do not match the journal's checksum", at,
+                               at + piece.bytes);
         at += piece.bytes;
     }
     return {};
@@ -173,13 +174,13 @@ private:
     {
         std::optional<FileWindow>& there = found_.at(state.path);
         if (!state.exists)
-            return there && !is_anothers(state.path) ? "is there and must not be" : "";
+            return there && !is_anothers(state.path) ? "exists but should not" : "";
         if (!there)
             return "is missing";
         if (std::string what = first_damage(state, *there); !what.empty())
             return what;
         return there->size() > state.bytes
-                   ? fmt::format("has {} bytes and must have {}", there->size(), state.bytes)
+                   ? fmt::format("has {} bytes, expected {}", there->size(), state.bytes)
                    : std::string{};
     }
 
@@ -238,7 +239,7 @@ private:
         JournalReader reader(bytes);
         while (std::optional<JournalEntry> entry = reader.next()) {
             if (report_.closed)
-                damaged(data_journal, "goes on after its end");
+                damaged(data_journal, "has entries after its end marker");
             // The entry before was carried out before this one was written; the parts of a step are
             // synced at its end only.
             if (last_ == JournalEntry::Kind::step) {
@@ -260,7 +261,7 @@ private:
         }
         if (reader.unread() != 0 && report_.closed)
             damaged(data_journal,
-                    fmt::format("bytes {} to the end are no entry", reader.position()));
+                    fmt::format("has invalid data from byte {} to the end", reader.position()));
     }
 
     void take(JournalChange one)
@@ -273,7 +274,8 @@ private:
             in_doubt_.push_back(one.file);
             files_[one.file].doubtful.push_back(std::move(one));
         } else {
-            damaged(data_journal, fmt::format("speaks of file {} that it has not named", one.file));
+            damaged(data_journal,
+                    fmt::format("refers to file {}, which has no recorded path", one.file));
         }
     }
 
