@@ -150,14 +150,20 @@ constexpr std::string_view triggers = R"json({
 std::vector<ChaosProfile> const& chaos_profiles()
 {
     static std::vector<ChaosProfile> const profiles{
-        {"light", "short faults of one broker now and then", light},
-        {"moderate", "all that can happen to one broker at a time, and to clients", moderate},
-        {"heavy", "as many faults as there is time for, of controllers and power too", heavy},
-        {"priorities", "some are heard much later than others, in an order that seldom changes",
+        {"light", "Occasional short faults on one broker at a time.", light},
+        {"moderate",
+         "Process, network and disk faults on one broker at a time, and client crashes.", moderate},
+        {"heavy",
+         "Frequent faults on brokers, controllers and clients, including power losses and network "
+         "partitions.",
+         heavy},
+        {"priorities",
+         "Long-lasting network delays on random processes, which change the order of events, and "
+         "broker crashes.",
          priorities},
         {"triggers",
-         "faults at the moments that matter: between an append and its high watermark, "
-         "during an election, between prepare and commit",
+         "Faults at critical points: between an append and the high watermark update, during a "
+         "leader election, and between the prepare and commit phases of a transaction.",
          triggers},
     };
     return profiles;

@@ -68,9 +68,9 @@ void Decoder::check_topic(Topic const& topic, Node const& at)
     Member const* const factor = at.member("replicationFactor");
     if (brokers > 0 && topic.replication_factor > brokers && topic.assignment.empty()) {
         error(factor == nullptr ? at : factor->value,
-              fmt::format("a replication factor of {} needs as many brokers, and there {} {}",
+              fmt::format("replication factor {} exceeds the number of brokers: there {} only {}",
                           topic.replication_factor, brokers == 1 ? "is" : "are", brokers),
-              factor == nullptr ? "it comes from default.replication.factor" : "");
+              factor == nullptr ? "the value comes from default.replication.factor" : "");
     }
     Member const* const configured = at.member("config");
     std::vector<ConfigProblem> problems =
@@ -85,10 +85,10 @@ void Decoder::check_topic(Topic const& topic, Node const& at)
         Member const* const key =
             own == nullptr ? nullptr : own->value.member("min.insync.replicas");
         warning(key == nullptr ? at : key->value,
-                fmt::format("min.insync.replicas ({}) is more than the {} replica{} of topic {}",
+                fmt::format("min.insync.replicas ({}) exceeds the {} replica{} of topic {}",
                             config->min_insync_replicas, topic.replication_factor,
                             topic.replication_factor == 1 ? "" : "s", topic.name),
-                fmt::format("the smaller of the two counts: {}", topic.replication_factor));
+                fmt::format("the effective value is {}", topic.replication_factor));
     }
 }
 
@@ -111,14 +111,14 @@ void Decoder::check_creation_by_asking(std::string_view name, Node const& at,
     topic.replication_factor = replicas;
     if (brokers > 0 && replicas > brokers)
         error(at,
-              fmt::format("a broker cannot create topic \"{}\": {} replicas need as many brokers, "
-                          "and there {} {}",
+              fmt::format("topic \"{}\" cannot be auto-created: replication factor {} exceeds the "
+                          "number of brokers (there {} only {})",
                           name, replicas, brokers == 1 ? "is" : "are", brokers),
-              "\"default.replication.factor\" says how many");
+              "lower \"default.replication.factor\", or add brokers");
     else if (!hint.empty())
         warning(at,
-                fmt::format("topic \"{}\" is not described: a broker creates it when a client asks "
-                            "for it",
+                fmt::format("topic \"{}\" is not defined, so it will be auto-created when a client "
+                            "first uses it",
                             name),
                 hint);
 }
@@ -148,17 +148,16 @@ void Decoder::check_topic_names()
         if (topic_named(name) != nullptr)
             continue;
         if (name.empty() && at->pointer.find("/with/") != std::string::npos) {
-            later_error(*at, "the topic name is empty", "name a topic");
+            later_error(*at, "the topic name is empty", "specify a topic name");
             continue;
         }
         std::string const hint = did_you_mean(nearest_names(name, names));
-        error(*at, fmt::format("there is no topic \"{}\"", name),
-              !hint.empty() ? hint
-              : scenario_.topics.empty()
-                  ? "describe it under \"topics\", or have brokers create it "
-                    "with \"auto.create.topics.enable\": true"
+        error(*at, fmt::format("unknown topic \"{}\"", name),
+              !hint.empty()              ? hint
+              : scenario_.topics.empty() ? "define it in \"topics\", or set "
+                                           "\"auto.create.topics.enable\": true in cluster.config"
               : names.size() <= 8 ? listed(names.size() == 1 ? "the only topic" : "topics", names)
-                                  : "describe it under \"topics\"");
+                                  : "define it in \"topics\"");
     }
     std::vector<std::string_view> workloads;
     for (Workload const& workload : scenario_.workloads)
@@ -167,7 +166,7 @@ void Decoder::check_topic_names()
         if (std::find(workloads.begin(), workloads.end(), name) == workloads.end() &&
             !is_declared("workloads", name)) {
             std::string const hint = did_you_mean(nearest_names(name, workloads));
-            error(*at, fmt::format("there is no workload \"{}\"", name),
+            error(*at, fmt::format("unknown workload \"{}\"", name),
                   hint.empty() && !workloads.empty()
                       ? listed(workloads.size() == 1 ? "the only workload" : "workloads", workloads)
                       : hint);
@@ -195,8 +194,8 @@ void Decoder::check_racks()
     auto const racks = all_racks();
     for (auto const& [name, at] : used_racks_) {
         if (std::find(racks.begin(), racks.end(), name) == racks.end())
-            error(*at, fmt::format("there is no rack \"{}\"", name),
-                  racks.empty() ? "no node has a rack: say cluster.brokers.racks"
+            error(*at, fmt::format("unknown rack \"{}\"", name),
+                  racks.empty() ? "define racks in cluster.brokers.racks"
                                 : listed(racks.size() == 1 ? "the only rack" : "racks", racks));
     }
 }
@@ -215,9 +214,10 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
         if (!term.first || count == 0)
             return;
         if (*term.first < first || *term.last >= first + count)
-            error(at, fmt::format("there is no {}", text),
-                  count == 1 ? fmt::format("there is one {}: {}", what, first)
-                             : fmt::format("{}s are {} to {}", what, first, first + count - 1));
+            error(at, fmt::format("{} does not exist", text),
+                  count == 1
+                      ? fmt::format("the only {} is {}", what, first)
+                      : fmt::format("{}s are numbered {} to {}", what, first, first + count - 1));
     };
     switch (term.kind) {
     case SelectorKind::broker:
@@ -225,15 +225,16 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
         break;
     case SelectorKind::controller:
         if (cluster.zookeeper && !term.active)
-            error(at, fmt::format("there is no {}", text),
-                  "a broker is the controller in ZooKeeper mode: \"controller:active\"");
+            error(at, fmt::format("{} does not exist", text),
+                  "in ZooKeeper mode, use \"controller:active\" for the broker that acts as the "
+                  "controller");
         in_range(0, cluster.controllers.count, "controller");
         break;
     case SelectorKind::rack: {
         auto const racks = all_racks();
         if (std::find(racks.begin(), racks.end(), term.name) == racks.end())
-            error(at, fmt::format("there is no rack \"{}\"", term.name),
-                  racks.empty() ? "no node has a rack: say cluster.brokers.racks"
+            error(at, fmt::format("unknown rack \"{}\"", term.name),
+                  racks.empty() ? "define racks in cluster.brokers.racks"
                                 : listed(racks.size() == 1 ? "the only rack" : "racks", racks));
         break;
     }
@@ -250,15 +251,15 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
         bool const refused = found == nullptr && is_declared("workloads", term.name);
         if (found == nullptr && !refused) {
             std::string const hint = did_you_mean(nearest_names(term.name, names));
-            error(at, fmt::format("there is no workload \"{}\"", term.name),
+            error(at, fmt::format("unknown workload \"{}\"", term.name),
                   hint.empty() && !names.empty()
                       ? listed(names.size() == 1 ? "the only workload" : "workloads", names)
                       : hint);
         } else if (!refused && term.last && *term.last >= found->count) {
-            error(at, fmt::format("there is no {}", text),
+            error(at, fmt::format("{} does not exist", text),
                   found->count == 1 ? fmt::format("{} has one client: {}[0]", term.name, term.name)
-                                    : fmt::format("{}[0] to {}[{}] exist", term.name, term.name,
-                                                  found->count - 1));
+                                    : fmt::format("the clients are {}[0] to {}[{}]", term.name,
+                                                  term.name, found->count - 1));
         }
         break;
     }
@@ -272,15 +273,15 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
             names.push_back(known.name);
         if (topic == nullptr) {
             std::string const hint = did_you_mean(nearest_names(term.name, names));
-            error(at, fmt::format("there is no topic \"{}\"", term.name),
+            error(at, fmt::format("unknown topic \"{}\"", term.name),
                   hint.empty() && !names.empty() && names.size() <= 8
                       ? listed(names.size() == 1 ? "the only topic" : "topics", names)
                       : hint);
         } else if (term.last && *term.last >= topic->partitions) {
-            error(at, fmt::format("there is no partition {}-{}", term.name, *term.last),
+            error(at, fmt::format("partition {}-{} does not exist", term.name, *term.last),
                   topic->partitions == 1
                       ? fmt::format("{} has one partition: {}-0", term.name, term.name)
-                      : fmt::format("{}-0 to {}-{} exist", term.name, term.name,
+                      : fmt::format("the partitions are {}-0 to {}-{}", term.name, term.name,
                                     topic->partitions - 1));
         }
         break;
@@ -288,8 +289,8 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
     case SelectorKind::zookeepers:
     case SelectorKind::zookeeper:
         if (!cluster.zookeeper)
-            error(at, fmt::format("there is no {}", text),
-                  "a cluster in KRaft mode has controllers instead");
+            error(at, fmt::format("{} does not exist", text),
+                  "a cluster in KRaft mode has controllers instead of ZooKeeper servers");
         else
             in_range(0, cluster.zookeeper->count, "ZooKeeper server");
         break;
@@ -310,7 +311,8 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
         else if (term.kind == SelectorKind::zookeeper || term.kind == SelectorKind::zookeepers)
             available = cluster.zookeeper ? cluster.zookeeper->count : 0;
         if (available > 0 && *term.count > available)
-            error(at, fmt::format("\"{}\" wants {} of {}", text, *term.count, available));
+            error(at, fmt::format("\"{}\" selects {} processes out of only {}", text, *term.count,
+                                  available));
     }
 }
 
@@ -322,19 +324,20 @@ void Decoder::check_directory(SelectorTerm const& term, std::string_view text, N
     std::int32_t const from = term.first.value_or(brokers.first_id);
     std::int32_t const to = term.last.value_or(last);
     if (from < brokers.first_id || to > last) {
-        error(at, fmt::format("there is no broker {}", from < brokers.first_id ? from : to),
-              fmt::format("brokers are {} to {}", brokers.first_id, last));
+        error(at, fmt::format("broker {} does not exist", from < brokers.first_id ? from : to),
+              fmt::format("broker IDs range from {} to {}", brokers.first_id, last));
         return;
     }
     for (std::int32_t id = from; id <= to; ++id) {
         std::size_t const count =
             broker_config(scenario_.cluster.config_of_broker(id))->log_dirs.size();
         if (count == 1)
-            error(at, fmt::format("\"{}\": broker {} has one log directory, its disk", text, id),
-                  fmt::format("name the broker, or give it several: \"log.dirs\": \"d0,d1\""));
+            error(at, fmt::format("\"{}\": broker {} has only one log directory", text, id),
+                  fmt::format("target the broker, or configure several directories with "
+                              "\"log.dirs\": \"d0,d1\""));
         else if (static_cast<std::size_t>(term.directory.value_or(0)) >= count)
-            error(at, fmt::format("\"{}\": broker {} has {} log directories", text, id, count),
-                  fmt::format("they are {}/0 to {}/{}", id, id, count - 1));
+            error(at, fmt::format("\"{}\": broker {} has only {} log directories", text, id, count),
+                  fmt::format("use {}/0 to {}/{}", id, id, count - 1));
     }
 }
 
@@ -345,15 +348,16 @@ void Decoder::check_times()
     for (auto const& [moment, at] : moments_) {
         if (moment > whole)
             warning(*at,
-                    fmt::format("{} is after the end of the run ({} and {} to settle)",
+                    fmt::format("{} is after the end of the run (duration {}, settle phase {})",
                                 duration_text(moment), duration_text(duration),
                                 duration_text(scenario_.run.settle)),
-                    "it never happens");
+                    "use an earlier time, or increase run.duration");
         else if (moment >= duration && at->pointer.find("/timeline/") == 0)
             warning(*at,
-                    fmt::format("{} is not before the end of run.duration ({})",
+                    fmt::format("{} is at or after the end of run.duration ({})",
                                 duration_text(moment), duration_text(duration)),
-                    "everything is healed by then, and the step never happens");
+                    "steps do not fire in the settle phase, so use an earlier time or increase "
+                    "run.duration");
     }
 }
 
@@ -374,8 +378,8 @@ void Decoder::check_after()
     auto const complain = [&](Step const& step, std::string_view field, std::string_view id) {
         Node const* const at = value_at(root_, step.source.pointer + std::string{field});
         std::string const hint = did_you_mean(nearest_names(id, ids));
-        error(at == nullptr ? root_ : *at, fmt::format("no step has the id \"{}\"", id),
-              hint.empty() && !ids.empty() ? listed(ids.size() == 1 ? "the only id" : "ids", ids)
+        error(at == nullptr ? root_ : *at, fmt::format("no step has the ID \"{}\"", id),
+              hint.empty() && !ids.empty() ? listed(ids.size() == 1 ? "the only ID" : "IDs", ids)
                                            : hint);
     };
     for (Step const& step : scenario_.timeline) {
@@ -396,7 +400,7 @@ void Decoder::check_after()
                 Node const* const where = value_at(root_, step.source.pointer + "/after");
                 if (at == &step)
                     error(where == nullptr ? root_ : *where,
-                          fmt::format("step \"{}\" waits for itself", step.id));
+                          fmt::format("step \"{}\" depends on itself through \"after\"", step.id));
                 break;
             }
             at = next;
@@ -423,20 +427,19 @@ void Decoder::check_transactions()
         Node const& where = at == nullptr ? root_ : *at;
         if (factor > scenario_.cluster.brokers.count)
             error(where,
-                  fmt::format("__transaction_state wants {} replicas, and there are {} brokers",
+                  fmt::format("__transaction_state needs {} replicas, but the broker count is {}",
                               factor, scenario_.cluster.brokers.count),
-                  fmt::format("\"cluster\": {{ \"config\": {{ "
+                  fmt::format("set \"cluster\": {{ \"config\": {{ "
                               "\"transaction.state.log.replication.factor\": {}, "
                               "\"transaction.state.log.min.isr\": 1 }} }}",
                               scenario_.cluster.brokers.count));
         ProducerConfig const config = resolve_producer_config(scenario_.run.kafka, *given);
         if (config.transaction_timeout > broker->transaction_max_timeout)
             error(where,
-                  fmt::format("transaction.timeout.ms ({}) is above transaction.max.timeout.ms "
-                              "({})",
+                  fmt::format("transaction.timeout.ms ({}) exceeds transaction.max.timeout.ms ({})",
                               config.transaction_timeout.ms(),
                               broker->transaction_max_timeout.ms()),
-                  "a broker refuses it: INVALID_TRANSACTION_TIMEOUT");
+                  "the broker rejects it with INVALID_TRANSACTION_TIMEOUT");
         if (transform != nullptr)
             check_transform(*transform, where);
     }
@@ -457,8 +460,8 @@ void Decoder::check_transform(TransformWorkload const& transform, Node const& wh
                                });
         });
     if (aborted_input && consumer.isolation_level != IsolationLevel::read_committed)
-        warning(where, "it reads what others may abort",
-                "\"consumerConfig\": { \"isolation.level\": \"read_committed\" }");
+        warning(where, "this workload can read records from transactions that are later aborted",
+                "set \"consumerConfig\": { \"isolation.level\": \"read_committed\" }");
 }
 
 void Decoder::check_intent()
@@ -487,10 +490,10 @@ void Decoder::check_intent()
         Node const* const at = value_at(root_, workload.source.pointer + "/config/acks");
         if (at != nullptr)
             warning(*at,
-                    fmt::format("with acks={} a failover may lose acknowledged records, and that "
-                                "is a violation here",
+                    fmt::format("with acks={}, a failover can lose acknowledged records, which is "
+                                "reported as a violation",
                                 static_cast<int>(config.acks)),
-                    "if it is the lesson, \"allow\" or \"require\" lost-write under \"expect\"");
+                    "if this is intended, add lost-write to expect.allow or expect.require");
     }
 }
 

@@ -45,8 +45,9 @@ void Decoder::check_creation(Topic const& topic, Node const& at)
     Member const* const count = at.member("partitions");
     if (1 + topic.config.size() + partitions > most_records_at_once)
         later_error(count == nullptr ? at : count->value,
-                    fmt::format("Kafka creates no topic with {} partitions at once", partitions),
-                    fmt::format("{} are possible; a step \"add-partitions\" brings more",
+                    fmt::format("Kafka cannot create a topic with {} partitions in one request",
+                                partitions),
+                    fmt::format("create at most {}, then use an \"add-partitions\" step",
                                 most_records_at_once - 1 - topic.config.size()));
 }
 
@@ -64,9 +65,9 @@ void Decoder::check_collisions()
         later_error(own != nullptr   ? own->value
                     : all != nullptr ? all->value
                                      : root_,
-                    fmt::format("topics {} and {} collide, and Kafka refuses the second",
+                    fmt::format("the topic names {} and {} collide, so Kafka rejects the second",
                                 known->second, topic.name),
-                    "'.' and '_' are the same in the names of its metrics");
+                    "rename one, because '.' and '_' are equivalent in Kafka's metric names");
     }
 }
 
@@ -85,12 +86,12 @@ void Decoder::check_groups()
         Node const* const at = value_at(root_, workload.source.pointer + "/group");
         later_error(
             at == nullptr ? root_ : *at,
-            fmt::format("no group can work: __consumer_offsets wants {} replicas, and there {} {} "
-                        "broker{}",
+            fmt::format("consumer groups cannot work: __consumer_offsets needs {} replicas, but "
+                        "there {} only {} broker{}",
                         factor, brokers == 1 ? "is" : "are", brokers, brokers == 1 ? "" : "s"),
-            fmt::format("\"cluster\": {{ \"config\": {{ "
-                        "\"offsets.topic.replication.factor\": {} }} }}",
-                        brokers));
+            fmt::format(
+                "set \"cluster\": {{ \"config\": {{ \"offsets.topic.replication.factor\": {} }} }}",
+                brokers));
         return;
     }
 }
@@ -120,10 +121,10 @@ void Decoder::check_keys()
             Node const* const at = value_at(root_, workload.source.pointer);
             later_error(
                 at == nullptr ? root_ : *at,
-                fmt::format("topic {} is compacted and takes no record without a key, and {} has "
-                            "none",
+                fmt::format("topic {} is compacted and requires keys, but workload {} sends "
+                            "records without keys",
                             name, workload.name),
-                "such as \"key\": { \"gen\": \"uniform\", \"cardinality\": 100 }");
+                "add keys, such as \"key\": { \"gen\": \"uniform\", \"cardinality\": 100 }");
             break;
         }
     }

@@ -94,7 +94,8 @@ bool Decoder::tolerate(ConfigProblem& problem, std::string& value) const
     problem.suggestion =
         substitute->empty()
             ? "the key is ignored"
-            : fmt::format("Kafka refuses this, but the simulation runs with {}", *substitute);
+            : fmt::format("Kafka rejects this value, but the simulation continues with {}",
+                          *substitute);
     value = std::move(*substitute);
     return true;
 }

@@ -35,9 +35,10 @@ Fields::~Fields()
             continue;
         std::string hint = did_you_mean(nearest_names(member.name, known_));
         if (note)
-            hint = "notes are for the top level, steps, faults and workloads";
+            hint = "comment fields (\"_...\" and \"x-...\") are allowed only at the top level and "
+                   "in steps, faults and workloads";
         else if (hint.empty() && !known_.empty())
-            hint = fmt::format("{} has {}", what_, quoted_list(known_, "and"));
+            hint = fmt::format("the fields of {} are {}", what_, quoted_list(known_, "and"));
         else if (hint.empty())
             hint = fmt::format("{} has no fields", what_);
         decoder_.key_error(member, "unknown field", hint);
@@ -73,7 +74,7 @@ void Fields::pass_over(std::string_view name)
 {
     refused_.push_back(name);
     if (Member const* member = good_ ? node_.member(name) : nullptr)
-        decoder_.warning(member->value, fmt::format("\"{}\" has no effect", name), "leave it out");
+        decoder_.warning(member->value, fmt::format("\"{}\" has no effect", name), "remove it");
 }
 
 bool Fields::is_sound(std::string_view name) const
@@ -171,7 +172,7 @@ bool Decoder::read_one_way(Fields& fields, Shape const& shape, void* variant)
             chosen = &way;
         }
     if (given.size() > 1)
-        error(fields.node(), fmt::format("{} exclude each other", quoted_list(given, "and")),
+        error(fields.node(), fmt::format("{} are mutually exclusive", quoted_list(given, "and")),
               std::string{shape.example});
     else if (given.empty())
         error(fields.node(), std::string{shape.none}, std::string{shape.example});
@@ -190,8 +191,8 @@ bool Decoder::read_one_way(Fields& fields, Shape const& shape, void* variant)
             if (value != nullptr && is_new && given.size() == 1 &&
                 std::find(heads.begin(), heads.end(), given.front()) == heads.end())
                 error(*value,
-                      fmt::format("\"{}\" means nothing with \"{}\"", field.name, given.front()),
-                      fmt::format("it belongs to {}", quoted_list(heads, "and")));
+                      fmt::format("\"{}\" cannot be used with \"{}\"", field.name, given.front()),
+                      fmt::format("it applies only to {}", quoted_list(heads, "and")));
         }
     return given.size() == 1 && read(fields, *chosen->shape, chosen->make(variant));
 }
@@ -235,7 +236,7 @@ bool Decoder::is_object(Node const& node, std::string_view what)
 {
     if (node.kind == Node::Kind::object)
         return true;
-    error(node, fmt::format("{} is an object, not {}", what, kind_name(node.kind)));
+    error(node, fmt::format("{} must be an object, not {}", what, kind_name(node.kind)));
     return false;
 }
 
@@ -243,7 +244,7 @@ bool Decoder::is_array(Node const& node, std::string_view what)
 {
     if (node.kind == Node::Kind::array)
         return true;
-    error(node, fmt::format("{} is an array, not {}", what, kind_name(node.kind)));
+    error(node, fmt::format("{} must be an array, not {}", what, kind_name(node.kind)));
     return false;
 }
 
@@ -259,7 +260,7 @@ Source Decoder::source_of(Node const& node) const
 std::string choices_text(std::vector<std::string_view> const& names, std::string_view given)
 {
     std::string const hint = did_you_mean(nearest_names(given, names));
-    return hint.empty() ? "it is " + quoted_list(names) : hint;
+    return hint.empty() ? "use " + quoted_list(names) : hint;
 }
 
 Workload* Decoder::workload_named(std::string_view name)

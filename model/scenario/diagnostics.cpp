@@ -183,7 +183,7 @@ void Diagnostics::error(Place const& place, std::string pointer, std::string mes
 
 void Diagnostics::add_left_out(Place const& place, Diagnostic const& error)
 {
-    add(Severity::warning, place, error.pointer, "left out: " + error.message, error.suggestion);
+    add(Severity::warning, place, error.pointer, "ignored: " + error.message, error.suggestion);
     entries_.back().diagnostic.left_out = true;
 }
 

@@ -95,10 +95,10 @@ bool read_verb(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     }
     std::string const hint =
         text->find("upgrade") != std::string::npos
-            ? R"("rolling-restart" with { "kafka": "4.4" } changes the version of servers)"
+            ? R"(to upgrade servers, use "rolling-restart" with { "kafka": "4.4" })"
             : did_you_mean(nearest_names(*text, names));
-    decoder.error(node, fmt::format("\"{}\" is nothing that can be done", *text),
-                  hint.empty() ? listed("known", names) : hint);
+    decoder.error(node, fmt::format("unknown action \"{}\"", *text),
+                  hint.empty() ? listed("valid values", names) : hint);
     return false;
 }
 
@@ -123,17 +123,22 @@ constexpr FieldType with_type{[](Decoder&, Node const&, FieldRow const&, void*) 
                               R"({"type": "object"})"};
 
 constexpr std::array action_fields{
-    field<&Action::verb>("do", "What happens.")
+    field<&Action::verb>("do", "Action to perform.")
         .as(verb_type)
-        .needed("what happens, such as \"crash\""),
-    field<&Action::target>("target", "To whom."),
-    field<&Action::between>("between", "Sides that are cut from each other, or changed between.")
+        .needed("name an action, such as \"crash\""),
+    field<&Action::target>(
+        "target", "Selector for the processes that the action affects, such as \"broker:1\" or "
+                  "\"leader:orders-0\". It is resolved when the step fires."),
+    field<&Action::between>("between", "Two or more selectors. The actions `partition`, `hold` and "
+                                       "`link` affect the traffic between these sides.")
         .quiet(),
     field<&Action::symmetric>("symmetric",
-                              "Both ways; else only from the first side to the others.")
+                              "Whether a network fault affects both directions. If false, it "
+                              "affects only traffic from the first side to the others.")
         .quiet(),
-    field<&Action::lasts>("for", "It is undone after so long."),
-    several("with", "What else the verb wants to know.", with_type),
+    field<&Action::lasts>("for", "Time after which the action is undone: for example, a crashed "
+                                 "broker restarts or a network partition heals."),
+    several("with", "Parameters of the action. The available fields depend on `do`.", with_type),
 };
 
 // -- What the verb wants of them
@@ -143,29 +148,32 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
     Node const* const target = fields.get("target");
     Node const* const between = fields.get("between");
     if (target != nullptr && row.target == Wanted::no)
-        decoder.error(*target, fmt::format("\"{}\" has no target", verb),
-                      row.between == Wanted::yes ? "say \"between\": [one side, the other]" : "");
+        decoder.error(*target, fmt::format("\"{}\" does not take a \"target\"", verb),
+                      row.between == Wanted::yes
+                          ? "list the sides in \"between\", such as [\"rack:a\", \"rack:b\"]"
+                          : "");
     else if (target == nullptr && row.target == Wanted::yes)
         decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\"", verb),
-                      row.whom == Whom::clients       ? "such as \"client:shop[0]\""
-                      : row.whom == Whom::controllers ? "such as \"controller:3\""
-                                                      : "such as \"broker:1\" or "
-                                                        "\"leader:orders-0\"");
+                      row.whom == Whom::clients ? "for example, \"client:shop[0]\""
+                      : row.whom == Whom::controllers
+                          ? "for example, \"controller:3\""
+                          : "for example, \"broker:1\" or \"leader:orders-0\"");
     if (between != nullptr && row.between == Wanted::no)
-        decoder.error(*between, fmt::format("\"{}\" is not between anything", verb),
-                      "say \"target\"");
+        decoder.error(*between, fmt::format("\"{}\" does not take \"between\"", verb),
+                      "use \"target\"");
     else if (between != nullptr && between->kind == Node::Kind::array && between->items.size() < 2)
-        decoder.error(*between, "between needs two sides or more");
+        decoder.error(*between, "\"between\" needs at least two selectors");
     else if (between == nullptr && row.between == Wanted::yes)
         decoder.error(fields.node(), fmt::format("\"{}\" needs \"between\"", verb),
-                      "such as [\"rack:a\", \"rack:b\"]");
+                      "for example, [\"rack:a\", \"rack:b\"]");
     if (row.target != Wanted::maybe || row.between != Wanted::maybe)
         return;
     if (target != nullptr && between != nullptr)
-        decoder.error(*between, "\"target\" and \"between\" exclude each other");
+        decoder.error(*between, "\"target\" and \"between\" are mutually exclusive");
     else if (target == nullptr && between == nullptr)
         decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\" or \"between\"", verb),
-                      "\"target\" means every link of a node, \"between\" those of two sides");
+                      "\"target\" affects all links of a node, \"between\" affects the links "
+                      "between two sides");
 }
 
 void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom whom)
@@ -173,8 +181,8 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
     auto const& features = decoder.scenario().cluster.features;
     auto const version = features.find("kraft.version");
     if (whom == Whom::controllers && (version == features.end() || version->second != "1"))
-        decoder.error(target, "the voters of this quorum are fixed by its configuration",
-                      "say \"cluster.features\": { \"kraft.version\": 1 } (KIP-853)");
+        decoder.error(target, "voters cannot be added to or removed from a static quorum",
+                      "set \"cluster.features\": { \"kraft.version\": 1 } (KIP-853)");
     std::string_view const verb = to_string(action.verb);
     for (SelectorTerm const& term : action.target.terms) {
         bool const client = term.kind == SelectorKind::client || term.kind == SelectorKind::clients;
@@ -182,17 +190,18 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
             term.kind == SelectorKind::controller || term.kind == SelectorKind::controllers;
         if (term.kind == SelectorKind::directory && action.verb != Verb::disk_fail &&
             action.verb != Verb::disk_corrupt)
-            decoder.error(target, fmt::format("\"{}\" does not concern a log directory", verb),
-                          "only \"disk-fail\" and \"disk-corrupt\" do; name the broker");
+            decoder.error(target, fmt::format("\"{}\" cannot target a log directory", verb),
+                          "target the broker, or use \"disk-fail\" or \"disk-corrupt\"");
         if (whom == Whom::nodes && client)
             decoder.error(
-                target, fmt::format("\"{}\" acts on brokers and controllers, not on clients", verb),
+                target,
+                fmt::format("\"{}\" can target only brokers and controllers, not clients", verb),
                 action.verb == Verb::crash ? "use \"kill-client\"" : "");
         if (whom == Whom::controllers && !controller)
-            decoder.error(target, fmt::format("\"{}\" acts on controllers", verb),
-                          "such as \"controller:3\"");
+            decoder.error(target, fmt::format("\"{}\" can target only controllers", verb),
+                          "for example, \"controller:3\"");
         if (whom == Whom::clients && !client)
-            decoder.error(target, fmt::format("\"{}\" acts on clients", verb),
+            decoder.error(target, fmt::format("\"{}\" can target only clients", verb),
                           "for brokers and controllers use \"crash\"");
     }
 }
@@ -205,8 +214,9 @@ void refuse_there(Decoder& decoder, Node const& node, Action const& action)
         for (SelectorTerm const& term : selector.terms)
             if (term.kind == SelectorKind::there)
                 decoder.error(node,
-                              "\"there\" is where something happened, and this waits for nothing",
-                              "say with \"when\" what it waits for");
+                              "the selector \"there\" refers to the process that triggered "
+                              "\"when\", but \"when\" is missing",
+                              "add a \"when\" condition, or use another selector");
 }
 
 void read_details(Decoder& decoder, Fields& fields, Action& action, std::string const& verb)
@@ -214,7 +224,7 @@ void read_details(Decoder& decoder, Fields& fields, Action& action, std::string 
     Node const* const with = fields.get("with");
     DetailsRow const* const row = details_of(action.verb);
     if (with != nullptr && row == nullptr)
-        decoder.error(*with, fmt::format("\"{}\" takes no \"with\"", verb));
+        decoder.error(*with, fmt::format("\"{}\" does not take \"with\"", verb));
     else if (with == nullptr && row != nullptr && row->hint != nullptr)
         decoder.error(fields.node(), fmt::format("\"{}\" needs \"with\"", verb), row->hint);
     if (row == nullptr)
@@ -236,13 +246,13 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
     bool const of_kraft = row.whom == Whom::controllers || action.verb == Verb::update_features ||
                           action.verb == Verb::unregister_broker;
     if (of_kraft && decoder.scenario().cluster.zookeeper) {
-        decoder.error(*fields.get("do"), fmt::format("\"{}\" is for clusters in KRaft mode", verb));
+        decoder.error(*fields.get("do"), fmt::format("\"{}\" requires KRaft mode", verb));
         fields.forgive();
         return false;
     }
     if (action.verb == Verb::migrate && !decoder.scenario().cluster.zookeeper) {
-        decoder.error(*fields.get("do"), "\"migrate\" is for clusters in ZooKeeper mode",
-                      "say \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
+        decoder.error(*fields.get("do"), "\"migrate\" requires ZooKeeper mode",
+                      "set \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
         fields.forgive();
         return false;
     }
@@ -250,10 +260,10 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
         action.target.terms.push_back({.kind = SelectorKind::brokers});
     Node const* const symmetric = fields.get("symmetric");
     if (symmetric != nullptr && row.between == Wanted::no && action.verb != Verb::isolate)
-        decoder.error(*symmetric, fmt::format("\"{}\" has no direction", verb));
+        decoder.error(*symmetric, fmt::format("\"{}\" does not take \"symmetric\"", verb));
     Node const* const lasts = fields.get("for");
     if (lasts != nullptr && !row.lasts)
-        decoder.error(*lasts, fmt::format("\"{}\" cannot be undone after a time", verb),
+        decoder.error(*lasts, fmt::format("\"{}\" cannot be undone automatically", verb),
                       "remove \"for\"");
     read_details(decoder, fields, action, verb);
     if (Node const* const target = fields.get("target"))

@@ -54,17 +54,17 @@ bool read_changes(Decoder& decoder, Node const& node, FieldRow const& field, voi
     for (auto const& [key, text] : changes)
         if (scope == Scope::broker && !is_dynamic(key, decoder.kafka()))
             decoder.error(node.member(key)->value,
-                          fmt::format("{} cannot be changed while a broker runs", key),
-                          "say it in cluster.config");
+                          fmt::format("{} cannot be changed on a running broker", key),
+                          "set it in cluster.config");
     if (scope == Scope::group)
         refuse_values(decoder, node, check_group_values(changes, group_bounds(decoder)));
     for (Member const& member : field.name == "set" ? std::vector<Member>{} : node.members) {
         ConfigKey const* const key = find_key(member.name, scope);
         if (key != nullptr && key->type != ConfigType::list)
             decoder.error(member.value,
-                          fmt::format("{} is no list: nothing can be added to it or taken from it",
+                          fmt::format("cannot append to or subtract from {}, which is not a list",
                                       member.name),
-                          "say \"set\"");
+                          "use \"set\"");
     }
     return true;
 }
@@ -79,17 +79,26 @@ Node write_changes(FieldRow const& field, void const* from)
 constexpr FieldType config_changes{read_changes, write_changes, R"({"type": "object"})"};
 
 constexpr std::array config_fields{
-    field<&ConfigDetails::topic>("topic", "Of a topic.").as(types::used_topic),
-    field<&ConfigDetails::group>("group", "Of a group.").as(types::group_name),
-    field<&ConfigDetails::user>("user", "Quotas of a user, or of \"<default>\".").quiet(),
-    field<&ConfigDetails::client_id>("clientId", "Quotas of a client.id, or of \"<default>\".")
+    field<&ConfigDetails::topic>("topic", "Topic whose configuration is changed.")
+        .as(types::used_topic),
+    field<&ConfigDetails::group>("group", "Consumer group whose configuration is changed.")
+        .as(types::group_name),
+    field<&ConfigDetails::user>(
+        "user", "User whose quotas are changed, or \"<default>\" for the default user quotas.")
         .quiet(),
-    field<&ConfigDetails::broker>("broker", "Of a broker; without any, of all brokers.")
+    field<&ConfigDetails::client_id>(
+        "clientId",
+        "Client ID whose quotas are changed, or \"<default>\" for the default client quotas.")
+        .quiet(),
+    field<&ConfigDetails::broker>(
+        "broker", "ID of the broker whose configuration is changed. If the step names no topic, "
+                  "group, user, client ID or broker, it changes the default for all brokers.")
         .as(types::broker),
-    several("set", "Keys and their values.", config_changes),
-    several("append", "What is added to lists.", config_changes),
-    several("subtract", "What is taken from lists.", config_changes),
-    field<&ConfigDetails::remove>("delete", "Keys that have their default again.").quiet(),
+    several("set", "Configuration keys to set, with their new values.", config_changes),
+    several("append", "Values to append to configuration keys of type list.", config_changes),
+    several("subtract", "Values to remove from configuration keys of type list.", config_changes),
+    field<&ConfigDetails::remove>("delete", "Configuration keys to reset to their defaults.")
+        .quiet(),
 };
 
 bool check_config_step(Decoder& decoder, Fields& fields, ConfigDetails& details)
@@ -103,20 +112,20 @@ bool check_config_step(Decoder& decoder, Fields& fields, ConfigDetails& details)
     if (given.size() > 1)
         decoder.error(
             *fields.get(given.back()),
-            fmt::format("\"{}\" and \"{}\" exclude each other", given.front(), given.back()),
-            "a step configures a topic, a group, a broker, the quotas of a user or client.id, or "
-            "without them the default of all brokers");
+            fmt::format("\"{}\" and \"{}\" are mutually exclusive", given.front(), given.back()),
+            "use a separate step for each topic, group, broker or quota, and name none of them to "
+            "change the default for all brokers");
     Scope const scope = scope_of(details);
     for (std::string const& key : details.remove)
         if (find_key(key, scope) == nullptr)
             decoder.error(*fields.get("delete"),
-                          fmt::format("Kafka has no {} key {}", to_string(scope), key),
+                          fmt::format("unknown {} configuration key {}", to_string(scope), key),
                           did_you_mean(suggest_keys(key, {scope})));
     constexpr std::array changes{"set", "append", "subtract", "delete"};
     if (std::all_of(changes.begin(), changes.end(),
                     [&](char const* name) { return fields.get(name) == nullptr; }))
         decoder.error(fields.node(), "this step changes nothing",
-                      "say \"set\", \"append\", \"subtract\" or \"delete\"");
+                      "add \"set\", \"append\", \"subtract\" or \"delete\"");
     return true;
 }
 
@@ -164,13 +173,13 @@ constexpr FieldType feature_levels_type{
         for (Member const& member : node.members) {
             Word const* const known = find_word(known_features(), member.name);
             if (known == nullptr)
-                decoder.key_error(member, fmt::format("Kafka has no feature {}", member.name),
-                                  listed("known", names_of(known_features())));
+                decoder.key_error(member, fmt::format("unknown Kafka feature {}", member.name),
+                                  listed("valid values", names_of(known_features())));
             else if (!known->simulated)
                 decoder.not_simulated(member.value,
                                       fmt::format("{} is not simulated yet ({})", member.name,
                                                   missing_feature(member.name)),
-                                      "leave it out");
+                                      "remove it");
             else if (auto const level = decoder.feature_level(member.name, member.value, newest))
                 (*static_cast<std::map<std::string, std::int16_t>*>(into))[member.name] = *level;
         }
@@ -186,19 +195,23 @@ constexpr FieldType feature_levels_type{
     R"({"type": "object"})"};
 
 constexpr std::array update_features_fields{
-    field<&UpdateFeaturesDetails::type>("type", "Up, or down; unsafely it may lose metadata.")
+    field<&UpdateFeaturesDetails::type>(
+        "type", "Type of the update: \"upgrade\" raises feature levels, \"safe-downgrade\" lowers "
+                "them only if no metadata is lost, and \"unsafe-downgrade\" requests a downgrade "
+                "even if metadata may be lost.")
         .words(upgrade_types)
         .as(upgrade_type),
-    field<&UpdateFeaturesDetails::levels>("features", "Their new levels.")
+    field<&UpdateFeaturesDetails::levels>("features", "New feature levels, by feature name.")
         .as(feature_levels_type)
-        .needed("such as { \"eligible.leader.replicas.version\": 1 }"),
+        .needed("for example, { \"eligible.leader.replicas.version\": 1 }"),
 };
 constexpr Shape update_features_shape =
     shape<UpdateFeaturesDetails>("an update-features step", update_features_fields);
 
-constexpr std::array unregister_fields{field<&UnregisterBrokerDetails::broker>("broker", "Its id.")
-                                           .as(types::broker)
-                                           .needed("its id")};
+constexpr std::array unregister_fields{
+    field<&UnregisterBrokerDetails::broker>("broker", "ID of the broker to unregister.")
+        .as(types::broker)
+        .needed("specify a broker ID")};
 constexpr Shape unregister_shape =
     shape<UnregisterBrokerDetails>("an unregister-broker step", unregister_fields);
 
@@ -207,23 +220,26 @@ constexpr Shape unregister_shape =
 constexpr std::array migrate_fields{
     field<&MigrateDetails::step>(
         "step",
-        "Controllers are started; brokers are restarted and know of them; once more, in "
-        "KRaft mode; the controllers forget ZooKeeper. Or all of it, each in its time. Back, "
-        "before they forget.")
+        "Migration phase to perform. \"controllers\" starts the KRaft controllers; \"brokers\" "
+        "restarts the brokers with migration enabled; \"kraft\" restarts them in KRaft mode; "
+        "\"finalize\" disconnects the controllers from ZooKeeper; \"all\" performs these four in "
+        "order. \"back\" reverts to ZooKeeper and is possible only before \"finalize\".")
         .words("controllers brokers kraft finalize back all"),
-    field<&MigrateDetails::controllers>("controllers", "How many are started.").within(1, 9),
-    field<&MigrateDetails::down>("down",
-                                 "From the end of a server's process to the start of the next."),
+    field<&MigrateDetails::controllers>("controllers", "Number of KRaft controllers to start.")
+        .within(1, 9),
+    field<&MigrateDetails::down>(
+        "down", "Downtime of each server, from the exit of its process to its restart."),
     field<&MigrateDetails::leaves_migration>(
-        "leavesMigration", "Back: the operator forgets to delete /migration in ZooKeeper."),
+        "leavesMigration",
+        "With step \"back\", simulate an operator who forgets to delete the /migration znode."),
 };
 
 bool check_migrate_step(Decoder& decoder, Fields& fields, MigrateDetails& details)
 {
     if (details.leaves_migration && details.step != MigrationStep::back)
         decoder.error(*fields.get("leavesMigration"),
-                      "/migration is deleted on the way back, and nowhere else",
-                      "say \"step\": \"back\", or leave it out");
+                      "\"leavesMigration\" applies only when the migration is reverted",
+                      "set \"step\": \"back\", or remove \"leavesMigration\"");
     return true;
 }
 
@@ -233,14 +249,14 @@ constexpr Shape migrate_shape =
 constexpr std::array admin_rows{
     DetailsRow{Verb::migrate, alternative<Details, MigrateDetails>(migrate_shape)},
     DetailsRow{Verb::config, alternative<Details, ConfigDetails>(config_shape),
-               "such as \"with\": { \"topic\": \"orders\", \"set\": { \"min.insync.replicas\": 2 } "
-               "}"},
+               "for example, \"with\": { \"topic\": \"orders\", \"set\": { "
+               "\"min.insync.replicas\": 2 } }"},
     DetailsRow{Verb::update_features,
                alternative<Details, UpdateFeaturesDetails>(update_features_shape),
-               "such as \"with\": { \"features\": { \"metadata.version\": \"4.0-IV3\" } }"},
+               "for example, \"with\": { \"features\": { \"metadata.version\": \"4.0-IV3\" } }"},
     DetailsRow{Verb::unregister_broker,
                alternative<Details, UnregisterBrokerDetails>(unregister_shape),
-               "such as \"with\": { \"broker\": 3 }"},
+               "for example, \"with\": { \"broker\": 3 }"},
 };
 
 }  // namespace

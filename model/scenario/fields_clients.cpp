@@ -19,16 +19,28 @@ constexpr std::int32_t clients_max = 100'000;
 // -- set-workload
 
 constexpr std::array set_workload_fields{
-    field<&SetWorkloadDetails::workload>("workload", "Which.")
+    field<&SetWorkloadDetails::workload>("workload", "Name of the workload to change.")
         .as(types::used_workload)
-        .needed("the name of a workload"),
-    field<&SetWorkloadDetails::rate>("rate", "Of a producer.").whole(types::pace),
-    field<&SetWorkloadDetails::members>("members", "So many from here on; the last come and go.")
+        .needed("specify a workload name"),
+    field<&SetWorkloadDetails::rate>(
+        "rate", "New send rate of each producer, such as \"100/s\", or \"unlimited\". Required for "
+                "producer workloads and not allowed for others.")
+        .whole(types::pace),
+    field<&SetWorkloadDetails::members>(
+        "members",
+        "New number of consumers. The consumers with the highest indexes are started or stopped.")
         .within(0, clients_max),
-    field<&SetWorkloadDetails::processing>("processing", "How long it works on each poll."),
-    field<&SetWorkloadDetails::processing>("processingPerRecord", "Instead: on each record."),
-    field<&SetWorkloadDetails::paused>("paused", "pause() and resume() of all that it has."),
-    field<&SetWorkloadDetails::member>("member", "Only this one works, or pauses, otherwise.")
+    field<&SetWorkloadDetails::processing>(
+        "processing", "Time that the application spends processing the records of one poll()."),
+    field<&SetWorkloadDetails::processing>("processingPerRecord",
+                                           "Time that the application spends processing each "
+                                           "record. Mutually exclusive with `processing`."),
+    field<&SetWorkloadDetails::paused>("paused",
+                                       "If true, the consumers call pause() on all assigned "
+                                       "partitions. If false, they call resume()."),
+    field<&SetWorkloadDetails::member>("member",
+                                       "Index of the one consumer whose processing time or paused "
+                                       "state changes. Default: all consumers of the workload.")
         .within(0, clients_max),
 };
 
@@ -37,10 +49,11 @@ void check_set_producer(Decoder& decoder, Fields& fields, std::string const& nam
     for (char const* const of_readers :
          {"members", "processing", "processingPerRecord", "paused", "member"})
         if (Node const* const given = fields.get(of_readers))
-            decoder.error(*given, fmt::format("{} sends records", name),
-                          "of a producer only the \"rate\" can be set");
+            decoder.error(*given, fmt::format("{} is a producer workload", name),
+                          "only its \"rate\" can be changed");
     if (fields.get("rate") == nullptr)
-        decoder.error(fields.node(), "to which rate?", "such as \"rate\": \"100/s\"");
+        decoder.error(fields.node(), "set-workload needs \"rate\" for a producer workload",
+                      "for example, \"rate\": \"100/s\"");
 }
 
 bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& details)
@@ -55,18 +68,21 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
     }
     if (std::holds_alternative<TransformWorkload>(of->is)) {
         decoder.error(fields.node(),
-                      fmt::format("{} works on what comes, as fast as it can", details.workload),
-                      "set the rate of who sends to its topics");
+                      fmt::format("{} is a transform workload, which set-workload cannot change",
+                                  details.workload),
+                      "change the rate of the producers that write to its input topics");
         return true;
     }
     if (Node const* const rate = fields.get("rate"))
-        decoder.error(*rate, fmt::format("{} reads, and has no rate", details.workload),
-                      "\"members\", \"processing\" and \"paused\" can be set");
+        decoder.error(*rate,
+                      fmt::format("{} is a consumer workload and has no rate", details.workload),
+                      "set \"members\", \"processing\" or \"paused\" instead");
     else if (!details.members && !details.processing && !details.paused && fields.is_sound())
-        decoder.error(fields.node(), "this step sets nothing",
-                      "say \"members\": 5, \"processing\": \"2s\" or \"paused\": true");
+        decoder.error(fields.node(), "this step changes nothing",
+                      "set \"members\": 5, \"processing\": \"2s\" or \"paused\": true");
     if (fields.get("members") != nullptr && fields.get("member") != nullptr)
-        decoder.error(*fields.get("member"), "\"members\" concerns all of them", "leave one out");
+        decoder.error(*fields.get("member"), "\"members\" and \"member\" are mutually exclusive",
+                      "remove one of them");
     of->later = std::max(of->later, details.members.value_or(0) - of->count);
     return true;
 }
@@ -88,26 +104,31 @@ constexpr Shape set_workload_shape =
 // -- seek, bounce
 
 constexpr std::array seek_fields{
-    field<&SeekDetails::topic>("topic", "Without it, in all that it has.").as(types::used_topic),
-    field<&SeekDetails::partition>("partition", "In this one alone.").within(0, 1'000'000),
-    field<&SeekDetails::to>("to", "An offset, the beginning or the end.")
-        .needed("an offset, \"beginning\" or \"end\""),
+    field<&SeekDetails::topic>("topic", "Topic in which to seek. Default: all assigned topics.")
+        .as(types::used_topic),
+    field<&SeekDetails::partition>(
+        "partition", "Partition of `topic` in which to seek. Default: all assigned partitions.")
+        .within(0, 1'000'000),
+    field<&SeekDetails::to>("to",
+                            "New position of the consumer: an offset, \"beginning\" or \"end\".")
+        .needed("specify an offset, \"beginning\" or \"end\""),
 };
 
 bool check_seek(Decoder& decoder, Fields& fields, SeekDetails&)
 {
     Node const* const partition = fields.get("partition");
     if (partition != nullptr && fields.get("topic") == nullptr)
-        decoder.error(*partition, "a partition of which topic?", "say \"topic\"");
+        decoder.error(*partition, "\"partition\" requires a topic", "add \"topic\"");
     return true;
 }
 
 constexpr Shape seek_shape = shape<SeekDetails, check_seek>("a seek step", seek_fields);
 
 constexpr std::array bounce_fields{
-    field<&BounceDetails::each>("each", "From one to the next."),
-    field<&BounceDetails::down>("down", "How long each is gone."),
-    field<&BounceDetails::kill>("kill", "Else each is closed in order."),
+    field<&BounceDetails::each>("each", "Interval between the restarts of consecutive clients."),
+    field<&BounceDetails::down>("down", "Downtime of each client before it restarts."),
+    field<&BounceDetails::kill>(
+        "kill", "If true, each client is killed. If false, it is closed gracefully."),
 };
 constexpr Shape bounce_shape = shape<BounceDetails>("a bounce step", bounce_fields);
 
@@ -143,7 +164,8 @@ constexpr FieldType to_datetime{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         auto const ms = datetime_ms(decoder.string(node).value_or(""));
         if (!ms)
-            decoder.error(node, "this is no date and time", "such as \"2024-01-01T00:00:30.000\"");
+            decoder.error(node, "invalid date and time",
+                          "for example, \"2024-01-01T00:00:30.000\"");
         *static_cast<NewOffsets*>(into) = {WhereTo::time, ms.value_or(0)};
         return ms.has_value();
     },
@@ -181,17 +203,30 @@ constexpr FieldType shift_by{
     R"({"type": "integer"})"};
 
 constexpr std::array reset_offsets_fields{
-    field<&ResetOffsetsDetails::group>("group", "Whose.")
+    field<&ResetOffsetsDetails::group>("group", "Consumer group whose offsets are reset.")
         .as(types::group_name)
-        .needed("the name of the group"),
-    field<&ResetOffsetsDetails::topics>("topics", "Without it, all that it has committed.")
+        .needed("specify a group ID"),
+    field<&ResetOffsetsDetails::topics>(
+        "topics",
+        "Topics to reset, each given as a name or as an object with `topic` and `partitions`. "
+        "Default: all partitions for which the group has committed offsets.")
         .whole(types::topics_of_group)
         .quiet(),
-    field<&ResetOffsetsDetails::to>("to", "An offset, or where it is.").as(to_offset).varies(),
-    field<&ResetOffsetsDetails::to>("toDatetime", "The first record of then or later.")
+    field<&ResetOffsetsDetails::to>(
+        "to", "Reset to this offset, or to \"earliest\" (the log start), \"latest\" (the log end) "
+              "or \"current\" (the committed offset).")
+        .as(to_offset)
+        .varies(),
+    field<&ResetOffsetsDetails::to>("toDatetime",
+                                    "Reset to the first record with a timestamp at or after this "
+                                    "time, such as \"2024-01-01T00:00:30.000\".")
         .as(to_datetime),
-    field<&ResetOffsetsDetails::to>("byDuration", "So long ago.").as(by_duration),
-    field<&ResetOffsetsDetails::to>("shiftBy", "So many on, or back.").as(shift_by),
+    field<&ResetOffsetsDetails::to>("byDuration", "Reset to the first record with a timestamp at "
+                                                  "or after the current time minus this duration.")
+        .as(by_duration),
+    field<&ResetOffsetsDetails::to>(
+        "shiftBy", "Number to add to each committed offset. A negative number rewinds the group.")
+        .as(shift_by),
 };
 
 bool check_reset_offsets(Decoder& decoder, Fields& fields, ResetOffsetsDetails&)
@@ -200,9 +235,11 @@ bool check_reset_offsets(Decoder& decoder, Fields& fields, ResetOffsetsDetails&)
     for (char const* const way : {"to", "toDatetime", "byDuration", "shiftBy"})
         given += fields.get(way) != nullptr ? 1 : 0;
     if (given != 1)
-        decoder.error(fields.node(), given == 0 ? "to where?" : "only one can say to where",
-                      "\"to\": \"earliest\", \"latest\", \"current\" or an offset; "
-                      "\"toDatetime\", \"byDuration\" or \"shiftBy\"");
+        decoder.error(fields.node(),
+                      given == 0 ? "the new offsets are not specified"
+                                 : "the new offsets are specified in more than one way",
+                      "set exactly one of \"to\" (\"earliest\", \"latest\", \"current\" or an "
+                      "offset), \"toDatetime\", \"byDuration\" and \"shiftBy\"");
     return true;
 }
 
@@ -214,49 +251,53 @@ constexpr Shape reset_offsets_shape =
 // -- delete-offsets, delete-group
 
 constexpr std::array delete_offsets_fields{
-    field<&DeleteOffsetsDetails::group>("group", "Whose.")
+    field<&DeleteOffsetsDetails::group>("group",
+                                        "Consumer group whose committed offsets are deleted.")
         .as(types::group_name)
-        .needed("the name of the group"),
-    field<&DeleteOffsetsDetails::topics>("topics", "Of these topics.")
+        .needed("specify a group ID"),
+    field<&DeleteOffsetsDetails::topics>("topics",
+                                         "Topics whose committed offsets are deleted, each given "
+                                         "as a name or as an object with `topic` and `partitions`.")
         .whole(types::topics_of_group)
-        .needed("such as [\"orders\"]"),
+        .needed("for example, [\"orders\"]"),
 };
 constexpr Shape delete_offsets_shape =
     shape<DeleteOffsetsDetails>("a delete-offsets step", delete_offsets_fields);
 
-constexpr std::array delete_group_fields{field<&DeleteGroupDetails::group>("group", "Its name.")
-                                             .as(types::group_name)
-                                             .needed("the name of the group")};
+constexpr std::array delete_group_fields{
+    field<&DeleteGroupDetails::group>("group", "Consumer group to delete.")
+        .as(types::group_name)
+        .needed("specify a group ID")};
 constexpr Shape delete_group_shape =
     shape<DeleteGroupDetails>("a delete-group step", delete_group_fields);
 
 constexpr std::array client_rows{
     DetailsRow{Verb::set_workload, alternative<Details, SetWorkloadDetails>(set_workload_shape),
-               "such as \"with\": { \"workload\": \"shop\", \"rate\": \"100/s\" }"},
+               "for example, \"with\": { \"workload\": \"shop\", \"rate\": \"100/s\" }"},
     DetailsRow{Verb::seek, alternative<Details, SeekDetails>(seek_shape),
-               "such as \"with\": { \"to\": \"beginning\" }"},
+               "for example, \"with\": { \"to\": \"beginning\" }"},
     DetailsRow{Verb::bounce, alternative<Details, BounceDetails>(bounce_shape)},
     DetailsRow{Verb::reset_offsets, alternative<Details, ResetOffsetsDetails>(reset_offsets_shape),
-               "such as \"with\": { \"group\": \"billing\", \"to\": \"earliest\" }"},
+               "for example, \"with\": { \"group\": \"billing\", \"to\": \"earliest\" }"},
     DetailsRow{Verb::delete_offsets,
                alternative<Details, DeleteOffsetsDetails>(delete_offsets_shape),
-               "such as \"with\": { \"group\": \"billing\", \"topics\": [\"orders\"] }"},
+               "for example, \"with\": { \"group\": \"billing\", \"topics\": [\"orders\"] }"},
     DetailsRow{Verb::delete_group, alternative<Details, DeleteGroupDetails>(delete_group_shape),
-               "such as \"with\": { \"group\": \"billing\" }"},
+               "for example, \"with\": { \"group\": \"billing\" }"},
 };
 
 // -- Topics of a group: ["orders"], or [{ "topic": "orders", "partitions": [0, 1] }]
 
 constexpr std::array some_partitions_fields{
-    field<&PartitionsOfTopic::topic>("topic", "Whose.")
+    field<&PartitionsOfTopic::topic>("topic", "Name of the topic.")
         .as(types::used_topic)
-        .needed("the name of a topic"),
-    field<&PartitionsOfTopic::partitions>("partitions", "Which.")
+        .needed("specify a topic name"),
+    field<&PartitionsOfTopic::partitions>("partitions", "Partition numbers within the topic.")
         .within(0, 1'000'000)
-        .needed("such as [0, 1]"),
+        .needed("for example, [0, 1]"),
 };
 constexpr Shape some_partitions_shape =
-    shape<PartitionsOfTopic>("partitions of a topic", some_partitions_fields);
+    shape<PartitionsOfTopic>("an entry of \"topics\"", some_partitions_fields);
 
 bool read_topics_of_group(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
 {
@@ -287,8 +328,9 @@ namespace types {
 FieldType const topics_of_group{read_topics_of_group, write_topics_of_group,
                                 R"({"type": "array", "items": {"anyOf": [ {"type": "string"},
     {"type": "object", "required": ["topic", "partitions"], "additionalProperties": false,
-      "properties": {"topic": {"type": "string"},
-        "partitions": {"type": "array", "items": {"type": "integer", "minimum": 0}}}} ]}})"};
+      "properties": {"topic": {"type": "string", "description": "Name of the topic."},
+        "partitions": {"type": "array", "description": "Partition numbers within the topic.",
+          "items": {"type": "integer", "minimum": 0}}}} ]}})"};
 }  // namespace types
 
 std::span<DetailsRow const> details_of_clients() { return client_rows; }

@@ -25,12 +25,17 @@ namespace {
 using BrokersSpec = ClusterSpec::Brokers;
 
 constexpr std::array broker_fields{
-    field<&BrokersSpec::count>("count", "How many there are.").within(1, 1'000).needed("such as 3"),
-    field<&BrokersSpec::first_id>("firstId", "The id of the first; the others count on from it.")
+    field<&BrokersSpec::count>("count", "Number of brokers.")
+        .within(1, 1'000)
+        .needed("for example, 3"),
+    field<&BrokersSpec::first_id>(
+        "firstId", "ID of the first broker. The other brokers are numbered consecutively.")
         .within(0, 1'000'000),
-    field<&BrokersSpec::racks>("racks", "Dealt out to the brokers in turn."),
-    field<&BrokersSpec::machine>("machine",
-                                 "What each runs on; without it, it computes in no time.")
+    field<&BrokersSpec::racks>(
+        "racks", "Rack names, assigned to the brokers round-robin. Default: no racks."),
+    field<&BrokersSpec::machine>(
+        "machine",
+        "Hardware and JVM settings of each broker. If omitted, processing takes no simulated time.")
         .as(machine_shape),
 };
 
@@ -42,7 +47,7 @@ bool check_brokers(Decoder& decoder, Fields& fields, BrokersSpec& brokers)
     Node const* const racks = fields.get("racks");
     for (Node const& item : racks == nullptr ? std::vector<Node>{} : racks->items)
         if (item.kind == Node::Kind::string && item.text.empty())
-            decoder.error(item, "a rack needs a name");
+            decoder.error(item, "a rack name must not be empty");
     return true;
 }
 
@@ -58,8 +63,8 @@ bool read_node_configs(Decoder& decoder, Node const& node, FieldRow const&, void
     for (Member const& member : node.members)
         if (auto const name = decoder.node_name(member)) {
             if (name->kind == SelectorKind::zookeeper) {
-                decoder.key_error(member, "the servers of an ensemble have one configuration",
-                                  "say it in cluster.zookeeper.config");
+                decoder.key_error(member, "ZooKeeper servers cannot be configured individually",
+                                  "use cluster.zookeeper.config");
                 continue;
             }
             bool const is_broker = name->kind == SelectorKind::broker;
@@ -97,7 +102,8 @@ bool read_node_machines(Decoder& decoder, Node const& node, FieldRow const&, voi
             bool const is_broker = name->kind == SelectorKind::broker;
             if (name->kind == SelectorKind::zookeeper ||
                 (!is_broker && cluster.controllers.combined)) {
-                decoder.key_error(member, "only brokers and controllers of their own have machines",
+                decoder.key_error(member,
+                                  "nodeMachine applies only to brokers and dedicated controllers",
                                   "write it as \"broker:2\" or \"controller:0\"");
                 continue;
             }
@@ -127,23 +133,32 @@ constexpr FieldType node_machines{read_node_machines, write_node_machines, R"({"
     "additionalProperties": {"$ref": "#/definitions/machine"}})"};
 
 constexpr std::array cluster_fields{
-    field<&ClusterSpec::brokers>("brokers", "They store and serve records.")
+    field<&ClusterSpec::brokers>("brokers", "Number, racks and hardware of the brokers.")
         .as(brokers_shape)
-        .needed("such as { \"count\": 3 }"),
-    field<&ClusterSpec::controllers>("controllers", "They keep the metadata.")
+        .needed("for example, { \"count\": 3 }"),
+    field<&ClusterSpec::controllers>("controllers",
+                                     "Metadata mode (KRaft or ZooKeeper) and layout of the "
+                                     "controller quorum. Default: one dedicated KRaft controller.")
         .as(controllers_shape),
-    field<&ClusterSpec::zookeeper>("zookeeper", "The ensemble of a cluster in ZooKeeper mode.")
+    field<&ClusterSpec::zookeeper>(
+        "zookeeper", "ZooKeeper ensemble. Allowed only if `controllers.mode` is \"zookeeper\".")
         .as(zookeeper_shape),
     several("nodeMachine",
-            "How the machines of single nodes differ, by \"broker:2\" or "
-            "\"controller:0\".",
+            "Machine settings that override those of individual nodes, keyed by node, such as "
+            "\"broker:2\" or \"controller:0\".",
             node_machines)
         .quiet(),
-    field<&ClusterSpec::config>("config", "server.properties of every node.")
+    field<&ClusterSpec::config>(
+        "config", "Kafka configuration (server.properties) of all brokers and controllers.")
         .as(types::server_config),
-    several("nodeConfig", "What single nodes have otherwise, by \"broker:2\" or \"controller:0\".",
+    several("nodeConfig",
+            "Overrides of `config` for individual nodes, keyed by node, such as \"broker:2\" or "
+            "\"controller:0\".",
             node_configs),
-    field<&ClusterSpec::features>("features", "Levels of Kafka's features.").as(types::features),
+    field<&ClusterSpec::features>("features",
+                                  "Initial levels of Kafka features such as metadata.version, by "
+                                  "feature name. The defaults depend on `run.kafka`.")
+        .as(types::features),
 };
 
 // The cleaner takes its buffer when a broker starts, and without it the broker ends.
@@ -157,11 +172,12 @@ void check_cleaner_buffer(Decoder& decoder, Node const& config, ClusterSpec cons
     std::int64_t const heap = cluster.brokers.machine->heap_bytes;
     if (std::strtoll(told->second.c_str(), nullptr, 10) < heap)
         return;
-    decoder.error(given->value,
-                  fmt::format("a broker with {} = {} does not start in a heap of {}: "
-                              "java.lang.OutOfMemoryError",
-                              key, told->second, size_text(heap)),
-                  "the heap is cluster.brokers.machine.heap");
+    decoder.error(
+        given->value,
+        fmt::format(
+            "a broker with {} = {} cannot start with a heap of {}: java.lang.OutOfMemoryError", key,
+            told->second, size_text(heap)),
+        "reduce the buffer, or increase cluster.brokers.machine.heap");
 }
 
 bool check_cluster(Decoder& decoder, Fields& fields, ClusterSpec& cluster)
@@ -178,10 +194,9 @@ bool check_cluster(Decoder& decoder, Fields& fields, ClusterSpec& cluster)
     auto const version = cluster.features.find("kraft.version");
     if (cluster.controllers.initial_voters &&
         (version == cluster.features.end() || version->second != "1"))
-        decoder.error(
-            *fields.get("controllers"),
-            "the voters of a quorum are fixed by its configuration before kraft.version 1",
-            "leave \"initialVoters\" out, or say \"features\": { \"kraft.version\": 1 }");
+        decoder.error(*fields.get("controllers"),
+                      "\"initialVoters\" requires a dynamic quorum (kraft.version 1)",
+                      "remove \"initialVoters\", or set \"features\": { \"kraft.version\": 1 }");
     return true;
 }
 
@@ -191,18 +206,18 @@ bool is_good_feature(Decoder& decoder, Member const& member, std::string const& 
 {
     Word const* const known = find_word(known_features(), member.name);
     if (known == nullptr)
-        decoder.key_error(member, fmt::format("Kafka has no feature {}", member.name),
-                          listed("known", names_of(known_features())));
+        decoder.key_error(member, fmt::format("unknown Kafka feature {}", member.name),
+                          listed("valid values", names_of(known_features())));
     else if (known->name == "kraft.version" && value != "0" && value != "1")
-        decoder.error(member.value, fmt::format("kraft.version is 0 or 1, not {}", value),
-                      "1 is a quorum whose voters can change (KIP-853)");
+        decoder.error(member.value, fmt::format("kraft.version must be 0 or 1, not {}", value),
+                      "use 0 for a static quorum and 1 for a dynamic quorum (KIP-853)");
     else if (known->name == "kraft.version" && value == "1" && decoder.kafka() < KafkaVersion{3, 9})
-        decoder.error(member.value, "kraft.version 1 came with Kafka 3.9", "set 0");
+        decoder.error(member.value, "kraft.version 1 requires Kafka 3.9 or later", "set it to 0");
     else if (!known->simulated && value != "0")
         decoder.not_simulated(member.value,
                               fmt::format("{} {} is not simulated yet ({})", member.name, value,
                                           missing_feature(member.name)),
-                              "leave it out, or set 0");
+                              "remove it, or set it to 0");
     else
         return known->name == "kraft.version" ||
                decoder.feature_level(member.name, member.value, decoder.kafka()).has_value();
@@ -248,8 +263,8 @@ void read_switch(Decoder& decoder, Member const& member, ProtocolSwitches& proto
         for (Switch const& known : all_switches())
             names.push_back(known.name);
         std::string const hint = did_you_mean(nearest_names(member.name, names));
-        decoder.key_error(member, fmt::format("\"{}\" is no protocol switch", member.name),
-                          hint.empty() ? "`odradek switches` lists them" : hint);
+        decoder.key_error(member, fmt::format("unknown protocol switch \"{}\"", member.name),
+                          hint.empty() ? "run `odradek switches` to list the switches" : hint);
         return;
     }
     auto const text = decoder.string(member.value);
@@ -264,13 +279,15 @@ void read_switch(Decoder& decoder, Member const& member, ProtocolSwitches& proto
             chosen = &value;
     }
     if (chosen == nullptr)
-        decoder.error(member.value, fmt::format("\"{}\" is no value of {}", *text, member.name),
+        decoder.error(member.value,
+                      fmt::format("\"{}\" is not a valid value for {}", *text, member.name),
                       choices_text(simulated, *text));
     else if (!chosen->simulated)
         decoder.not_simulated(
             member.value,
             fmt::format("{} \"{}\" ({}) is not simulated yet", member.name, *text, chosen->source),
-            listed("simulated", simulated));
+            listed(simulated.size() == 1 ? "the only simulated value" : "simulated values",
+                   simulated));
     else
         found->set(protocol, static_cast<std::size_t>(chosen - &found->values[0]));
 }
@@ -310,7 +327,7 @@ std::optional<Decoder::NodeName> Decoder::node_name(Member const& member)
     bool const zookeeper = kind == SelectorKind::zookeeper;
     if ((!broker && !zookeeper && kind != SelectorKind::controller) || !term.value->first ||
         term.value->first != term.value->last || term.value->negated || term.value->count) {
-        key_error(member, fmt::format("\"{}\" names no single node", member.name),
+        key_error(member, fmt::format("\"{}\" does not identify a single node", member.name),
                   "write it as \"broker:2\" or \"controller:0\"");
         return std::nullopt;
     }
@@ -323,15 +340,14 @@ std::optional<Decoder::NodeName> Decoder::node_name(Member const& member)
     if (id >= first && id < first + count)
         return NodeName{kind, id};
     if (count > 0)
-        key_error(member, fmt::format("there is no {}", member.name),
-                  broker ? fmt::format("brokers are {} to {}", first, first + count - 1)
-                         : fmt::format("{} are 0 to {}",
-                                       zookeeper ? "servers of the ensemble" : "controllers",
-                                       count - 1));
+        key_error(member, fmt::format("{} does not exist", member.name),
+                  broker ? fmt::format("broker IDs range from {} to {}", first, first + count - 1)
+                         : fmt::format("{} are numbered 0 to {}",
+                                       zookeeper ? "ZooKeeper servers" : "controllers", count - 1));
     else if (!broker)
-        key_error(member, fmt::format("there is no {}", member.name),
+        key_error(member, fmt::format("{} does not exist", member.name),
                   zookeeper ? "the cluster is in KRaft mode"
-                            : "the controller is one of the brokers in ZooKeeper mode");
+                            : "in ZooKeeper mode, one of the brokers acts as the controller");
     return std::nullopt;
 }
 
@@ -348,8 +364,9 @@ std::optional<std::int16_t> Decoder::feature_level(std::string const& feature, N
         if (level && *level >= oldest && *level <= latest)
             return level->level;
         error(node,
-              fmt::format("\"{}\" is no metadata.version of Kafka {}", *text, to_string(version)),
-              fmt::format("it goes from {} to {}", to_string(oldest), to_string(latest)));
+              fmt::format("\"{}\" is not a valid metadata.version for Kafka {}", *text,
+                          to_string(version)),
+              fmt::format("use a version from {} to {}", to_string(oldest), to_string(latest)));
         return std::nullopt;
     }
     auto const highest = supported_feature_level(version, feature);
@@ -358,9 +375,9 @@ std::optional<std::int16_t> Decoder::feature_level(std::string const& feature, N
         return std::nullopt;
     if (*level > highest.value_or(0)) {
         error(node, highest
-                        ? fmt::format("{} goes up to {} in Kafka {}", feature, *highest,
-                                      to_string(version))
-                        : fmt::format("Kafka {} does not have {}", to_string(version), feature));
+                        ? fmt::format("the highest level of {} is {} in Kafka {}", feature,
+                                      *highest, to_string(version))
+                        : fmt::format("Kafka {} does not support {}", to_string(version), feature));
         return std::nullopt;
     }
     return static_cast<std::int16_t>(*level);

@@ -24,12 +24,14 @@ bool check_several(Decoder& decoder, Fields& fields, T& condition)
 {
     Node const* const list = fields.get(std::is_same_v<T, AllOf> ? "all" : "any");
     if (list->kind == Node::Kind::array && list->items.empty())
-        decoder.error(*list, "a condition of nothing", "name at least one condition");
+        decoder.error(*list, "the list of conditions is empty", "add at least one condition");
     return !condition.of.empty();
 }
 
-constexpr std::array all_fields{field<&AllOf::of>("all", "Each of these is the case.").needed("")};
-constexpr std::array any_fields{field<&AnyOf::of>("any", "One of these is the case.").needed("")};
+constexpr std::array all_fields{
+    field<&AllOf::of>("all", "List of conditions that must all be true.").needed("")};
+constexpr std::array any_fields{
+    field<&AnyOf::of>("any", "List of conditions of which at least one must be true.").needed("")};
 
 constexpr FieldType one_condition{
     [](Decoder& decoder, Node const& node, FieldRow const& field, void* into) {
@@ -43,7 +45,7 @@ constexpr FieldType one_condition{
     "#cond"};
 
 constexpr std::array not_fields{
-    field<&NoneOf::of>("not", "This is not the case.").whole(one_condition).needed("")};
+    field<&NoneOf::of>("not", "Condition that must be false.").whole(one_condition).needed("")};
 
 constexpr Shape all_shape = shape<AllOf, check_several<AllOf>>("a condition", all_fields);
 constexpr Shape any_shape = shape<AnyOf, check_several<AnyOf>>("a condition", any_fields);
@@ -69,9 +71,16 @@ constexpr FieldType event_fields{
     "#where"};
 
 constexpr std::array event_condition_fields{
-    field<&EventCondition::event>("event", "What has happened.").as(event_name).needed(""),
-    field<&EventCondition::where>("where", "Fields that the event has.").as(event_fields),
-    field<&EventCondition::count>("count", "From so many such events on.").from(1),
+    field<&EventCondition::event>("event",
+                                  "Name of the event to wait for, such as \"LeaderElected\".")
+        .as(event_name)
+        .needed(""),
+    field<&EventCondition::where>(
+        "where", "Field values that the event must match, such as { \"topic\": \"orders\" }.")
+        .as(event_fields),
+    field<&EventCondition::count>(
+        "count", "Number of matching events after which the condition becomes true.")
+        .from(1),
 };
 
 bool check_event(Decoder&, Fields& fields, EventCondition&) { return fields.is_sound("event"); }
@@ -92,20 +101,32 @@ constexpr FieldType compared_with{
     "#quantity"};
 
 constexpr std::array metric_condition_fields{
-    field<&MetricCondition::metric>("metric", "What is measured.").as(types::metric).needed(""),
-    field<&MetricCondition::labels>("labels", "Of what it is measured.").as(types::metric_labels),
-    field<&MetricCondition::op>("op", "How it compares.")
+    field<&MetricCondition::metric>("metric", "Name of the metric to compare with `value`.")
+        .as(types::metric)
+        .needed(""),
+    field<&MetricCondition::labels>(
+        "labels", "Labels that restrict the metric, such as { \"topic\": \"orders\" }.")
+        .as(types::metric_labels),
+    field<&MetricCondition::op>(
+        "op", "Comparison operator, with the metric on the left and `value` on the right.")
         .words("< <= == != >= >")
-        .needed("such as \"==\""),
-    several("value", "With what: a count, or a duration.", compared_with).needed(""),
-    field<&MetricCondition::holds>("holds", "So long without a break."),
+        .needed("for example, \"==\""),
+    several("value",
+            "Value to compare the metric with: an integer or a duration, depending on the metric.",
+            compared_with)
+        .needed(""),
+    field<&MetricCondition::holds>(
+        "holds",
+        "Time for which the comparison must be continuously true before the condition is met."),
 };
 
 bool check_metric(Decoder& decoder, Fields& fields, MetricCondition& condition)
 {
     if (condition.metric == "consume.latency") {
-        decoder.error(fields.node(), "consume.latency has no value at a moment to wait for",
-                      "a bound under \"expect\", \"metrics\" takes its percentiles");
+        decoder.error(
+            fields.node(),
+            "consume.latency has no instantaneous value and cannot be used in a condition",
+            "set a bound on its percentiles in expect.metrics instead");
         return false;
     }
     return fields.is_sound("metric") && fields.is_sound("op") && fields.is_sound("value");
@@ -129,9 +150,8 @@ constexpr std::array conditions{
 Shape const condition_shape{.what = "a condition",
                             .fields = {},
                             .ways = conditions,
-                            .none =
-                                R"(a condition has an "event", a "metric", "all", "any" or "not")",
-                            .example = R"(such as { "event": "LeaderElected" })"};
+                            .none = R"(a condition needs "event", "metric", "all", "any" or "not")",
+                            .example = R"(for example, { "event": "LeaderElected" })"};
 
 namespace types {
 
@@ -217,7 +237,7 @@ std::optional<Selector> Decoder::selector(Node const& node)
         for (Node const& item : node.items)
             texts.push_back(&item);
         if (texts.empty()) {
-            error(node, "an empty selector means nobody", "name at least one");
+            error(node, "the list of selectors is empty", "add at least one selector");
             return std::nullopt;
         }
     } else {
@@ -236,8 +256,8 @@ std::optional<Selector> Decoder::selector(Node const& node)
         result.terms.push_back(*term);
     }
     if (good && result.terms.front().negated) {
-        error(*texts.front(), "nothing to subtract from",
-              "\"!x\" takes x away from what stands before it: [\"all\", \"!x\"]");
+        error(*texts.front(), "the first selector cannot be an exclusion",
+              "\"!x\" removes x from the preceding selectors, as in [\"all\", \"!x\"]");
         good = false;
     }
     return good ? std::optional{result} : std::nullopt;

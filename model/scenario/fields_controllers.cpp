@@ -16,10 +16,10 @@ void check_rack_count(Decoder& decoder, Fields& fields, std::vector<std::string>
                       std::int32_t nodes, std::string_view kind)
 {
     if (static_cast<std::int64_t>(racks.size()) > nodes)
-        decoder.error(
-            *fields.get("racks"),
-            fmt::format("{} racks for {} {}{}", racks.size(), nodes, kind, nodes == 1 ? "" : "s"),
-            "racks are dealt out in turn; one without a node is a mistake");
+        decoder.error(*fields.get("racks"),
+                      fmt::format("there are {} racks but only {} {}{}", racks.size(), nodes, kind,
+                                  nodes == 1 ? "" : "s"),
+                      "every rack needs a node, so remove racks or add nodes");
 }
 
 namespace {
@@ -29,22 +29,30 @@ namespace {
 using ControllersSpec = ClusterSpec::Controllers;
 
 constexpr std::array controller_fields{
-    field<&ControllersSpec::mode>("mode", "How the cluster agrees on its metadata.")
+    field<&ControllersSpec::mode>(
+        "mode", "Metadata mode: \"kraft\" uses a quorum of controllers; \"zookeeper\" uses a "
+                "ZooKeeper ensemble, makes one broker the controller, and requires Kafka 3.9.")
         .words("kraft zookeeper"),
-    field<&ControllersSpec::count>("count", "How many there are.")
+    field<&ControllersSpec::count>("count", "Number of KRaft controllers.")
         .within(1, 9)
         .only(ControllerMode::kraft),
-    field<&ControllersSpec::combined>("combined", "In the processes of the first brokers.")
+    field<&ControllersSpec::combined>(
+        "combined", "Whether the controllers run inside the first brokers "
+                    "(process.roles=broker,controller) instead of as dedicated processes.")
         .only(ControllerMode::kraft),
-    field<&ControllersSpec::racks>("racks", "Dealt out to the controllers in turn.")
+    field<&ControllersSpec::racks>(
+        "racks",
+        "Rack names, assigned to the dedicated controllers round-robin. Default: no racks.")
         .only(ControllerMode::kraft),
     field<&ControllersSpec::initial_voters>(
-        "initialVoters", "How many of them vote from the beginning, with kraft.version 1; the "
-                         "others only follow until they are added.")
+        "initialVoters",
+        "Number of controllers that start as voters. The others are observers until an "
+        "`add-controller` step adds them. Requires kraft.version 1. Default: all controllers.")
         .within(1, 9)
         .only(ControllerMode::kraft),
-    field<&ControllersSpec::machine>("machine", "What each runs on; without it, it computes in no "
-                                                "time.")
+    field<&ControllersSpec::machine>("machine",
+                                     "Hardware and JVM settings of each dedicated controller. If "
+                                     "omitted, processing takes no simulated time.")
         .as(machine_shape)
         .only(ControllerMode::kraft),
 };
@@ -59,10 +67,10 @@ void check_zookeeper_mode(Decoder& decoder, Fields& fields, ControllersSpec& con
             fmt::format("Kafka 4.0 removed ZooKeeper mode, and run.kafka is {}{}",
                         to_string(decoder.kafka()),
                         value_at(decoder.root(), "/run/kafka") == nullptr ? " by default" : ""),
-            R"(say "run": { "kafka": "3.9" }, or use "kraft")");
+            R"(set "run": { "kafka": "3.9" }, or use "kraft")");
     for (char const* const of_kraft : {"count", "combined", "racks", "initialVoters", "machine"})
-        fields.refuse(of_kraft, "the controller is one of the brokers in ZooKeeper mode",
-                      "leave it out; the ensemble is described by cluster.zookeeper");
+        fields.refuse(of_kraft, "in ZooKeeper mode, one of the brokers acts as the controller",
+                      "remove this field, and configure the ensemble in cluster.zookeeper");
 }
 
 bool check_controllers(Decoder& decoder, Fields& fields, ControllersSpec& controllers)
@@ -76,25 +84,26 @@ bool check_controllers(Decoder& decoder, Fields& fields, ControllersSpec& contro
     if (controllers.machine)
         decoder.has_machine(true);
     if (count > 1 && count % 2 == 0)
-        decoder.warning(*fields.get("count"),
-                        fmt::format("a quorum of {} outlives the loss of {}, as one of {} does",
-                                    count, (count - 1) / 2, count - 1),
-                        "an odd number costs less for the same");
+        decoder.warning(
+            *fields.get("count"),
+            fmt::format(
+                "a quorum of {} controllers tolerates the loss of {}, the same as a quorum of {}",
+                count, (count - 1) / 2, count - 1),
+            "use an odd number");
     if (controllers.combined && count > brokers)
         decoder.error(*fields.get("combined"),
-                      fmt::format("{} controllers do not fit into {} broker{}", count, brokers,
-                                  brokers == 1 ? "" : "s"),
-                      "combined controllers live in the first brokers, one in each");
+                      fmt::format("{} combined controllers cannot run on {} broker{}", count,
+                                  brokers, brokers == 1 ? "" : "s"),
+                      "each needs its own broker, so add brokers or reduce the controller count");
     if (Node const* racks = fields.get("racks"); racks != nullptr && controllers.combined)
-        decoder.error(*racks, "combined controllers are in the racks of their brokers",
-                      "leave it out");
+        decoder.error(*racks, "combined controllers use the racks of their brokers", "remove it");
     if (Node const* machine = fields.get("machine"); machine != nullptr && controllers.combined)
         decoder.error(*machine, "combined controllers run on the machines of their brokers",
-                      "say it in cluster.brokers.machine");
+                      "use cluster.brokers.machine");
     if (controllers.initial_voters.value_or(0) > count)
         decoder.error(*fields.get("initialVoters"),
-                      fmt::format("there {} {} controller{}", count == 1 ? "is" : "are", count,
-                                  count == 1 ? "" : "s"));
+                      fmt::format("\"initialVoters\" is too large: there {} only {} controller{}",
+                                  count == 1 ? "is" : "are", count, count == 1 ? "" : "s"));
     check_rack_count(decoder, fields, controllers.racks, count, "controller");
     return true;
 }
@@ -102,23 +111,27 @@ bool check_controllers(Decoder& decoder, Fields& fields, ControllersSpec& contro
 // -- cluster.zookeeper
 
 constexpr std::array zoo_fields{
-    field<&ZooKeeperSpec::Config::tick_time>("tickTime", "Its unit of time, in milliseconds.")
+    field<&ZooKeeperSpec::Config::tick_time>(
+        "tickTime", "Length of a tick, ZooKeeper's basic unit of time, in milliseconds.")
         .within(10, 600'000),
-    field<&ZooKeeperSpec::Config::init_limit>(
-        "initLimit", "Ticks within which a server follows a new leader of the ensemble.")
+    field<&ZooKeeperSpec::Config::init_limit>("initLimit",
+                                              "Time allowed for a follower to connect to a new "
+                                              "ZooKeeper leader and synchronize with it, in ticks.")
         .within(1, 10'000),
     field<&ZooKeeperSpec::Config::sync_limit>("syncLimit",
-                                              "Ticks of silence after which two servers part.")
+                                              "Time without a message after which a ZooKeeper "
+                                              "leader and a follower disconnect, in ticks.")
         .within(1, 10'000),
-    field<&ZooKeeperSpec::Config::snap_count>("snapCount", "Changes between two snapshots.")
+    field<&ZooKeeperSpec::Config::snap_count>("snapCount",
+                                              "Number of ZooKeeper transactions between snapshots.")
         .within(2, 1'000'000'000),
     field<&ZooKeeperSpec::Config::min_session_timeout>(
-        "minSessionTimeout", "The shortest session that is granted, in milliseconds; usually two "
-                             "ticks.")
+        "minSessionTimeout",
+        "Minimum session timeout that ZooKeeper grants, in milliseconds. Default: 2 ticks.")
         .within(1, 1'000'000'000),
     field<&ZooKeeperSpec::Config::max_session_timeout>(
-        "maxSessionTimeout", "The longest session that is granted, in milliseconds; usually twenty "
-                             "ticks.")
+        "maxSessionTimeout",
+        "Maximum session timeout that ZooKeeper grants, in milliseconds. Default: 20 ticks.")
         .within(1, 1'000'000'000),
 };
 
@@ -130,10 +143,9 @@ bool check_zoo(Decoder& decoder, Fields& fields, ZooKeeperSpec::Config& config)
     if (least <= most)
         return true;
     Node const* const given = fields.get("minSessionTimeout");
-    decoder.error(
-        given != nullptr ? *given : *fields.get("maxSessionTimeout"),
-        fmt::format("minSessionTimeout ({}) is above maxSessionTimeout ({})", least, most),
-        "ZooKeeper does not start like this");
+    decoder.error(given != nullptr ? *given : *fields.get("maxSessionTimeout"),
+                  fmt::format("minSessionTimeout ({}) exceeds maxSessionTimeout ({})", least, most),
+                  "ZooKeeper does not start with these settings");
     return false;
 }
 
@@ -141,11 +153,13 @@ constexpr Shape zoo_shape =
     shape<ZooKeeperSpec::Config, check_zoo>("cluster.zookeeper.config", zoo_fields);
 
 constexpr std::array zookeeper_fields{
-    field<&ZooKeeperSpec::count>("count", "How many servers it has.").within(1, 9),
-    field<&ZooKeeperSpec::racks>("racks", "Dealt out to them in turn."),
-    field<&ZooKeeperSpec::config>("config", "zoo.cfg of every server.").as(zoo_shape),
-    field<&ZooKeeperSpec::machine>("machine", "What each runs on; without it, it computes in no "
-                                              "time.")
+    field<&ZooKeeperSpec::count>("count", "Number of ZooKeeper servers.").within(1, 9),
+    field<&ZooKeeperSpec::racks>(
+        "racks", "Rack names, assigned to the ZooKeeper servers round-robin. Default: no racks."),
+    field<&ZooKeeperSpec::config>("config", "Configuration (zoo.cfg) of all ZooKeeper servers.")
+        .as(zoo_shape),
+    field<&ZooKeeperSpec::machine>("machine", "Hardware and JVM settings of each ZooKeeper server. "
+                                              "If omitted, processing takes no simulated time.")
         .as(machine_shape),
 };
 
@@ -153,10 +167,12 @@ bool check_zookeeper(Decoder& decoder, Fields& fields, ZooKeeperSpec& zookeeper)
 {
     std::int32_t const count = zookeeper.count;
     if (count % 2 == 0)
-        decoder.warning(*fields.get("count"),
-                        fmt::format("an ensemble of {} outlives the loss of {}, as one of {} does",
-                                    count, (count - 1) / 2, count - 1),
-                        "an odd number costs less for the same");
+        decoder.warning(
+            *fields.get("count"),
+            fmt::format(
+                "an ensemble of {} servers tolerates the loss of {}, the same as an ensemble of {}",
+                count, (count - 1) / 2, count - 1),
+            "use an odd number");
     check_rack_count(decoder, fields, zookeeper.racks, count, "server");
     return true;
 }
@@ -185,10 +201,11 @@ static void check_keys_of_mode(Decoder& decoder, Node const& config, ClusterSpec
             std::string const& key = setting.first;
             if (std::any_of(beginnings.begin(), beginnings.end(),
                             [&](std::string_view begin) { return key.starts_with(begin); }))
-                problems.push_back({.severity = Severity::warning,
-                                    .key = key,
-                                    .message = fmt::format("{} acts only in {} mode", key, where),
-                                    .suggestion = "it has no effect here"});
+                problems.push_back(
+                    {.severity = Severity::warning,
+                     .key = key,
+                     .message = fmt::format("{} applies only in {} mode", key, where),
+                     .suggestion = "it has no effect here"});
         }
     };
     if (!cluster.zookeeper) {
@@ -197,11 +214,12 @@ static void check_keys_of_mode(Decoder& decoder, Node const& config, ClusterSpec
         warn(of_kraft, "KRaft");
         if (decoder.kafka() < KafkaVersion{4, 0} &&
             decoder.broker_config(cluster.config)->group_consumer_protocol)
-            problems.push_back({.severity = Severity::error,
-                                .key = "group.coordinator.rebalance.protocols",
-                                .message = "the group protocol \"consumer\" needs KRaft mode",
-                                .suggestion = "Kafka does not start like this",
-                                .about_key = false});
+            problems.push_back(
+                {.severity = Severity::error,
+                 .key = "group.coordinator.rebalance.protocols",
+                 .message = "the group protocol \"consumer\" needs KRaft mode",
+                 .suggestion = "Kafka does not start with this setting in ZooKeeper mode",
+                 .about_key = false});
     }
     decoder.tell_config_problems(config, problems);
 }
@@ -213,12 +231,12 @@ void check_controller_mode(Decoder& decoder, Fields& fields, ClusterSpec& cluste
         if (!cluster.zookeeper)
             cluster.zookeeper.emplace();
         if (!cluster.features.empty())
-            decoder.error(*fields.get("features"), "a cluster in ZooKeeper mode has no features",
-                          "leave them out; run.kafka decides");
+            decoder.error(*fields.get("features"), "feature levels cannot be set in ZooKeeper mode",
+                          "remove \"features\", because run.kafka determines the behavior");
     } else if (cluster.zookeeper) {
         decoder.error(
-            *fields.get("zookeeper"), "the metadata of this cluster are kept by KRaft",
-            "leave it out, or say \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
+            *fields.get("zookeeper"), "cluster.zookeeper is not allowed in KRaft mode",
+            "remove it, or set \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
         cluster.zookeeper.reset();
     }
     if (Node const* const config = fields.get("config"))

@@ -70,8 +70,8 @@ bool read_switch_flaw(Decoder& decoder, Node const& name, Node const* value, Exh
     Switch const* const found = find_switch(*text);
     if (found == nullptr) {
         std::string const hint = did_you_mean(nearest_names(*text, names));
-        decoder.error(name, fmt::format("\"{}\" is no protocol switch", *text),
-                      hint.empty() ? "`odradek switches` lists them" : hint);
+        decoder.error(name, fmt::format("unknown protocol switch \"{}\"", *text),
+                      hint.empty() ? "run `odradek switches` to list the switches" : hint);
         return false;
     }
     std::vector<std::string_view> values;
@@ -79,15 +79,15 @@ bool read_switch_flaw(Decoder& decoder, Node const& name, Node const* value, Exh
         values.push_back(each.name);
     bool const is_fix = values.size() == 2 && values.front() == "off";
     if (value == nullptr && !is_fix) {
-        decoder.error(name, fmt::format("{} is more than on or off", *text),
-                      fmt::format("\"value\" says what it is turned to: {}", quoted_list(values)));
+        decoder.error(name, fmt::format("{} is not an on/off switch", *text),
+                      fmt::format("set \"value\" to {}", quoted_list(values)));
         return false;
     }
     std::string const wanted = value == nullptr ? "off" : decoder.string(*value).value_or("");
     auto const at = std::find(values.begin(), values.end(), wanted);
     if (at == values.end()) {
         if (value->kind == Node::Kind::string)
-            decoder.error(*value, fmt::format("\"{}\" is no value of {}", wanted, *text),
+            decoder.error(*value, fmt::format("\"{}\" is not a valid value for {}", wanted, *text),
                           choices_text(values, wanted));
         return false;
     }
@@ -123,8 +123,8 @@ bool read_config_flaw(Decoder& decoder, Node const& name, Node const& value, Nod
     if (topic != nullptr) {
         exhibit.topic = decoder.string(*topic).value_or("");
         if (value_at(decoder.root(), "/topics/" + exhibit.topic) == nullptr)
-            decoder.error(*topic, fmt::format("the file has no topic \"{}\"", exhibit.topic),
-                          "as it is written under \"topics\"");
+            decoder.error(*topic, fmt::format("the scenario has no topic \"{}\"", exhibit.topic),
+                          "use the name exactly as it appears in \"topics\"");
         scopes = {Scope::topic};
     }
     // As if it stood in a map of configurations.
@@ -145,8 +145,8 @@ bool read_field_flaw(Decoder& decoder, Node const& pointer, Node const& value, E
     exhibit.changed = *text;
     Node copy = decoder.root();
     if (text->empty() || !put_value(copy, *text, value)) {
-        decoder.error(pointer, fmt::format("nothing can be set at \"{}\"", *text),
-                      "a JSON pointer into this file, such as \"/cluster/brokers/count\"");
+        decoder.error(pointer, fmt::format("cannot set a value at \"{}\"", *text),
+                      "use a JSON pointer into this file, such as \"/cluster/brokers/count\"");
         return false;
     }
     return true;
@@ -162,17 +162,17 @@ bool read_flaw(Decoder& decoder, Fields& fields, Exhibit& exhibit)
     Node const* const value = fields.get("value");
     if (std::count_if(kinds.begin(), kinds.end(),
                       [&](char const* kind) { return fields.get(kind) != nullptr; }) != 1) {
-        decoder.error(fields.node(), "an exhibit has one flaw",
-                      "exactly one of \"switch\", \"feature\", \"config\" and \"set\"");
+        decoder.error(fields.node(), "an exhibit must make exactly one change",
+                      "use exactly one of \"switch\", \"feature\", \"config\" and \"set\"");
         return false;
     }
     if (topic != nullptr && key == nullptr)
-        decoder.error(*topic, "only a \"config\" can be of a topic");
+        decoder.error(*topic, "\"topic\" can be used only with \"config\"");
     exhibit.source = decoder.source_of(value == nullptr ? fields.node() : *value);
     if (switched != nullptr)
         return read_switch_flaw(decoder, *switched, value, exhibit);
     if (value == nullptr) {
-        fields.need("value", "what it is turned to");
+        fields.need("value", "specify the value that enables the bug");
         return false;
     }
     exhibit.value = to_json_text(*value);
@@ -201,15 +201,15 @@ bool is_flaw(Decoder& decoder, Node const& at, Exhibit const& exhibit)
         decoder.warning(at, fmt::format("{} is {} {}, so the bug ({}) is present without --exhibit",
                                         exhibit.changed, before,
                                         found == nullptr ? "in Kafka " + to_string(decoder.kafka())
-                                                         : "by --set",
+                                                         : "because of --set",
                                         exhibit.ticket));
         return found == nullptr;
     }
     Member const* const sweep = decoder.root().member("sweep");
     if (sweep == nullptr || sweep->value.member(pointer) == nullptr)
         decoder.error(at,
-                      fmt::format("{} is {} already, without the exhibit", exhibit.changed, before),
-                      "the file itself must have the fix");
+                      fmt::format("{} is already {} without the exhibit", exhibit.changed, before),
+                      "the scenario itself must have the bug fixed");
     return false;
 }
 
@@ -228,15 +228,15 @@ void read_judge(Decoder& decoder, Node const& node, std::vector<std::string>& ju
     if (find_word(metric_words(), *name) != nullptr) {
         if (std::none_of(expect.metrics.begin(), expect.metrics.end(),
                          [&](MetricBound const& bound) { return bound.metric == *name; }))
-            decoder.error(node, fmt::format("{} has no bound", *name),
-                          "expect.metrics must say what it may be");
+            decoder.error(node, fmt::format("{} has no bound", *name), "add one to expect.metrics");
     } else if (find_word(known_final_states(), *name) != nullptr) {
         if (!contains(expect.final_states))
-            decoder.error(node, fmt::format("the end is not judged by {}", *name),
-                          "expect.final must name it");
+            decoder.error(node,
+                          fmt::format("the final state {} is not checked in this scenario", *name),
+                          "add it to expect.final");
     } else if (contains(expect.skip) || (!expect.all_invariants && !contains(expect.invariants))) {
-        decoder.error(node, fmt::format("{} does not judge this scenario", *name),
-                      "take it out of expect.skip, or into expect.invariants");
+        decoder.error(node, fmt::format("the invariant {} is not checked in this scenario", *name),
+                      "remove it from expect.skip, or add it to expect.invariants");
     }
     judges.push_back(*name);
 }
@@ -244,8 +244,9 @@ void read_judge(Decoder& decoder, Node const& node, std::vector<std::string>& ju
 constexpr FieldType judges_of_exhibit{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
         if (node.kind == Node::Kind::array && node.items.empty())
-            decoder.error(node, "nobody judges this exhibit",
-                          "at least one judge must be able to speak");
+            decoder.error(
+                node, "\"judge\" must not be empty",
+                "name at least one invariant, final state or metric that detects the bug");
         for (Node const& item :
              node.kind == Node::Kind::array ? std::span{node.items} : std::span{&node, 1})
             read_judge(decoder, item, *static_cast<std::vector<std::string>*>(into));
@@ -298,9 +299,9 @@ constexpr FieldType ticket_type{
         ticket = decoder.string(node).value_or("");
         bool const good = is_ticket(ticket);
         if (node.kind == Node::Kind::string && !good)
-            decoder.error(node, fmt::format("\"{}\" is no ticket", ticket),
-                          "one KIP or Kafka issue, such as \"KIP-101\" or \"KAFKA-1211\", or "
-                          "\"open\"");
+            decoder.error(node, fmt::format("invalid ticket \"{}\"", ticket),
+                          "use a KIP or Kafka issue, such as \"KIP-101\" or \"KAFKA-1211\", or "
+                          "\"open\" if there is none");
         return good;
     },
     name_node, R"({"type": "string", "pattern": "^((KIP|KAFKA)-[0-9]+|open)$"})"};
@@ -311,35 +312,52 @@ constexpr FieldType exhibit_name{
         name = decoder.string(node).value_or("");
         bool const good = is_kebab(name);
         if (node.kind == Node::Kind::string && !good)
-            decoder.error(node, fmt::format("\"{}\" cannot be an exhibit's name", name),
-                          "lower-case letters, digits and dashes, such as "
-                          "\"truncation-high-watermark\"");
+            decoder.error(
+                node, fmt::format("invalid exhibit name \"{}\"", name),
+                "use lowercase letters, digits and hyphens, such as \"truncation-high-watermark\"");
         return good;
     },
     name_node, R"({"type": "string", "pattern": "^[a-z0-9][a-z0-9-]*$"})"};
 
 constexpr std::array exhibit_fields{
-    field<&Exhibit::name>("name", "What the museum calls it; else it is made of the flaw.")
+    field<&Exhibit::name>("name", "Name of the exhibit in `odradek museum` and --exhibit. Default: "
+                                  "derived from the changed setting and its value.")
         .as(exhibit_name)
         .varies(),
-    several("switch", "A protocol switch (odradek switches).", switch_flaw).varies(),
-    several("feature", "A feature of the cluster.", feature_flaw),
-    several("config", "A Kafka key of all servers, or with `topic` of one topic.", config_flaw),
-    several("set", "Any field, as a JSON pointer.", field_flaw),
-    field<&Exhibit::topic>("topic", "Whose `config` it is.").as(topic_of_flaw),
-    field<&Exhibit::value>("value", "What it is turned to; of a switch that is a fix: off.")
+    several("switch",
+            "Protocol switch that the exhibit changes to enable the bug. `odradek switches` lists "
+            "the switches.",
+            switch_flaw)
+        .varies(),
+    several("feature", "Kafka feature whose level the exhibit changes to enable the bug.",
+            feature_flaw),
+    several("config",
+            "Kafka configuration key that the exhibit changes to enable the bug. It applies to all "
+            "servers unless `topic` is set.",
+            config_flaw),
+    several("set", "JSON pointer to the scenario field that the exhibit changes to enable the bug.",
+            field_flaw),
+    field<&Exhibit::topic>("topic", "Topic to which the exhibit's `config` key applies.")
+        .as(topic_of_flaw),
+    field<&Exhibit::value>(
+        "value",
+        "Value of the changed setting that enables the bug. Default for an on/off switch: \"off\".")
         .as(value_of_flaw)
         .varies(),
-    field<&Exhibit::judges>("judge",
-                            "Who must speak: invariants, anomalies, end states or bounded metrics.")
+    field<&Exhibit::judges>("judge", "Invariants, anomalies, final states or bounded metrics that "
+                                     "are expected to detect the bug.")
         .whole(judges_of_exhibit)
-        .needed("who must speak, such as \"lost-write\""),
-    field<&Exhibit::ticket>("ticket", "Where the flaw is described.")
+        .needed("name the invariant that detects the bug, such as \"lost-write\""),
+    field<&Exhibit::ticket>("ticket", "KIP or Kafka issue that describes the bug, such as "
+                                      "\"KAFKA-1211\", or \"open\" if there is none.")
         .as(ticket_type)
-        .needed("such as \"KIP-101\" or \"KAFKA-1211\""),
-    field<&Exhibit::note>("note", "What is to be seen."),
-    field<&Exhibit::control>("control", "What differs without the flaw, where nothing happens."),
-    field<&Exhibit::seeds>("seeds", "Within so many seeds it must be caught.").within(1, 100'000),
+        .needed("for example, \"KIP-101\" or \"KAFKA-1211\""),
+    field<&Exhibit::note>("note", "Explanation of the bug, shown by `odradek museum`."),
+    field<&Exhibit::control>("control", "One sentence that describes how the control run, which "
+                                        "does not trigger the bug, differs."),
+    field<&Exhibit::seeds>(
+        "seeds", "Number of seeds, starting at `run.seed`, within which the bug must be detected.")
+        .within(1, 100'000),
 };
 
 bool check_exhibit(Decoder& decoder, Fields& fields, Exhibit& exhibit)
@@ -352,8 +370,8 @@ bool check_exhibit(Decoder& decoder, Fields& fields, Exhibit& exhibit)
     if (std::any_of(all.begin(), all.end(), [&](Exhibit const& other) {
             return &other != &exhibit && other.name == exhibit.name;
         }))
-        decoder.error(fields.node(), fmt::format("there are two exhibits \"{}\"", exhibit.name),
-                      "give one another \"name\"");
+        decoder.error(fields.node(), fmt::format("duplicate exhibit name \"{}\"", exhibit.name),
+                      "give each exhibit a unique \"name\"");
     return is_flaw(decoder, fields.node(), exhibit);
 }
 

@@ -52,8 +52,9 @@ bool applies(Decoder& decoder, Node const& only)
         auto const wanted = decoder.scalar_text(member.value);
         Node const* const found = value_at(decoder.root(), member.name);
         if (found == nullptr) {
-            decoder.key_error(member, fmt::format("there is nothing at {}", member.name),
-                              "onlyIf compares what the file says at a JSON pointer");
+            decoder.key_error(
+                member, fmt::format("the scenario has no value at {}", member.name),
+                "each key of \"onlyIf\" must be a JSON pointer to a field that the file sets");
             continue;
         }
         bool const scalar = found->kind == Node::Kind::string ||
@@ -72,9 +73,10 @@ constexpr FieldType condition_of_variant{[](Decoder& decoder, Node const& node, 
                                          [](FieldRow const&, void const*) { return Node{}; },
                                          "#onlyIf"};
 
-constexpr FieldRow only_if =
-    several("onlyIf", "Only in variants in which the file says this, by JSON pointer.",
-            condition_of_variant);
+constexpr FieldRow only_if = several("onlyIf",
+                                     "Map from JSON pointers to values. The entry applies only to "
+                                     "sweep variants that have all of these values.",
+                                     condition_of_variant);
 
 // -- Who judges
 
@@ -84,13 +86,13 @@ bool read_invariants(Decoder& decoder, Node const& node, FieldRow const&, void* 
     if (node.kind != Node::Kind::array) {
         bool const all = node.kind == Node::Kind::string && node.text == "all";
         if (!all)
-            decoder.error(node, "invariants are \"all\" or an array of names");
+            decoder.error(node, "\"invariants\" must be \"all\" or an array of names");
         return all;
     }
     // ["all", "key-order"]: with those on request.
     static std::vector<Word> const names = [] {
         std::vector<Word> words = known_violations();
-        words.push_back({"all", "every one that is judged without being asked for"});
+        words.push_back({"all", "All invariants that are checked by default."});
         return words;
     }();
     for (Node const& item : node.items)
@@ -119,32 +121,38 @@ constexpr FieldType invariants{read_invariants, write_invariants, R"({"oneOf": [
 // -- What may be said, and what must be
 
 constexpr std::array allow_fields{
-    field<&Allow::violation>("violation", "Who may speak.")
+    field<&Allow::violation>("violation", "Name of the violation to allow, such as \"lost-write\".")
         .as(violation)
-        .needed("such as \"lost-write\""),
-    field<&Allow::because>("because", "Why it is all right.")
-        .needed("the reason is shown in reports"),
-    field<&Allow::max>("max", "At most so often.").from(0),
-    field<&Allow::topic>("topic", "Only of this one.").as(types::used_topic),
+        .needed("for example, \"lost-write\""),
+    field<&Allow::because>("because",
+                           "Reason why the violation is acceptable. It is shown in reports.")
+        .needed("give a reason, which is shown in reports"),
+    field<&Allow::max>("max", "Maximum number of occurrences to allow. Default: unlimited.")
+        .from(0),
+    field<&Allow::topic>("topic", "Topic in which the violation is allowed. Default: all topics.")
+        .as(types::used_topic),
     only_if,
 };
 
 bool check_allow(Decoder& decoder, Fields& fields, Allow& allow)
 {
     if (fields.is_sound("because") && allow.because.empty())
-        decoder.error(*fields.get("because"), "a reason needs words");
+        decoder.error(*fields.get("because"), "\"because\" must not be empty");
     return fields.is_sound("violation") && fields.is_sound("onlyIf");
 }
 
 constexpr Shape allow_shape = shape<Allow, check_allow>("an allowed violation", allow_fields);
 
 constexpr std::array require_fields{
-    field<&Require::violation>("violation", "Who must speak.")
+    field<&Require::violation>("violation",
+                               "Name of the violation that must occur, such as \"lost-write\".")
         .as(violation)
-        .needed("such as \"lost-write\""),
-    field<&Require::min>("min", "At least so often.").from(1),
-    field<&Require::topic>("topic", "Of this one.").as(types::used_topic),
-    field<&Require::in_every_seed>("in", "In each of them, or in one at least.")
+        .needed("for example, \"lost-write\""),
+    field<&Require::min>("min", "Minimum number of occurrences of the violation.").from(1),
+    field<&Require::topic>("topic", "Topic in which the violation must occur. Default: any topic.")
+        .as(types::used_topic),
+    field<&Require::in_every_seed>("in", "Whether the violation must occur with every seed "
+                                         "(\"every-seed\") or with at least one (\"some-seed\").")
         .words("every-seed some-seed")
         .as(types::yes_or_no),
     only_if,
@@ -161,11 +169,12 @@ constexpr Shape require_shape =
 // -- What should happen
 
 constexpr std::array sometimes_fields{
-    field<&Sometimes::name>("name", "What it is called in reports.")
-        .needed("what is hoped to happen, in words"),
-    field<&Sometimes::when>("when", "What should be the case.")
-        .needed("such as { \"event\": \"LeaderElected\" }"),
-    field<&Sometimes::min>("min", "At least so often.").from(1),
+    field<&Sometimes::name>("name", "Label of the condition in reports.")
+        .needed("give the condition a descriptive label"),
+    field<&Sometimes::when>("when", "Condition that must become true with at least one seed.")
+        .needed("for example, { \"event\": \"LeaderElected\" }"),
+    field<&Sometimes::min>("min", "Minimum number of times that the condition must become true.")
+        .from(1),
 };
 
 bool check_sometimes(Decoder& decoder, Fields& fields, Sometimes& sometimes)
@@ -177,7 +186,7 @@ bool check_sometimes(Decoder& decoder, Fields& fields, Sometimes& sometimes)
 }
 
 constexpr Shape sometimes_shape =
-    shape<Sometimes, check_sometimes>("a sometimes property", sometimes_fields);
+    shape<Sometimes, check_sometimes>("an entry of \"sometimes\"", sometimes_fields);
 
 // -- Bounds of metrics: { "metric": "produce.ack.latency", "p99": { "max": "15s" } }
 
@@ -229,13 +238,14 @@ bool read_window(Decoder& decoder, Node const& node, FieldRow const& field, void
     if (!decoder.is_array(node, field.name))
         return false;
     if (node.items.size() != 2) {
-        decoder.error(node, "a window has a beginning and an end", "such as [\"10s\", \"30s\"]");
+        decoder.error(node, "\"window\" must contain a start time and an end time",
+                      "for example, [\"10s\", \"30s\"]");
         return false;
     }
     auto const from = decoder.duration(node.items[0]);
     auto const until = decoder.duration(node.items[1]);
     if (from && until && *until <= *from)
-        decoder.error(node, "the window ends before it begins");
+        decoder.error(node, "the end of the window must be later than its start");
     else if (from && until)
         *static_cast<Window*>(into) = {*from, *until};
     return true;
@@ -253,31 +263,44 @@ constexpr FieldType window_type{read_window, write_window, R"({"type": "array", 
     "maxItems": 2, "items": {"$ref": "#/definitions/duration"}})"};
 
 constexpr std::array metric_fields{
-    field<&MetricBound::metric>("metric", "What is measured.")
+    field<&MetricBound::metric>("metric",
+                                "Name of the metric to check, such as \"produce.ack.latency\".")
         .as(types::metric)
-        .needed("such as \"produce.ack.latency\""),
-    field<&MetricBound::labels>("labels", "Of what it is measured.").as(types::metric_labels),
-    field<&MetricBound::workload>("workload", "Only of the clients of this one.")
+        .needed("for example, \"produce.ack.latency\""),
+    field<&MetricBound::labels>(
+        "labels", "Labels that restrict the metric, such as { \"topic\": \"orders\" }.")
+        .as(types::metric_labels),
+    field<&MetricBound::workload>("workload",
+                                  "Workload whose clients are measured. Default: all workloads.")
         .as(types::used_workload),
-    field<&MetricBound::window>("window", "From when until when; without it, all the time.")
+    field<&MetricBound::window>(
+        "window", "Start and end of the period to measure, such as [\"10s\", \"30s\"]. Without a "
+                  "window, latencies and outages cover the whole run, and for all other metrics "
+                  "every statistic uses only the final value.")
         .whole(window_type),
-    several("avg", "On average.", bound_type),
-    several("min", "The smallest.", bound_type),
-    several("max", "The largest.", bound_type),
-    several("p50", "Half are below it.", bound_type),
-    several("p95", "95 of a hundred are below it.", bound_type),
-    several("p99", "99 of a hundred are below it.", bound_type),
-    several("p999", "999 of a thousand are below it.", bound_type),
-    several("total", "All together.", bound_type),
-    several("last", "In the end.", bound_type),
+    several("avg", "Bounds on the mean of the metric.", bound_type),
+    several("min", "Bounds on the smallest value of the metric.", bound_type),
+    several("max", "Bounds on the largest value of the metric.", bound_type),
+    several("p50", "Bounds on the median of the metric.", bound_type),
+    several("p95", "Bounds on the 95th percentile of the metric.", bound_type),
+    several("p99", "Bounds on the 99th percentile of the metric.", bound_type),
+    several("p999", "Bounds on the 99.9th percentile of the metric.", bound_type),
+    several("total",
+            "Bounds on the total of a counter, or on the number of samples of a latency, an outage "
+            "metric or a gauge measured in a `window`.",
+            bound_type),
+    several("last",
+            "Bounds on the last value of the metric. For latencies and outages, this is the same "
+            "as `max`.",
+            bound_type),
 };
 
 bool check_bounds(Decoder& decoder, Fields& fields, MetricBound& bound)
 {
     bound.source = decoder.source_of(fields.node());
     if (bound.bounds.empty())
-        decoder.error(fields.node(), "a metric bound without a bound",
-                      "such as \"p99\": { \"max\": \"15s\" }");
+        decoder.error(fields.node(), "this metric needs a bound on at least one statistic",
+                      "for example, \"p99\": { \"max\": \"15s\" }");
     return fields.is_sound("metric") && !bound.bounds.empty();
 }
 
@@ -291,14 +314,24 @@ constexpr Shape metric_shape_of_expect =
 
 constexpr std::array expect_fields{
     several("invariants",
-            "Who judges; [\"all\", \"key-order\"] adds those that are judged on request.",
+            "Invariants to check: \"all\" for the default set, or an array of names. Optional "
+            "invariants must be named, as in [\"all\", \"key-order\"].",
             invariants),
-    field<&Expect::skip>("skip", "Who does not.").as(judge_to_skip),
-    field<&Expect::allow>("allow", "What may be said, and why.").as(allow_shape),
-    field<&Expect::require>("require", "What must be said.").as(require_shape),
-    field<&Expect::sometimes>("sometimes", "What should happen while it runs.").as(sometimes_shape),
-    field<&Expect::metrics>("metrics", "What measurements may be.").as(metric_shape_of_expect),
-    field<&Expect::final_states>("final", "What must be the case in the end.").as(final_state),
+    field<&Expect::skip>("skip", "Invariants to exclude from checking.").as(judge_to_skip),
+    field<&Expect::allow>("allow", "Violations that do not fail the run, each with a reason.")
+        .as(allow_shape),
+    field<&Expect::require>("require", "Violations that must occur for the scenario to pass.")
+        .as(require_shape),
+    field<&Expect::sometimes>(
+        "sometimes", "Conditions that must become true with at least one seed. Use them to verify "
+                     "that the scenario reaches the situation it is meant to test.")
+        .as(sometimes_shape),
+    field<&Expect::metrics>("metrics", "Bounds on metrics such as latency and unavailability.")
+        .as(metric_shape_of_expect),
+    field<&Expect::final_states>(
+        "final",
+        "States that the cluster must have reached at the end of the run, such as \"isr-full\".")
+        .as(final_state),
 };
 
 }  // namespace

@@ -14,14 +14,17 @@ namespace {
 
 // -- Nodes
 
-constexpr std::array heal_fields{field<&HealDetails::step>(
-    "step", "Only what this step did; without it, all partitions and links.")};
+constexpr std::array heal_fields{
+    field<&HealDetails::step>("step", "ID of the step whose network fault is healed. Default: all "
+                                      "network partitions and link faults.")};
 constexpr Shape heal_shape = shape<HealDetails>("a heal step", heal_fields);
 
 constexpr std::array power_loss_fields{
-    field<&PowerLossDetails::model>("powerLoss",
-                                    "What is left of what was not flushed, if not as the disk "
-                                    "has it.")
+    field<&PowerLossDetails::model>(
+        "powerLoss", "Overrides the disk's `powerLoss` setting for this step. \"keep-all\" keeps "
+                     "all unflushed writes; \"lose-unsynced\" loses them; \"lose-random-unsynced\" "
+                     "keeps a random prefix of each file's unflushed writes; \"torn-tail\" also "
+                     "leaves the last surviving append incomplete.")
         .words("keep-all lose-unsynced lose-random-unsynced torn-tail"),
 };
 constexpr Shape power_loss_shape = shape<PowerLossDetails>("a power-loss step", power_loss_fields);
@@ -45,9 +48,9 @@ bool read_other_kafka(Decoder& decoder, Node const& node, FieldRow const&, void*
                     decoder.warning(node, problem.message, problem.suggestion);
                 else if (kept != value || problem.severity == Severity::error)
                     decoder.error(node,
-                                  fmt::format("cluster.config does not suit Kafka {}: {}",
+                                  fmt::format("cluster.config is not valid for Kafka {}: {}",
                                               to_string(*version), problem.message),
-                                  problem.about_key ? "leave it out" : problem.suggestion);
+                                  problem.about_key ? "remove it" : problem.suggestion);
     *static_cast<KafkaVersion*>(into) = *version;
     return true;
 }
@@ -61,8 +64,10 @@ constexpr FieldType other_kafka{read_other_kafka,
 
 constexpr std::array restart_fields{
     field<&CleanRestartDetails::down>(
-        "down", "From the end of a server's process to the start of the next."),
-    field<&CleanRestartDetails::kafka>("kafka", "The version that it has from then on.")
+        "down", "Downtime of each server, from the exit of its process to its restart."),
+    field<&CleanRestartDetails::kafka>("kafka",
+                                       "Kafka version to upgrade or downgrade the restarted "
+                                       "servers to. Default: the version does not change.")
         .as(other_kafka),
 };
 constexpr Shape clean_restart_shape =
@@ -76,7 +81,8 @@ constexpr std::array link_step_fields{among<&LinkDetails::is>(link_shape)};
 
 bool check_link_step(Decoder& decoder, Fields& fields, LinkDetails&)
 {
-    refuse_no_change(decoder, fields, "a link step", "a latency, bandwidth, loss or reset");
+    refuse_no_change(decoder, fields, "a link step",
+                     "\"latency\", \"bandwidth\", \"loss\" or \"reset\"");
     return true;
 }
 
@@ -86,38 +92,46 @@ constexpr Shape link_step_shape = shape<LinkDetails, check_link_step>("a link", 
 // -- Disks
 
 constexpr std::array disk_step_fields{
-    field<&DiskDetails::is, &DiskSettings::read>("read", "How long a read takes."),
-    field<&DiskDetails::is, &DiskSettings::write>("write",
-                                                  "How long a write into the page cache takes."),
-    field<&DiskDetails::is, &DiskSettings::fsync>("fsync", "How long a flush takes."),
-    field<&DiskDetails::is, &DiskSettings::bandwidth>("bandwidth",
-                                                      "Of all that is written and read."),
-    field<&DiskDetails::stall>("stall", "Nothing is done until the step ends."),
-    field<&DiskDetails::fsync_errors>("fsyncErrors", "Share of flushes that fail with EIO."),
-    field<&DiskDetails::read_errors>("readErrors", "Share of reads that fail with EIO."),
+    field<&DiskDetails::is, &DiskSettings::read>("read",
+                                                 "Latency of a disk read while the fault lasts."),
+    field<&DiskDetails::is, &DiskSettings::write>(
+        "write", "Latency of a write to the page cache while the fault lasts."),
+    field<&DiskDetails::is, &DiskSettings::fsync>("fsync",
+                                                  "Latency of an fsync while the fault lasts."),
+    field<&DiskDetails::is, &DiskSettings::bandwidth>(
+        "bandwidth", "Combined read and write throughput of the disk while the fault lasts, such "
+                     "as \"10MB/s\"."),
+    field<&DiskDetails::stall>("stall",
+                               "If true, no disk operation completes until the fault ends."),
+    field<&DiskDetails::fsync_errors>("fsyncErrors", "Probability that an fsync fails with EIO."),
+    field<&DiskDetails::read_errors>("readErrors", "Probability that a read fails with EIO."),
     field<&DiskDetails::write_errors>(
-        "writeErrors", "Share of writes that fail with EIO, and of which nothing is written."),
+        "writeErrors", "Probability that a write fails with EIO without writing any data."),
     field<&DiskDetails::fsync_lies>(
-        "fsyncLies", "Share of flushes that say they are done, and of which nothing is durable."),
+        "fsyncLies", "Probability that an fsync reports success without making the data durable."),
     field<&DiskDetails::lose_new_files>(
-        "loseNewFiles", "A power loss takes new files whose directory nobody has flushed."),
-    field<&DiskDetails::files>("files", "Errors and lies are of files whose names end so."),
+        "loseNewFiles",
+        "If true, a power loss removes new files whose directory has not been flushed."),
+    field<&DiskDetails::files>("files", "File name suffix, such as \".txnindex\", to which I/O "
+                                        "errors and `fsyncLies` are limited. Default: all files."),
 };
 
 bool check_disk_step(Decoder& decoder, Fields& fields, DiskDetails& details)
 {
-    fields.refuse("capacity", "a disk does not shrink during a run", "use a \"disk-full\" step");
-    fields.refuse("powerLoss", "what a power loss keeps is not changed by a disk step",
-                  "say it in storage, or in the power-loss step's \"with\"");
-    fields.refuse("bitRot", "how much rots is no matter of a step",
-                  "say it in storage, or use a \"disk-corrupt\" step");
+    fields.refuse("capacity", "a disk step cannot change \"capacity\"", "use a \"disk-full\" step");
+    fields.refuse("powerLoss", "a disk step cannot change \"powerLoss\"",
+                  "set it in \"storage\", or in \"with\" of a power-loss step");
+    fields.refuse("bitRot", "a disk step cannot change \"bitRot\"",
+                  "set it in \"storage\", or use a \"disk-corrupt\" step");
     Node const* const files = fields.get("files");
     if (files != nullptr &&
         (details.is != DiskSettings{} || details.stall || details.lose_new_files))
-        decoder.error(*files, "only errors and lies can be of some files",
-                      "how fast a disk is, a stall and lost names are another step");
+        decoder.error(
+            *files, "\"files\" applies only to I/O errors and \"fsyncLies\"",
+            "use a separate step for latencies, \"bandwidth\", \"stall\" and \"loseNewFiles\"");
     refuse_no_change(decoder, fields, "a disk step",
-                     "a read, write, fsync, bandwidth, stall, errors or lies");
+                     "a field such as \"read\", \"write\", \"fsync\", \"bandwidth\", \"stall\", "
+                     "\"writeErrors\" or \"fsyncLies\"");
     return true;
 }
 
@@ -126,16 +140,21 @@ constexpr Shape disk_step_shape =
         .schema(R"({"minProperties": 1})");
 
 constexpr std::array disk_full_fields{
-    field<&DiskFullDetails::free_bytes>("free", "What is left until ENOSPC.").as(types::size),
-    field<&DiskFullDetails::partial>("partial", "The append that finds it writes what has room."),
+    field<&DiskFullDetails::free_bytes>(
+        "free", "Free space left on the disk. Writes beyond it fail with ENOSPC.")
+        .as(types::size),
+    field<&DiskFullDetails::partial>(
+        "partial",
+        "If true, the append that fills the disk writes the bytes that fit before it fails."),
 };
 constexpr Shape disk_full_shape = shape<DiskFullDetails>("a disk-full step", disk_full_fields);
 
 constexpr std::array disk_corrupt_fields{
-    field<&DiskCorruptDetails::bits>("bits", "How many turn over, of all that is durable there.")
+    field<&DiskCorruptDetails::bits>(
+        "bits", "Number of random bits to flip in the durable data of the target.")
         .within(1, 1'000'000),
-    field<&DiskCorruptDetails::cached>("cached",
-                                       "The page cache hides them until the power is lost."),
+    field<&DiskCorruptDetails::cached>(
+        "cached", "If true, the page cache hides the corruption until the next power loss."),
 };
 constexpr Shape disk_corrupt_shape =
     shape<DiskCorruptDetails>("a disk-corrupt step", disk_corrupt_fields);
@@ -143,16 +162,18 @@ constexpr Shape disk_corrupt_shape =
 // -- Clocks
 
 constexpr std::array clock_fields{
-    field<&ClockDetails::step>("skew", "Added to the clock at once; may be negative.")
+    field<&ClockDetails::step>(
+        "skew", "Offset added to the clock immediately. A negative duration sets the clock back.")
         .as(types::signed_duration),
-    field<&ClockDetails::drift_ppm>("driftPpm", "How much too fast it goes, in parts per million.")
+    field<&ClockDetails::drift_ppm>(
+        "driftPpm", "Clock drift in parts per million. A positive value makes the clock run fast.")
         .within(-500'000, 500'000),
-    field<&ClockDetails::freeze>("freeze", "It stands still."),
+    field<&ClockDetails::freeze>("freeze", "If true, the clock stops advancing."),
 };
 
 bool check_clock_step(Decoder& decoder, Fields& fields, ClockDetails&)
 {
-    refuse_no_change(decoder, fields, "a clock step", "a skew, driftPpm or freeze");
+    refuse_no_change(decoder, fields, "a clock step", "\"skew\", \"driftPpm\" or \"freeze\"");
     return true;
 }
 
@@ -162,7 +183,8 @@ constexpr Shape clock_shape = shape<ClockDetails, check_clock_step>("a clock ste
 // -- The story
 
 constexpr std::array note_fields{
-    field<&NoteDetails::text>("text", "What the story says then.").needed("")};
+    field<&NoteDetails::text>("text", "Text to print in the --story output when the step fires.")
+        .needed("")};
 constexpr Shape note_shape = shape<NoteDetails>("a note", note_fields);
 
 constexpr std::array fault_rows{
@@ -172,15 +194,15 @@ constexpr std::array fault_rows{
     DetailsRow{Verb::rolling_restart,
                alternative<Details, CleanRestartDetails>(rolling_restart_shape)},
     DetailsRow{Verb::link, alternative<Details, LinkDetails>(link_step_shape),
-               "such as \"with\": { \"latency\": \"400ms\" }"},
+               "for example, \"with\": { \"latency\": \"400ms\" }"},
     DetailsRow{Verb::disk, alternative<Details, DiskDetails>(disk_step_shape),
-               "such as \"with\": { \"fsync\": \"250ms\" }"},
+               "for example, \"with\": { \"fsync\": \"250ms\" }"},
     DetailsRow{Verb::disk_full, alternative<Details, DiskFullDetails>(disk_full_shape)},
     DetailsRow{Verb::disk_corrupt, alternative<Details, DiskCorruptDetails>(disk_corrupt_shape)},
     DetailsRow{Verb::clock, alternative<Details, ClockDetails>(clock_shape),
-               "such as \"with\": { \"skew\": \"5s\" }"},
+               "for example, \"with\": { \"skew\": \"5s\" }"},
     DetailsRow{Verb::note, alternative<Details, NoteDetails>(note_shape),
-               "such as \"with\": { \"text\": \"the rack is cut off\" }"},
+               "for example, \"with\": { \"text\": \"the rack is cut off\" }"},
 };
 
 }  // namespace
@@ -190,8 +212,8 @@ std::span<DetailsRow const> details_of_faults() { return fault_rows; }
 void refuse_no_change(Decoder& decoder, Fields& fields, char const* step, char const* example)
 {
     if (fields.node().members.empty())
-        decoder.error(fields.node(), fmt::format("{} that changes nothing", step),
-                      fmt::format("give it {}", example));
+        decoder.error(fields.node(), fmt::format("{} must change at least one setting", step),
+                      fmt::format("set {}", example));
 }
 
 }  // namespace odradek::kafka

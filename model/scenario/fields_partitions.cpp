@@ -20,7 +20,7 @@ void check_partition_has_topic(Decoder& decoder, Fields& fields)
 {
     Node const* const partition = fields.get("partition");
     if (partition != nullptr && fields.get("topic") == nullptr)
-        decoder.error(*partition, "a partition of which topic?", "say \"topic\"");
+        decoder.error(*partition, "\"partition\" requires a topic", "add \"topic\"");
 }
 
 // Kafka's own files say their version.
@@ -28,7 +28,7 @@ bool read_file_version(Decoder& decoder, Node const& node, std::string_view file
 {
     auto const number = decoder.integer(node, 0, 1'000'000);
     if (number && *number != 1)
-        decoder.error(node, fmt::format("Kafka reads {} of version 1, not {}", files, *number));
+        decoder.error(node, fmt::format("{} must have version 1, not {}", files, *number));
     return number == 1;
 }
 
@@ -48,8 +48,8 @@ void refuse_twice(Decoder& decoder, Node const* given, std::vector<Row> const& r
 // -- create-topic, delete-topic, add-partitions
 
 constexpr std::array create_topic_fields{
-    field<&CreateTopicDetails::topic, &Topic::name>("topic", "Its name.")
-        .needed("the new topic's name"),
+    field<&CreateTopicDetails::topic, &Topic::name>("topic", "Name of the topic to create.")
+        .needed("specify the name of the new topic"),
     among<&CreateTopicDetails::topic>(topic_shape),
 };
 
@@ -63,20 +63,23 @@ bool check_new_topic(Decoder& decoder, Fields& fields, CreateTopicDetails& detai
 constexpr Shape create_topic_shape =
     shape<CreateTopicDetails, check_new_topic>("a create-topic step", create_topic_fields);
 
-constexpr std::array delete_topic_fields{field<&DeleteTopicDetails::topic>("topic", "Its name.")
-                                             .as(types::used_topic)
-                                             .needed("the name of a topic")};
+constexpr std::array delete_topic_fields{
+    field<&DeleteTopicDetails::topic>("topic", "Name of the topic to delete.")
+        .as(types::used_topic)
+        .needed("specify a topic name")};
 constexpr Shape delete_topic_shape =
     shape<DeleteTopicDetails>("a delete-topic step", delete_topic_fields);
 
 constexpr std::array add_partitions_fields{
-    field<&AddPartitionsDetails::topic>("topic", "To which topic.")
+    field<&AddPartitionsDetails::topic>("topic", "Topic to add partitions to.")
         .as(types::used_topic)
-        .needed("the name of a topic"),
-    field<&AddPartitionsDetails::partitions>("partitions", "How many it has then.")
+        .needed("specify a topic name"),
+    field<&AddPartitionsDetails::partitions>("partitions", "New total number of partitions.")
         .within(1, partition_max)
-        .needed("how many there shall be, all together"),
-    field<&AddPartitionsDetails::assignments>("assignments", "The brokers of each new one.")
+        .needed("specify the new total number of partitions"),
+    field<&AddPartitionsDetails::assignments>(
+        "assignments", "Replica assignment: one array of broker IDs for each new partition. By "
+                       "default, Kafka places the replicas.")
         .as(types::brokers)
         .quiet(),
 };
@@ -99,8 +102,8 @@ constexpr FieldType deleted_before{
             return offset.has_value();
         }
         if (node.text != "high-watermark")
-            decoder.error(node, fmt::format("\"{}\" is no offset", node.text),
-                          "a number, or \"high-watermark\": all that is committed");
+            decoder.error(node, fmt::format("invalid offset \"{}\"", node.text),
+                          "use a number, or \"high-watermark\" to delete all committed records");
         return node.text == "high-watermark";
     },
     [](FieldRow const&, void const* from) {
@@ -111,15 +114,17 @@ constexpr FieldType deleted_before{
     "#deletedBefore"};
 
 constexpr std::array deleted_partition_fields{
-    field<&DeletedPartition::topic>("topic", "Whose.")
+    field<&DeletedPartition::topic>("topic", "Name of the topic.")
         .as(types::used_topic)
-        .needed("the name of a topic"),
-    field<&DeletedPartition::partition>("partition", "Its number.")
+        .needed("specify a topic name"),
+    field<&DeletedPartition::partition>("partition", "Partition number within the topic.")
         .within(0, partition_max)
-        .needed("its number"),
-    field<&DeletedPartition::before>("offset", "The first that stays.")
+        .needed("specify a partition number"),
+    field<&DeletedPartition::before>("offset",
+                                     "Offset before which records are deleted. Use "
+                                     "\"high-watermark\" or -1 to delete all committed records.")
         .as(deleted_before)
-        .needed("the first that stays"),
+        .needed("specify the first offset to keep"),
 };
 constexpr Shape deleted_partition_shape =
     shape<DeletedPartition>("a partition of a delete-records step", deleted_partition_fields);
@@ -130,7 +135,7 @@ bool read_deleted_partitions(Decoder& decoder, Node const& node, FieldRow const&
     if (!decoder.is_array(node, field.name))
         return false;
     if (node.items.empty() && details.topic.empty())
-        decoder.error(node, "no partition is named");
+        decoder.error(node, "\"partitions\" must not be empty");
     for (Node const& item : node.items) {
         if (item.kind == Node::Kind::number || !details.topic.empty())
             details.partitions.push_back(decoder.small(item, 0, partition_max).value_or(0));
@@ -155,8 +160,11 @@ constexpr FieldType deleted_partitions{read_deleted_partitions, write_deleted_pa
                                        R"({"type": "array", "items": {"anyOf": [
     {"type": "integer", "minimum": 0},
     {"type": "object", "required": ["topic", "partition", "offset"], "additionalProperties": false,
-      "properties": {"topic": {"type": "string"}, "partition": {"type": "integer", "minimum": 0},
-        "offset": {"$ref": "#/definitions/deletedBefore"}}} ]}})"};
+      "properties": {"topic": {"type": "string", "description": "Name of the topic."},
+        "partition": {"type": "integer", "minimum": 0,
+          "description": "Partition number within the topic."},
+        "offset": {"$ref": "#/definitions/deletedBefore",
+          "description": "First offset to keep, or -1 for the high watermark."}}} ]}})"};
 
 constexpr FieldType one_deleted_partition{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
@@ -178,14 +186,22 @@ constexpr FieldType version_of_offset_file{
     R"({"const": 1})"};
 
 constexpr std::array delete_records_fields{
-    field<&DeleteRecordsDetails::topic>("topic", "Of this topic.").as(types::used_topic),
-    field<&DeleteRecordsDetails::before>("offset", "The first that stays.")
+    field<&DeleteRecordsDetails::topic>("topic", "Topic to delete records from. Requires `offset`.")
+        .as(types::used_topic),
+    field<&DeleteRecordsDetails::before>(
+        "offset", "Offset before which records are deleted. Use \"high-watermark\" or -1 to delete "
+                  "all committed records.")
         .as(deleted_before)
         .varies(),
-    several("partition", "Of this one alone.", one_deleted_partition),
-    several("partitions", "Of these; or as the file of kafka-delete-records lists them.",
+    several("partition",
+            "Single partition of `topic` to delete records from. Default: all partitions.",
+            one_deleted_partition),
+    several("partitions",
+            "Partitions to delete records from: numbers if `topic` is set, otherwise objects as in "
+            "the offset file of kafka-delete-records.sh.",
             deleted_partitions),
-    several("version", "Of the file's format.", version_of_offset_file),
+    several("version", "Format version of the offset file of kafka-delete-records.sh. Must be 1.",
+            version_of_offset_file),
 };
 
 bool check_delete_records(Decoder& decoder, Fields& fields, DeleteRecordsDetails& details)
@@ -195,21 +211,21 @@ bool check_delete_records(Decoder& decoder, Fields& fields, DeleteRecordsDetails
     Node const* const offset = fields.get("offset");
     if (fields.get("topic") != nullptr) {
         if (offset == nullptr)
-            decoder.error(fields.node(), "before which offset?",
-                          "say \"offset\": 100, or \"high-watermark\"");
+            decoder.error(fields.node(), "a delete-records step with \"topic\" needs \"offset\"",
+                          "set it to the first offset to keep, or to \"high-watermark\"");
         if (partition != nullptr && partitions != nullptr)
-            decoder.error(*partition, "\"partition\" and \"partitions\" say the same",
-                          "leave one out");
+            decoder.error(*partition, "\"partition\" and \"partitions\" are mutually exclusive",
+                          "remove one of them");
         return true;
     }
     Node const* const numbers = details.partitions.empty() ? nullptr : partitions;
     for (Node const* const without : {offset, partition, numbers})
         if (without != nullptr)
-            decoder.error(*without, "of which topic?", "say \"topic\"");
+            decoder.error(*without, "this field requires a topic", "add \"topic\"");
     if (partitions == nullptr)
-        decoder.error(fields.node(), "which records?",
-                      "say \"topic\" and \"offset\", or \"partitions\" as in the file of "
-                      "kafka-delete-records");
+        decoder.error(fields.node(), "the records to delete are not specified",
+                      "set \"topic\" and \"offset\", or \"partitions\" as in the offset file of "
+                      "kafka-delete-records.sh");
     refuse_twice(decoder, partitions, details.list, "named");
     return true;
 }
@@ -240,25 +256,27 @@ constexpr FieldType log_directories{
             return false;
         for (Node const& item : node.items)
             if (decoder.string(item).value_or("any") != "any")
-                decoder.not_simulated(node,
-                                      "a replica cannot be sent to a certain log directory yet",
-                                      "write \"any\" for each, or leave it out");
+                decoder.not_simulated(
+                    node, "moving a replica to a specific log directory is not simulated yet",
+                    "use \"any\" for each replica, or remove \"log_dirs\"");
         return true;
     },
     [](FieldRow const&, void const*) { return Node{}; },
     R"({"type": "array", "items": {"type": "string"}})"};
 
 constexpr std::array moved_partition_fields{
-    field<&MovedPartition::topic>("topic", "Whose.")
+    field<&MovedPartition::topic>("topic", "Name of the topic.")
         .as(types::used_topic)
-        .needed("the name of a topic"),
-    field<&MovedPartition::partition>("partition", "Its number.")
+        .needed("specify a topic name"),
+    field<&MovedPartition::partition>("partition", "Partition number within the topic.")
         .within(0, partition_max)
-        .needed("its number"),
-    field<&MovedPartition::replicas>("replicas", "The brokers that have it then.")
+        .needed("specify a partition number"),
+    field<&MovedPartition::replicas>(
+        "replicas", "IDs of the brokers that host the partition after the reassignment.")
         .whole(types::brokers)
-        .needed("such as [1, 2, 3]"),
-    several("log_dirs", "Only \"any\" is simulated.", log_directories),
+        .needed("for example, [1, 2, 3]"),
+    several("log_dirs", "Target log directory of each replica. Only \"any\" is simulated.",
+            log_directories),
 };
 
 bool check_moved_partition(Decoder& decoder, Fields& fields, MovedPartition&)
@@ -300,14 +318,25 @@ constexpr FieldType version_of_reassignment{
     R"({"const": 1})"};
 
 constexpr std::array reassign_fields{
-    field<&ReassignDetails::partitions>("partitions", "As Kafka's reassignment file lists them.")
+    field<&ReassignDetails::partitions>("partitions",
+                                        "Partitions and their new replicas, as in the reassignment "
+                                        "file of kafka-reassign-partitions.sh.")
         .as(moved_partition_shape)
         .quiet(),
-    field<&ReassignDetails::topic>("topic", "Of this topic.").as(types::used_topic),
-    field<&ReassignDetails::partition>("partition", "Of this one alone.").within(0, partition_max),
-    several("random", "To brokers that are drawn when the step fires.", at_random),
-    field<&ReassignDetails::cancel>("cancel", "Back to where they were.").quiet(),
-    several("version", "Of the file's format.", version_of_reassignment),
+    field<&ReassignDetails::topic>(
+        "topic", "Topic to which `random` or `cancel` applies. Default: all topics.")
+        .as(types::used_topic),
+    field<&ReassignDetails::partition>(
+        "partition",
+        "Partition of `topic` to which `random` or `cancel` applies. Default: all partitions.")
+        .within(0, partition_max),
+    several("random", "If true, move the replicas to brokers chosen at random when the step fires.",
+            at_random),
+    field<&ReassignDetails::cancel>(
+        "cancel", "If true, cancel ongoing reassignments and restore the original replicas.")
+        .quiet(),
+    several("version", "Format version of the reassignment file. Must be 1.",
+            version_of_reassignment),
 };
 
 bool check_reassign(Decoder& decoder, Fields& fields, ReassignDetails& details)
@@ -315,18 +344,20 @@ bool check_reassign(Decoder& decoder, Fields& fields, ReassignDetails& details)
     Node const* const random = fields.get("random");
     if (Node const* const partitions = fields.get("partitions")) {
         if (fields.get("topic") != nullptr || random != nullptr || fields.get("cancel") != nullptr)
-            decoder.error(*partitions, "\"partitions\" says it all: without \"topic\", \"random\" "
-                                       "and \"cancel\"");
+            decoder.error(
+                *partitions,
+                "\"partitions\" cannot be combined with \"topic\", \"random\" or \"cancel\"");
         if (partitions->kind == Node::Kind::array && partitions->items.empty())
-            decoder.error(*partitions, "no partition is reassigned");
+            decoder.error(*partitions, "\"partitions\" must not be empty");
         refuse_twice(decoder, partitions, details.partitions, "reassigned");
         return true;
     }
     check_partition_has_topic(decoder, fields);
     bool const draws = random != nullptr && random->truth;
     if (draws == details.cancel)
-        decoder.error(fields.node(), "where to?",
-                      "say \"partitions\" as in Kafka's reassignment file, \"random\": true, or "
+        decoder.error(fields.node(),
+                      "a reassign step must specify the new replicas in exactly one way",
+                      "set \"partitions\" as in Kafka's reassignment file, \"random\": true, or "
                       "\"cancel\": true");
     return true;
 }
@@ -339,10 +370,16 @@ constexpr Shape reassign_shape =
 // -- elect-leaders
 
 constexpr std::array elect_leaders_fields{
-    field<&ElectLeadersDetails::unclean>("type", "The first replica, or any that is left.")
+    field<&ElectLeadersDetails::unclean>(
+        "type",
+        "Election type: \"preferred\" elects the first replica of the assignment; \"unclean\" lets "
+        "a partition without a leader elect a live replica from outside the ISR.")
         .words("preferred unclean"),
-    field<&ElectLeadersDetails::topic>("topic", "Without it, of all.").as(types::used_topic),
-    field<&ElectLeadersDetails::partition>("partition", "Of this one alone.")
+    field<&ElectLeadersDetails::topic>("topic",
+                                       "Topic in which to elect leaders. Default: all topics.")
+        .as(types::used_topic),
+    field<&ElectLeadersDetails::partition>(
+        "partition", "Partition of `topic` for which to elect a leader. Default: all partitions.")
         .within(0, partition_max),
 };
 
@@ -357,18 +394,19 @@ constexpr Shape elect_leaders_shape =
 
 constexpr std::array partition_rows{
     DetailsRow{Verb::create_topic, alternative<Details, CreateTopicDetails>(create_topic_shape),
-               "such as \"with\": { \"topic\": \"late\", \"partitions\": 3 }"},
+               "for example, \"with\": { \"topic\": \"late\", \"partitions\": 3 }"},
     DetailsRow{Verb::elect_leaders, alternative<Details, ElectLeadersDetails>(elect_leaders_shape)},
     DetailsRow{Verb::delete_topic, alternative<Details, DeleteTopicDetails>(delete_topic_shape),
-               "such as \"with\": { \"topic\": \"orders\" }"},
+               "for example, \"with\": { \"topic\": \"orders\" }"},
     DetailsRow{Verb::delete_records,
                alternative<Details, DeleteRecordsDetails>(delete_records_shape),
-               "such as \"with\": { \"topic\": \"orders\", \"offset\": 100 }"},
+               "for example, \"with\": { \"topic\": \"orders\", \"offset\": 100 }"},
     DetailsRow{Verb::add_partitions,
                alternative<Details, AddPartitionsDetails>(add_partitions_shape),
-               "such as \"with\": { \"topic\": \"orders\", \"partitions\": 6 }"},
+               "for example, \"with\": { \"topic\": \"orders\", \"partitions\": 6 }"},
     DetailsRow{Verb::reassign, alternative<Details, ReassignDetails>(reassign_shape),
-               "Kafka's reassignment file, or { \"topic\": \"orders\", \"random\": true }"},
+               "use the contents of a Kafka reassignment file, or { \"topic\": \"orders\", "
+               "\"random\": true }"},
 };
 
 }  // namespace

@@ -16,66 +16,86 @@ namespace {
 // -- A producer's transactions
 
 constexpr std::array transactions_fields{
-    field<&TransactionsSpec::records>("records", "One ends after so many records.").from(1),
-    field<&TransactionsSpec::within>("within", "Or so long after it began."),
-    field<&TransactionsSpec::abort>("abort", "Share that the application aborts."),
-    field<&TransactionsSpec::shared_id>("sharedId",
-                                        "All clients of the workload have one transactional.id."),
+    field<&TransactionsSpec::records>(
+        "records", "Number of records after which the application ends a transaction.")
+        .from(1),
+    field<&TransactionsSpec::within>(
+        "within", "Time after which the application ends a transaction even if it has fewer than "
+                  "`records` records. Default: no time limit."),
+    field<&TransactionsSpec::abort>(
+        "abort", "Probability that the application aborts a transaction instead of committing it."),
+    field<&TransactionsSpec::shared_id>(
+        "sharedId",
+        "If true, all producers of the workload use the same transactional.id and fence each "
+        "other. If false, all but the first append a suffix: \"-1\", \"-2\" and so on."),
 };
 
 bool check_transactions(Decoder& decoder, Fields& fields, TransactionsSpec& transactions)
 {
     if (transactions.within && *transactions.within <= sim::Duration{})
-        decoder.error(*fields.get("within"), "a transaction takes longer than nothing",
-                      "such as \"500ms\"");
+        decoder.error(*fields.get("within"), "\"within\" must be greater than zero",
+                      "for example, \"500ms\"");
     return true;
 }
 
 constexpr Shape transactions_shape =
-    shape<TransactionsSpec, check_transactions>("a producer's transactions", transactions_fields);
+    shape<TransactionsSpec, check_transactions>("\"transactions\"", transactions_fields);
 
 // -- A producer
 
 constexpr std::array producer_fields{
-    field<&ProducerWorkload::topics>("topic", "Where it sends to; a range such as \"t-[0-3]\" is "
-                                              "several, in turn.")
+    field<&ProducerWorkload::topics>("topic",
+                                     "Topic to produce to. With a range such as \"t-[0-3]\", "
+                                     "records are sent to the topics round-robin.")
         .whole(types::topic_range)
-        .needed("the name of a topic, or a range such as \"t-[0-3]\""),
-    field<&ProducerWorkload::rate>("rate", "Records of each client; \"unlimited\": as fast as the "
-                                           "producer accepts them.")
+        .needed("specify a topic name, or a range such as \"t-[0-3]\""),
+    field<&ProducerWorkload::rate>(
+        "rate", "Send rate of each producer in records, such as \"100/s\". With \"unlimited\", "
+                "records are sent as fast as the producer accepts them.")
         .whole(types::pace),
-    field<&ProducerWorkload::arrival>("arrival", "At even distances, at random, or many at once.")
+    field<&ProducerWorkload::arrival>(
+        "arrival", "Timing of sends: \"steady\" uses equal intervals, \"poisson\" uses random "
+                   "intervals, and \"bursty\" sends 1 to 99 records at once and then pauses.")
         .words("steady poisson bursty"),
-    field<&ProducerWorkload::records>("records", "After so many it stops.").from(0),
-    field<&ProducerWorkload::key>("key", "Keys of the records; without it they have none.")
+    field<&ProducerWorkload::records>(
+        "records", "Number of records after which each producer stops. Default: unlimited.")
+        .from(0),
+    field<&ProducerWorkload::key>("key", "Generator for record keys. Default: null keys.")
         .as(key_shape),
-    field<&ProducerWorkload::value>("value", "Values of the records.").as(value_shape),
-    field<&ProducerWorkload::behind>("behind",
-                                     "How much earlier than send() a record's CreateTime is."),
+    field<&ProducerWorkload::value>(
+        "value", "Generator for record values and headers. Default: values of 100 bytes.")
+        .as(value_shape),
+    field<&ProducerWorkload::behind>(
+        "behind", "Time by which each record's CreateTime timestamp precedes the call to send()."),
     field<&ProducerWorkload::processing>(
-        "processingPerRecord", "How long the application works on a record before it sends it."),
+        "processingPerRecord",
+        "Time that the application spends preparing each record before it calls send()."),
     field<&ProducerWorkload::reporting_interval>(
-        "reportingInterval", "How often kafka-producer-perf-test would print a line."),
-    field<&ProducerWorkload::partitioner>("partitioner", "Where records go, if not as in Kafka.")
+        "reportingInterval",
+        "Interval between progress lines in the output of kafka-producer-perf-test."),
+    field<&ProducerWorkload::partitioner>("partitioner",
+                                          "Custom mapping of records to partitions. If omitted or "
+                                          "\"default\", Kafka's partitioner is used.")
         .whole(types::partitioner),
-    field<&ProducerWorkload::config>("config", "Kafka's configuration of the producer.")
+    field<&ProducerWorkload::config>("config", "Kafka producer configuration.")
         .as(types::producer_config),
-    field<&ProducerWorkload::transactions>(
-        "transactions", "How an application uses a producer with a transactional.id.")
+    field<&ProducerWorkload::transactions>("transactions",
+                                           "Size, duration and abort probability of transactions. "
+                                           "Requires transactional.id in `config`.")
         .as(transactions_shape),
 };
 
 bool check_producer(Decoder& decoder, Fields& fields, ProducerWorkload& producer)
 {
-    fields.refuse("topics", "a producer has one \"topic\"",
-                  "a range such as \"t-[0-3]\" names several");
+    fields.refuse("topics", "a producer takes \"topic\", not \"topics\"",
+                  "use a range such as \"t-[0-3]\" for several topics");
     if (Node const* given = fields.get("config"))
         check_producer_config(decoder, *given, producer.config);
     ProducerConfig const resolved = resolve_producer_config(decoder.kafka(), producer.config);
     Node const* const transactions = fields.get("transactions");
     if (transactions != nullptr && resolved.transactional_id.empty())
-        decoder.error(*transactions, "a producer without a transactional.id has no transactions",
-                      "give it one: \"config\": { \"transactional.id\": \"biller\" }");
+        decoder.error(*transactions, "\"transactions\" requires a transactional.id",
+                      "for example, \"config\": { \"transactional.id\": \"biller\" }");
     std::int64_t const least = producer.value.size.distribution().lowest();
     if (least <= resolved.max_request_size || producer.value.tombstones.ppb != 0)
         return true;

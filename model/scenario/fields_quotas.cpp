@@ -29,21 +29,26 @@ Node write_quotas(FieldRow const&, void const* from)
 constexpr FieldType quota_config{read_quotas, write_quotas, "#quotaConfig"};
 
 constexpr std::array quota_fields{
-    field<&QuotaSpec::user>("user", "Of a user; \"<default>\" of those who have none of their own.")
+    field<&QuotaSpec::user>(
+        "user",
+        "User to which the quotas apply, or \"<default>\" for users without their own quotas.")
         .quiet(),
-    field<&QuotaSpec::client_id>(
-        "clientId", "Of a client.id; \"<default>\" of those that have none of their own.")
+    field<&QuotaSpec::client_id>("clientId",
+                                 "Client ID to which the quotas apply, or \"<default>\" for client "
+                                 "IDs without their own quotas.")
         .quiet(),
-    field<&QuotaSpec::config>("config", "The quotas, for each broker.")
+    field<&QuotaSpec::config>(
+        "config",
+        "Quota values, such as producer_byte_rate. Each broker enforces them independently.")
         .as(quota_config)
-        .needed("such as { \"producer_byte_rate\": 1048576 }"),
+        .needed("for example, { \"producer_byte_rate\": 1048576 }"),
 };
 
 bool check_quota(Decoder& decoder, Fields& fields, QuotaSpec& quota)
 {
     if (quota.user.empty() && quota.client_id.empty())
-        decoder.error(fields.node(), "this quota is nobody's",
-                      "say whose it is: \"clientId\": \"payments\", or \"<default>\" for all");
+        decoder.error(fields.node(), "a quota needs \"user\" or \"clientId\"",
+                      "for example, \"clientId\": \"payments\", or \"<default>\" for all clients");
     return true;
 }
 
@@ -59,8 +64,8 @@ ConfigMap quotas_in(Decoder& decoder, Node const& node)
     ConfigMap quotas = decoder.config(node, {Scope::quota});
     for (auto const& [key, value] : quotas)
         if (value.starts_with('-') || to_ratio(value).numerator == 0)
-            decoder.error(node.member(key)->value, fmt::format("{} is above zero", key),
-                          "without the key there is no limit");
+            decoder.error(node.member(key)->value, fmt::format("{} must be greater than zero", key),
+                          "remove the key to disable the limit");
     return quotas;
 }
 
@@ -85,7 +90,9 @@ void Decoder::check_quotas()
         std::string const hint = did_you_mean(nearest_names(name, names));
         Node const* const at = value_at(root_, pointer);
         warning(at == nullptr ? root_ : *at, fmt::format("no client has the {} \"{}\"", what, name),
-                !hint.empty() ? hint : listed(names.size() == 1 ? "the only one" : "known", names));
+                !hint.empty()
+                    ? hint
+                    : listed(names.size() == 1 ? "the only valid value" : "valid values", names));
     };
     auto const look_at = [&](std::string const& pointer, std::string const& user,
                              std::string const& client_id) {
@@ -105,8 +112,8 @@ void Decoder::check_quotas()
         if (has_any && step.action.verb == Verb::migrate) {
             Node const* const at = value_at(root_, step.source.pointer);
             not_simulated(at == nullptr ? root_ : *at,
-                          "quotas are not taken along from ZooKeeper to KRaft yet",
-                          "leave out the quotas, or the migration");
+                          "migrating quotas from ZooKeeper to KRaft is not simulated yet",
+                          "remove the quotas or the migrate step");
         }
 }
 

@@ -18,32 +18,38 @@ namespace {
 constexpr char const* automatic_commits = "enable.auto.commit";
 
 constexpr FieldRow topics_row =
-    field<&ReaderWorkload::topics>("topics", "What it reads; \"t-[0-3]\" is several.")
+    field<&ReaderWorkload::topics>(
+        "topics", "Topics to consume. A range such as \"t-[0-3]\" expands to several topics.")
         .whole(types::topic_ranges);
-constexpr FieldRow processing_row =
-    field<&ReaderWorkload::processing>("processing", "How long it works on each poll.");
-constexpr FieldRow per_record_row =
-    field<&ReaderWorkload::processing>("processingPerRecord", "Instead: on each record.");
+constexpr FieldRow processing_row = field<&ReaderWorkload::processing>(
+    "processing", "Time that the application spends processing the records of one poll().");
+constexpr FieldRow per_record_row = field<&ReaderWorkload::processing>(
+    "processingPerRecord", "Time that the application spends processing each record. Mutually "
+                           "exclusive with `processing`.");
 constexpr FieldRow consumer_row =
-    field<&ReaderWorkload::config>("config", "Kafka's configuration of the consumer.")
+    field<&ReaderWorkload::config>("config", "Kafka consumer configuration.")
         .as(types::consumer_config);
 
 void check_topics_read(Decoder& decoder, Fields& fields)
 {
     Node const* const topics = fields.get("topics");
     if (topics != nullptr && topics->kind == Node::Kind::array && topics->items.empty())
-        decoder.error(*topics, "a reader reads at least one topic");
-    fields.refuse("topic", "a reader has \"topics\"", "write it as an array: [\"orders\"]");
+        decoder.error(*topics, "\"topics\" must not be empty");
+    fields.refuse("topic", "a consumer takes \"topics\", not \"topic\"",
+                  "write it as an array: [\"orders\"]");
 }
 
 // -- Outside of groups
 
 constexpr std::array reader_fields{
-    field<&ReaderWorkload::from>("from", "Where it seeks to when it begins."),
-    field<&ReaderWorkload::partitions>("partitions", "Of each topic; without it all.")
+    field<&ReaderWorkload::from>("from",
+                                 "Initial position of the consumer: an offset, \"beginning\" or "
+                                 "\"end\". By default, auto.offset.reset applies."),
+    field<&ReaderWorkload::partitions>(
+        "partitions", "Partition numbers to assign in each topic. Default: all partitions.")
         .within(0, 1'000'000)
         .quiet(),
-    topics_row.needed("an array of topic names, such as [\"orders\"]"),
+    topics_row.needed("specify an array of topic names, such as [\"orders\"]"),
     processing_row,
     per_record_row,
     consumer_row,
@@ -56,42 +62,51 @@ bool check_reader(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
     auto const commits = reader.config.find(automatic_commits);
     if (commits != reader.config.end() && commits->second == "true")
         decoder.error(fields.get("config")->member(automatic_commits)->value,
-                      "who is in no group has nowhere to commit to",
-                      "leave it out, or make it a \"consumer-group\"");
+                      "a \"reader\" has no consumer group and cannot commit offsets",
+                      "remove this key, or use the type \"consumer-group\"");
     return true;
 }
 
 // -- Members of a group
 
 constexpr std::array group_fields{
-    field<&ReaderWorkload::group, &GroupSpec::group>("group", "Its name.")
+    field<&ReaderWorkload::group, &GroupSpec::group>("group",
+                                                     "ID of the consumer group (group.id).")
         .as(types::group_name)
-        .needed("the name of the group, such as \"billing\""),
+        .needed("specify a group ID, such as \"billing\""),
     field<&ReaderWorkload::topic_pattern>(
         "topicPattern",
-        "Instead of topics: all whose whole name fits this regular expression. Since 4.0, and with "
-        "group.protocol=consumer, the brokers read it (RE2/J); else the consumer "
-        "(java.util.regex)."),
+        "Regular expression to subscribe to instead of `topics`. It must match the whole topic "
+        "name. With group.protocol=consumer on Kafka 4.0 or later, the brokers evaluate it "
+        "(RE2/J); otherwise the consumer does (java.util.regex)."),
     topics_row.quiet(),
     field<&ReaderWorkload::group, &GroupSpec::commit>(
-        "commit", "By the clock, by commitSync() or commitAsync() after each poll, or never.")
+        "commit",
+        "Offset commit mode: \"auto\" commits periodically, \"sync\" calls commitSync() after each "
+        "poll, \"async\" calls commitAsync(), and \"none\" never commits. Default: \"auto\", or "
+        "\"sync\" with enable.auto.commit=false or at-most-once delivery.")
         .words("auto sync async none")
         .varies(),
     field<&ReaderWorkload::group, &GroupSpec::pattern>(
-        "pattern", "Whether it commits behind its work, or before it.")
+        "pattern", "Delivery semantics: \"at-least-once\" commits offsets after processing the "
+                   "records, \"at-most-once\" before.")
         .words("at-least-once at-most-once"),
     field<&ReaderWorkload::group, &GroupSpec::offset>(
-        "commitOffset", "Of the consumer; or the last record's plus one, as librdkafka and those "
-                        "who count themselves commit.")
+        "commitOffset",
+        "Offset to commit: \"position\" is the consumer's position, as in the Java client; "
+        "\"last-record\" is the offset of the last record plus one, as in librdkafka.")
         .words("position last-record"),
     processing_row,
     per_record_row,
     field<&ReaderWorkload::poll_timeout>(
-        "pollTimeout", "What poll() is called with. A member that looks for its coordinator waits "
-                       "so long in each call.")
+        "pollTimeout", "Timeout passed to poll(). While a member of a classic group is discovering "
+                       "its coordinator, each call blocks for the full timeout.")
         .as(types::poll_timeout),
     field<&ReaderWorkload::work>(
-        "work", "Between polls; or on another thread, with its partitions paused or not.")
+        "work",
+        "Threading model of the application: \"between-polls\" processes records on the polling "
+        "thread; \"paused\" uses a worker thread and keeps polling with the partitions paused; "
+        "\"handed-over\" uses a worker thread and keeps fetching records.")
         .words("between-polls paused handed-over"),
     consumer_row,
 };
@@ -123,10 +138,10 @@ void check_pattern(Decoder& decoder, Node const& given, ReaderWorkload const& re
     NamePattern const pattern(reader.topic_pattern, by_broker ? NamePattern::ReadBy::broker
                                                               : NamePattern::ReadBy::client);
     std::string const problem =
-        reader.topic_pattern.empty() ? "no topic has an empty name" : pattern.problem();
+        reader.topic_pattern.empty() ? "the pattern is empty" : pattern.problem();
     if (given.kind == Node::Kind::string && !problem.empty())
-        decoder.error(given, fmt::format("\"{}\" cannot be used: {}", given.text, problem),
-                      "a regular expression such as \"orders-.*\"");
+        decoder.error(given, fmt::format("invalid topic pattern \"{}\": {}", given.text, problem),
+                      "use a regular expression such as \"orders-.*\"");
 }
 
 bool check_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
@@ -135,9 +150,10 @@ bool check_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
     GroupSpec& group = *reader.group;
     Node const* const pattern = fields.get("topicPattern");
     if (pattern != nullptr)
-        fields.refuse("topics", "\"topicPattern\" says which topics", "leave one out");
+        fields.refuse("topics", "\"topics\" and \"topicPattern\" are mutually exclusive",
+                      "remove one of them");
     else
-        fields.need("topics", "an array of topic names, such as [\"orders\"]");
+        fields.need("topics", "specify an array of topic names, such as [\"orders\"]");
     check_topics_read(decoder, fields);
     reader.per_record = is_per_record(decoder, fields);
     Node const* const commit = fields.get("commit");
@@ -150,20 +166,21 @@ bool check_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
         lower(automatic->second) == "false") {
         group.commit = Commit::synchronous;
         decoder.warning(fields.get("config")->member(automatic_commits)->value,
-                        "without automatic commits, the members call commitSync() after each poll",
-                        R"(say "commit": "sync", "async" or "none" to choose)");
+                        "with enable.auto.commit=false, the consumers call commitSync() after each "
+                        "poll by default",
+                        R"(set "commit" explicitly to "sync", "async" or "none")");
     }
     if (at_most_once && group.commit != Commit::synchronous)
         decoder.error(*commit,
-                      "at most once means that every poll is committed before it is worked on",
-                      "\"sync\"");
+                      "\"at-most-once\" requires a synchronous commit before records are processed",
+                      "set \"commit\": \"sync\"");
     if (at_most_once && reader.work != Work::between_polls)
-        decoder.error(*work, "who works at most once does so between polls");
+        decoder.error(*work, "\"at-most-once\" requires \"work\": \"between-polls\"");
     else if (reader.work != Work::between_polls && group.commit == Commit::automatic)
         decoder.warning(*work,
-                        "what another thread still works on is committed by the clock, and lost "
-                        "when the process dies",
-                        "say \"commit\": \"sync\"");
+                        "auto-commit can commit records that the worker thread has not processed "
+                        "yet, so a crash can lose them",
+                        "set \"commit\": \"sync\"");
     settle_commits(decoder, fields, reader);
     if (pattern != nullptr)
         check_pattern(decoder, *pattern, reader);
@@ -199,7 +216,8 @@ bool is_per_record(Decoder& decoder, Fields& fields)
 {
     Node const* const each = fields.get("processingPerRecord");
     if (each != nullptr && fields.get("processing") != nullptr)
-        decoder.error(*each, "\"processing\" says how long it works on each poll", "leave one out");
+        decoder.error(*each, "\"processing\" and \"processingPerRecord\" are mutually exclusive",
+                      "remove one of them");
     return each != nullptr;
 }
 
@@ -217,11 +235,11 @@ void check_member_config(Decoder& decoder, Node const& given, ConfigMap const& c
     ConsumerConfig const resolved = resolve_consumer_config(kafka, config);
     for (std::string const& name : resolved.assignors)
         if (!resolved.consumer_protocol && !assignor_of_class(name))
-            decoder.error(given, fmt::format("there is no assignor {}", name),
+            decoder.error(given, fmt::format("unknown assignor {}", name),
                           "range, roundrobin, sticky and cooperative-sticky are simulated");
     if (!resolved.consumer_protocol && resolved.heartbeat_interval >= resolved.session_timeout)
         decoder.error(given, "heartbeat.interval.ms must be less than session.timeout.ms",
-                      "a third of it is usual");
+                      "a third of the session timeout is typical");
 }
 
 }  // namespace odradek::kafka

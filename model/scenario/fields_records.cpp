@@ -15,29 +15,39 @@ namespace {
 // -- Keys
 
 constexpr std::array key_fields{
-    field<&KeySpec::gen>("gen", "Which key comes next.")
+    field<&KeySpec::gen>("gen", "Key generator: \"none\" sends null keys, \"sequence\" cycles "
+                                "through the keys in order, \"uniform\" picks keys with equal "
+                                "probability, and \"zipf\" picks them from a Zipf distribution.")
         .words("none sequence uniform zipf")
-        .needed("\"none\", \"sequence\", \"uniform\" or \"zipf\""),
-    field<&KeySpec::prefix>("prefix", "Of every key, before its digits.").but(KeySpec::Gen::none),
-    field<&KeySpec::cardinality>("cardinality", "How many different keys there are.")
-        .within(1, std::int64_t{1} << 31)
-        .needed("how many different keys there are")
+        .needed("use \"none\", \"sequence\", \"uniform\" or \"zipf\""),
+    field<&KeySpec::prefix>("prefix",
+                            "Text that precedes the number in each key. Default: no prefix.")
         .but(KeySpec::Gen::none),
-    field<&KeySpec::int32>("format", "Digits, or the four bytes of an IntegerSerializer.")
+    field<&KeySpec::cardinality>(
+        "cardinality",
+        "Number of distinct keys, numbered from 0. Required unless `gen` is \"none\".")
+        .within(1, std::int64_t{1} << 31)
+        .needed("specify the number of distinct keys")
+        .but(KeySpec::Gen::none),
+    field<&KeySpec::int32>("format", "Key encoding: \"text\" for decimal digits, or \"int32\" for "
+                                     "the four bytes that IntegerSerializer writes.")
         .words("text int32")
         .but(KeySpec::Gen::none),
-    field<&KeySpec::s_thousandths>("s", "Zipf's exponent.")
+    field<&KeySpec::s_thousandths>(
+        "s",
+        "Exponent of the Zipf distribution. Larger values concentrate the records on fewer keys.")
         .as(types::thousandths)
         .within(0, 20'000)
-        .needed("zipf's exponent, such as 1.1")
+        .needed("specify the exponent of the Zipf distribution, such as 1.1")
         .only(KeySpec::Gen::zipf),
 };
 
 bool check_key(Decoder& decoder, Fields& fields, KeySpec& key)
 {
     if (key.int32 && !key.prefix.empty())
-        decoder.error(*fields.get("prefix"), "four bytes have no text before them",
-                      "leave one of them out");
+        decoder.error(*fields.get("prefix"),
+                      "\"prefix\" cannot be combined with \"format\": \"int32\"",
+                      "remove one of them");
     return true;
 }
 
@@ -45,30 +55,37 @@ bool check_key(Decoder& decoder, Fields& fields, KeySpec& key)
 
 using SizeKind = SizeSpec::Kind;
 
-constexpr char const* sizes_need_it = "{} distributions are described by it";
+constexpr char const* sizes_need_it = "it is a required parameter of the {} distribution";
 
 constexpr std::array size_fields{
-    field<&SizeSpec::kind>("dist", "Its kind.")
+    field<&SizeSpec::kind>("dist", "Type of the size distribution: \"uniform\" requires `min` and "
+                                   "`max`; \"lognormal\" requires `median` and `p99`.")
         .words("- uniform lognormal")
-        .needed("such as { \"dist\": \"uniform\", \"min\": 100, \"max\": \"4KB\" }"),
-    field<&SizeSpec::min>("min", "The smallest.")
+        .needed("for example, { \"dist\": \"uniform\", \"min\": 100, \"max\": \"4KB\" }"),
+    field<&SizeSpec::min>("min", "Minimum size, in bytes or with a unit.")
         .as(types::value_size)
         .needed(sizes_need_it)
         .only(SizeKind::uniform),
-    field<&SizeSpec::max>("max", "The largest.")
+    field<&SizeSpec::max>("max", "Maximum size, in bytes or with a unit.")
         .as(types::value_size)
         .needed(sizes_need_it)
         .only(SizeKind::uniform),
-    field<&SizeSpec::median>("median", "Half are smaller.")
+    field<&SizeSpec::median>("median",
+                             "Median of a lognormal size distribution, in bytes or with a unit.")
         .as(types::value_size)
         .needed(sizes_need_it)
         .only(SizeKind::lognormal),
-    field<&SizeSpec::p99>("p99", "One of a hundred is larger.")
+    field<&SizeSpec::p99>(
+        "p99", "99th percentile of a lognormal size distribution, in bytes or with a unit.")
         .as(types::value_size)
         .needed(sizes_need_it)
         .only(SizeKind::lognormal),
-    field<&SizeSpec::min>("min", "The smallest.").as(types::value_size).only(SizeKind::lognormal),
-    field<&SizeSpec::max>("max", "The largest.").as(types::value_size).only(SizeKind::lognormal),
+    field<&SizeSpec::min>("min", "Minimum size, in bytes or with a unit.")
+        .as(types::value_size)
+        .only(SizeKind::lognormal),
+    field<&SizeSpec::max>("max", "Maximum size, in bytes or with a unit.")
+        .as(types::value_size)
+        .only(SizeKind::lognormal),
 };
 
 bool check_size(Decoder& decoder, Fields& fields, SizeSpec& spec)
@@ -76,8 +93,9 @@ bool check_size(Decoder& decoder, Fields& fields, SizeSpec& spec)
     if (!fields.is_sound())
         return false;
     if (spec.kind == SizeKind::lognormal && (spec.median < 1 || spec.p99 < spec.median))
-        decoder.error(fields.node(),
-                      "a lognormal distribution's median is above zero and not above its p99");
+        decoder.error(
+            fields.node(),
+            "the median of a lognormal distribution must be greater than zero and at most p99");
     else if (spec.min && spec.max && *spec.max < *spec.min)
         decoder.error(fields.node(),
                       fmt::format("max ({}) is less than min ({})", *spec.max, *spec.min));
@@ -87,7 +105,7 @@ bool check_size(Decoder& decoder, Fields& fields, SizeSpec& spec)
 }
 
 constexpr Shape size_shape =
-    shape<SizeSpec, check_size>("a distribution of sizes", size_fields).kinds();
+    shape<SizeSpec, check_size>("a size distribution", size_fields).kinds();
 
 bool read_size(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
 {
@@ -114,8 +132,9 @@ TextTemplate template_of(Decoder& decoder, Node const& at, std::string const& te
 {
     TextTemplate::Parsed parsed = TextTemplate::parse(text);
     if (!parsed.problem.empty())
-        decoder.error(at, parsed.problem,
-                      "{number}, {key}, {sender}, {time}, {integer:1-500}, {pick:a|b}");
+        decoder.error(
+            at, parsed.problem,
+            "valid placeholders: {number}, {key}, {sender}, {time}, {integer:1-500}, {pick:a|b}");
     return std::move(parsed.value);
 }
 
@@ -180,15 +199,30 @@ constexpr FieldType headers_type{read_headers, write_headers, R"({"type": "objec
 // -- Values
 
 constexpr std::array value_fields{
-    field<&ValueSpec::gen>("gen", "What fills a value behind its sender's name and its number.")
+    field<&ValueSpec::gen>(
+        "gen", "Padding that follows the producer name and record number in each value: "
+               "\"sequence\" is a repeating pattern, \"letters\" is random letters as in "
+               "kafka-producer-perf-test.sh, and \"random\" is random bytes.")
         .words("sequence letters random"),
-    field<&ValueSpec::size>("size", "Of the value, or a distribution.").as(size_type),
-    field<&ValueSpec::tombstones>("tombstones", "Share of null values.").quiet(),
-    field<&ValueSpec::text>("text", "The value itself: {number}, {key}, {sender}, {time}, "
-                                    "{integer:1-500} and {pick:a|b} differ from record to record.")
+    field<&ValueSpec::size>(
+        "size",
+        "Size of each value: a number of bytes, a size such as \"1KiB\", or a distribution.")
+        .as(size_type),
+    field<&ValueSpec::tombstones>("tombstones",
+                                  "Probability that a record has a null value (a tombstone).")
+        .quiet(),
+    field<&ValueSpec::text>(
+        "text",
+        "Text template for the value, used instead of `gen` and `size`. The placeholders {number}, "
+        "{key}, {sender}, {time}, {integer:1-500} and {pick:a|b} are replaced in each record.")
         .as(text_template),
-    field<&ValueSpec::text>("json", "The same, as JSON.").as(json_template),
-    field<&ValueSpec::headers>("headers", "Headers of every record.").whole(headers_type),
+    field<&ValueSpec::text>("json",
+                            "JSON template for the value, used instead of `gen` and `size`. Its "
+                            "strings can contain the same placeholders as `text`.")
+        .as(json_template),
+    field<&ValueSpec::headers>(
+        "headers", "Headers added to every record, by name. Each value is a text template or null.")
+        .whole(headers_type),
 };
 
 bool check_value(Decoder& decoder, Fields& fields, ValueSpec& value)
@@ -200,7 +234,7 @@ bool check_value(Decoder& decoder, Fields& fields, ValueSpec& value)
     for (char const* const other : {"gen", "size", is_text ? "json" : "text"})
         if (Node const* const also = fields.get(other))
             decoder.error(*also,
-                          "a value that is told by its text has nothing else that it is made of",
+                          "this field cannot be combined with a \"text\" or \"json\" template",
                           "remove one of them");
     return true;
 }
@@ -227,8 +261,8 @@ bool read_key_rules(Decoder& decoder, Node const& node, FieldRow const&, void* i
                               : parse_scaled(member.name.substr(dash + 1), 1).value.value_or(-1);
         auto const partition = decoder.small(member.value, 0, 1'000'000);
         if (first < 0 || last < first)
-            decoder.key_error(member, fmt::format("\"{}\" names no keys", member.name),
-                              "by their numbers: \"7\" or \"0-9\"");
+            decoder.key_error(member, fmt::format("invalid key range \"{}\"", member.name),
+                              "use a key number or a range, such as \"7\" or \"0-9\"");
         else if (partition)
             static_cast<std::vector<PartitionerSpec::Rule>*>(into)->push_back(
                 {static_cast<std::uint64_t>(first), static_cast<std::uint64_t>(last), *partition});
@@ -261,9 +295,12 @@ constexpr FieldType partition_share{
     R"({"type": "integer", "minimum": 0})"};
 
 constexpr std::array partitioner_fields{
-    field<&PartitionerSpec::keys>("keys", "Partitions of records whose keys have these numbers.")
+    field<&PartitionerSpec::keys>("keys", "Map from key numbers or ranges to partitions, such as { "
+                                          "\"0-9\": 2 }. The first match applies.")
         .whole(key_rules),
-    field<&PartitionerSpec::shares>("shares", "Of all other records, for each partition.")
+    field<&PartitionerSpec::shares>(
+        "shares", "Relative weight of each partition, such as [3, 1, 1], for records that do not "
+                  "match `keys`. By default, Kafka's partitioner places these records.")
         .as(partition_share)
         .quiet(),
 };
@@ -274,8 +311,8 @@ bool check_partitioner(Decoder& decoder, Fields& fields, PartitionerSpec& partit
     if (shares != nullptr && shares->kind == Node::Kind::array &&
         std::all_of(partitioner.shares.begin(), partitioner.shares.end(),
                     [](std::uint64_t share) { return share == 0; }))
-        decoder.error(*shares, "no partition has a share",
-                      "one number for each, such as [3, 1, 1]");
+        decoder.error(*shares, "at least one share must be greater than zero",
+                      "give one number per partition, such as [3, 1, 1]");
     return true;
 }
 
@@ -287,9 +324,9 @@ bool read_partitioner(Decoder& decoder, Node const& node, FieldRow const&, void*
     if (node.kind != Node::Kind::string)
         return decoder.read(node, partitioner_shape, into);
     if (node.text != "default")
-        decoder.error(node, fmt::format("there is no partitioner \"{}\"", node.text),
-                      "Kafka's classes are told by partitioner.class under \"config\", your own by "
-                      "its \"keys\" and \"shares\"");
+        decoder.error(node, fmt::format("unknown partitioner \"{}\"", node.text),
+                      "set partitioner.class in \"config\" for a Kafka partitioner, or define a "
+                      "custom one with \"keys\" and \"shares\"");
     return node.text == "default";
 }
 

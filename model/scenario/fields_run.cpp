@@ -30,8 +30,8 @@ bool read_format(Decoder& decoder, Node const& node, FieldRow const&, void*)
 {
     auto const number = decoder.integer(node, 0, 1'000'000);
     if (number && *number != 1)
-        decoder.error(node, fmt::format("version {} of the format is not known", node.text),
-                      "this build reads version 1");
+        decoder.error(node, fmt::format("unsupported scenario format version {}", node.text),
+                      "this build supports version 1");
     return number == 1;
 }
 
@@ -47,8 +47,8 @@ bool read_scenario_name(Decoder& decoder, Node const& node, FieldRow const&, voi
             return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
         });
     if (!good && node.kind == Node::Kind::string)
-        decoder.error(node, fmt::format("\"{}\" cannot be a scenario's name", name),
-                      "lower-case letters, digits and dashes, such as \"leader-crash\"");
+        decoder.error(node, fmt::format("invalid scenario name \"{}\"", name),
+                      "use lowercase letters, digits and hyphens, such as \"leader-crash\"");
     return good;
 }
 
@@ -56,37 +56,66 @@ constexpr FieldType scenario_name{read_scenario_name, name_node,
                                   R"({"type": "string", "pattern": "^[a-z0-9][a-z0-9-]*$"})"};
 
 constexpr std::array scenario_fields{
-    several("$schema", "For editors: where they find this schema.", schema_path),
-    several("extends", "Another scenario file; this one is merged over it (RFC 7396).",
+    several("$schema", "Path or URL of this JSON schema, for editors. The simulator ignores it.",
             schema_path),
-    several("sweep", "JSON pointer -> values: one variant per combination.", sweep_axes),
-    several("version", "The format's version.", format_version).needed("write \"version\": 1"),
-    field<&Scenario::name>("name", "What `odradek` calls it.")
+    several("extends",
+            "Path of a base scenario, relative to this file. This file is applied to the base as a "
+            "JSON merge patch (RFC 7396).",
+            schema_path),
+    several("sweep",
+            "Map from JSON pointers to arrays of values. Each combination of values is run as a "
+            "separate variant of the scenario.",
+            sweep_axes),
+    several("version", "Version of the scenario format. Must be 1.", format_version)
+        .needed("add \"version\": 1"),
+    field<&Scenario::name>("name", "Name of the scenario, used in results and run folders. It can "
+                                   "contain lowercase letters, digits and hyphens.")
         .as(scenario_name)
-        .needed("such as \"leader-crash\""),
-    field<&Scenario::description>("description", "What happens and what it shows."),
-    field<&Scenario::tags>("tags", "By which scenarios can be chosen."),
-    field<&Scenario::run>("run", "Which Kafka, how long, with which seeds.").as(run_shape),
-    field<&Scenario::cluster>("cluster", "Brokers and controllers.")
+        .needed("for example, \"leader-crash\""),
+    field<&Scenario::description>("description",
+                                  "Free-text description of the scenario and its purpose."),
+    field<&Scenario::tags>(
+        "tags", "Free-form labels that categorize the scenario. They do not affect the run."),
+    field<&Scenario::run>("run", "Kafka version, duration and random seeds of the run.")
+        .as(run_shape),
+    field<&Scenario::cluster>("cluster", "Brokers, controllers and their configuration.")
         .as(cluster_shape)
-        .needed("such as { \"brokers\": { \"count\": 3 } }"),
-    field<&Scenario::protocol>("protocol", "Protocol rules that differ from the version's.")
+        .needed("for example, { \"brokers\": { \"count\": 3 } }"),
+    field<&Scenario::protocol>(
+        "protocol", "Protocol switches that override the behavior of the selected Kafka version, "
+                    "for example to reintroduce a fixed bug. `odradek switches` lists them.")
         .as(types::switches),
-    field<&Scenario::network>("network", "How fast and how reliable links are.").as(network_shape),
-    field<&Scenario::storage>("storage", "How fast and how reliable disks are.").as(storage_shape),
-    field<&Scenario::topics>("topics", "By name, or a range of names: \"t-[0-3]\".")
+    field<&Scenario::network>("network", "Latency, bandwidth and reliability of the network links.")
+        .as(network_shape),
+    field<&Scenario::storage>("storage", "Latency, capacity and failure behavior of the disks.")
+        .as(storage_shape),
+    field<&Scenario::topics>("topics", "Topics to create at the start of the run, keyed by name or "
+                                       "by a range of names such as \"t-[0-3]\".")
         .whole(types::topics),
-    field<&Scenario::groups>("groups", "Configurations of single groups of KIP-848, by group.id.")
+    field<&Scenario::groups>(
+        "groups",
+        "Dynamic configuration of individual consumer groups (KIP-848), keyed by group.id.")
         .as(types::groups),
-    field<&Scenario::quotas>("quotas", "How much clients may send, fetch and have brokers work.")
+    field<&Scenario::quotas>(
+        "quotas",
+        "Client quotas on produce throughput, fetch throughput and request processing time.")
         .as(quota_shape)
         .quiet(),
-    field<&Scenario::workloads>("workloads", "The clients, by name.").whole(types::workloads),
-    field<&Scenario::timeline>("timeline", "What is done to the cluster, and when.").as(step_shape),
-    field<&Scenario::chaos>("chaos", "Faults that are drawn from the seed.").as(chaos_shape),
-    field<&Scenario::expect>("expect", "What must hold, and what may fail.").as(expect_shape),
-    field<&Scenario::exhibits>(
-        "exhibit", "Flaws that the museum shows: one change under which a judge must speak.")
+    field<&Scenario::workloads>("workloads",
+                                "Producer and consumer applications, keyed by workload name.")
+        .whole(types::workloads),
+    field<&Scenario::timeline>(
+        "timeline", "Steps that inject faults or perform administrative operations. Each step has "
+                    "one trigger (`at`, `every`, `when` or `after`) and an action (`do`).")
+        .as(step_shape),
+    field<&Scenario::chaos>("chaos", "Random fault injection, determined by the seed.")
+        .as(chaos_shape),
+    field<&Scenario::expect>("expect", "Pass criteria: invariants, allowed and required "
+                                       "violations, metric bounds and final states.")
+        .as(expect_shape),
+    field<&Scenario::exhibits>("exhibit",
+                               "Bug reproductions for `odradek museum`. Each exhibit is one change "
+                               "to this scenario that must cause a violation.")
         .whole(types::exhibits),
     without_effect("output"),
 };
@@ -123,7 +152,7 @@ bool read_seed(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     auto const [at, problem] = std::from_chars(node.text.data(), end, value);
     if (node.kind != Node::Kind::number || problem != std::errc{} || at != end) {
         decoder.error(node,
-                      "a seed is a whole number from 0 to 18446744073709551615, or \"random\"");
+                      "the seed must be an integer from 0 to 18446744073709551615, or \"random\"");
         return false;
     }
     seed = value;
@@ -142,21 +171,29 @@ constexpr FieldType seed_type{read_seed, write_seed, R"({"oneOf": [ {"const": "r
     {"type": "integer", "minimum": 0, "maximum": 18446744073709551615} ]})"};
 
 constexpr std::array run_fields{
-    field<&Run::kafka>("kafka", "Kafka version: it decides defaults and rules.")
+    field<&Run::kafka>(
+        "kafka",
+        "Kafka version to simulate. It determines configuration defaults and protocol behavior.")
         .as(types::kafka_version),
-    field<&Run::seed>("seed", "From which chance is drawn; \"random\" draws it too.")
+    field<&Run::seed>("seed", "Seed for all random choices. The same seed reproduces the same run; "
+                              "\"random\" picks a new seed each time.")
         .whole(seed_type),
-    field<&Run::seeds>("seeds", "How many seeds are run, from that one on.").from(1),
-    field<&Run::duration>("duration", "How long the workloads and faults go on."),
-    field<&Run::settle>("settle", "How long the healed cluster may take to come back."),
-    field<&Run::max_events>("maxEvents", "After so many events a run is given up.").from(1),
+    field<&Run::seeds>("seeds", "Number of consecutive seeds to run, starting at `seed`.").from(1),
+    field<&Run::duration>("duration",
+                          "Simulated time during which workloads run and faults are injected."),
+    field<&Run::settle>("settle",
+                        "Length of the settle phase: the simulated time that the cluster has to "
+                        "recover after `duration` ends and all faults are healed."),
+    field<&Run::max_events>("maxEvents", "Maximum number of simulation events. A run that reaches "
+                                         "the limit stops and is inconclusive.")
+        .from(1),
     without_effect("stopOn"),
 };
 
 bool check_run(Decoder& decoder, Fields& fields, Run& run)
 {
     if (Node const* duration = fields.get("duration"); duration != nullptr && run.duration.ns == 0)
-        decoder.error(*duration, "a run of no duration shows nothing");
+        decoder.error(*duration, "the duration must be greater than zero");
     decoder.scenario().protocol = default_switches(run.kafka);
     return true;
 }
@@ -197,13 +234,14 @@ Scenario Decoder::decode()
 std::optional<KafkaVersion> Decoder::kafka_version(Node const& node)
 {
     if (node.kind == Node::Kind::array) {
-        error(node, "one version at a time", "`odradek sweep` runs a list of them");
+        error(node, "expected a single Kafka version",
+              "use `odradek sweep` to run several versions");
         return std::nullopt;
     }
     std::vector<std::string> names;
     for (KafkaVersion const known : simulated_versions())
         names.push_back(to_string(known));
-    std::string const simulated = listed("simulated", {names.begin(), names.end()});
+    std::string const simulated = listed("simulated versions", {names.begin(), names.end()});
     bool const is_scalar = node.kind == Node::Kind::number || node.kind == Node::Kind::string;
     auto const version = is_scalar ? version_named_in(node.text) : std::nullopt;
     if (version && std::find(names.begin(), names.end(), to_string(*version)) == names.end()) {
@@ -212,13 +250,14 @@ std::optional<KafkaVersion> Decoder::kafka_version(Node const& node)
         return std::nullopt;
     }
     if (is_scalar && !version) {
-        error(node, fmt::format("\"{}\" is no Kafka version", node.text),
+        error(node, fmt::format("invalid Kafka version \"{}\"", node.text),
               node.text == "latest" ? fmt::format("write it as \"{}\"", names.back()) : simulated);
         return std::nullopt;
     }
     auto const text = string(node);
     if (text && *text != to_string(*version))
-        error(node, fmt::format("expected a minor version of Kafka, not \"{}\"", *text),
+        error(node,
+              fmt::format("expected a Kafka version in the form MAJOR.MINOR, not \"{}\"", *text),
               fmt::format("write it as \"{}\"", to_string(*version)));
     return version;  // What else is wrong is judged by what was meant.
 }

@@ -15,7 +15,7 @@ namespace {
 
 using SpecKind = DurationSpec::Kind;
 
-constexpr char const* described_by_it = "{} distributions are described by it";
+constexpr char const* described_by_it = "it is a required parameter of the {} distribution";
 
 // -- The parts of a mix
 
@@ -25,18 +25,22 @@ struct PartOfMix {
 };
 
 constexpr std::array part_fields{
-    field<&PartOfMix::weight>("weight", "Its share of all weights.").as(types::share).needed(""),
-    field<&PartOfMix::is>("is", "How long it takes then.").needed(""),
+    field<&PartOfMix::weight>("weight",
+                              "Relative probability of choosing this component of the mix.")
+        .as(types::share)
+        .needed(""),
+    field<&PartOfMix::is>("is", "Duration or distribution of this component of the mix.")
+        .needed(""),
 };
 
 bool check_part(Decoder& decoder, Fields& fields, PartOfMix& part)
 {
     if (fields.is_sound("weight") && part.weight == 0)
-        decoder.error(*fields.get("weight"), "a part of a mix has a weight above zero");
+        decoder.error(*fields.get("weight"), "the weight must be greater than zero");
     return fields.is_sound();
 }
 
-constexpr Shape part_shape = shape<PartOfMix, check_part>("a part of a mix", part_fields);
+constexpr Shape part_shape = shape<PartOfMix, check_part>("a component of a mix", part_fields);
 
 bool read_parts(Decoder& decoder, Node const& node, FieldRow const&, void* into)
 {
@@ -44,7 +48,7 @@ bool read_parts(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     if (!decoder.is_array(node, "of"))
         return false;
     if (node.items.empty())
-        decoder.error(node, "a mix has at least one part");
+        decoder.error(node, "a mix needs at least one component");
     for (Node const& item : node.items) {
         PartOfMix part;
         if (!decoder.read(item, part_shape, &part))
@@ -69,65 +73,80 @@ Node write_parts(FieldRow const&, void const* from)
 constexpr FieldType parts_of_mix{read_parts, write_parts,
                                  R"({"type": "array", "minItems": 1, "items":
     {"type": "object", "required": ["weight", "is"], "additionalProperties": false, "properties":
-      {"weight": {"type": "number", "exclusiveMinimum": 0}, "is": {"$ref": "#/definitions/durDist"}}}})"};
+      {"weight": {"type": "number", "exclusiveMinimum": 0,
+        "description": "Relative probability of choosing this component of the mix."},
+       "is": {"$ref": "#/definitions/durDist",
+        "description": "Duration or distribution of this component of the mix."}}}})"};
 
 // -- A distribution
 
 constexpr std::array spec_fields{
-    field<&DurationSpec::kind>("dist", "Its kind.")
+    field<&DurationSpec::kind>(
+        "dist", "Type of the distribution, with its required fields: \"constant\" (`value`), "
+                "\"uniform\" (`min`, `max`), \"exponential\" (`mean`), \"normal\" (`mean`, "
+                "`stddev`), \"lognormal\" (`median`, `p99`), \"pareto\" (`min`, `alpha`), "
+                "\"empirical\" (`values`) or \"mix\" (`of`).")
         .words("constant uniform exponential normal lognormal pareto empirical mix")
-        .needed("such as { \"dist\": \"uniform\", \"min\": \"1ms\", \"max\": \"5ms\" }"),
-    field<&DurationSpec::value>("value", "Always.")
+        .needed("for example, { \"dist\": \"uniform\", \"min\": \"1ms\", \"max\": \"5ms\" }"),
+    field<&DurationSpec::value>("value", "Duration of a constant distribution.")
         .needed(described_by_it)
         .only(SpecKind::constant),
-    field<&DurationSpec::min>("min", "The shortest.")
+    field<&DurationSpec::min>("min", "Minimum duration. Required for uniform and Pareto "
+                                     "distributions; other distributions are clamped to it.")
         .needed(described_by_it)
         .only(SpecKind::uniform, SpecKind::pareto),
-    field<&DurationSpec::max>("max", "The longest.")
+    field<&DurationSpec::max>("max", "Maximum duration. Required for a uniform distribution; other "
+                                     "distributions are clamped to it.")
         .needed(described_by_it)
         .only(SpecKind::uniform),
-    field<&DurationSpec::mean>("mean", "On average.")
+    field<&DurationSpec::mean>("mean", "Mean of an exponential or normal distribution.")
         .needed(described_by_it)
         .only(SpecKind::exponential, SpecKind::normal),
-    field<&DurationSpec::stddev>("stddev", "The standard deviation.")
+    field<&DurationSpec::stddev>("stddev", "Standard deviation of a normal distribution.")
         .needed(described_by_it)
         .only(SpecKind::normal),
-    field<&DurationSpec::median>("median", "Half are shorter.")
+    field<&DurationSpec::median>("median", "Median of a lognormal distribution.")
         .needed(described_by_it)
         .only(SpecKind::lognormal),
-    field<&DurationSpec::p99>("p99", "One of a hundred is longer.")
+    field<&DurationSpec::p99>("p99", "99th percentile of a lognormal distribution.")
         .needed(described_by_it)
         .only(SpecKind::lognormal),
-    field<&DurationSpec::alpha_thousandths>("alpha", "The exponent of the tail.")
+    field<&DurationSpec::alpha_thousandths>(
+        "alpha", "Shape parameter of a Pareto distribution. Smaller values give a heavier tail.")
         .as(types::thousandths)
         .within(1, 1'000'000)
-        .needed("the tail's exponent, such as 1.16")
+        .needed("specify the shape parameter, such as 1.16")
         .only(SpecKind::pareto),
-    field<&DurationSpec::values>("values", "One of these.")
-        .needed("an array of durations")
+    field<&DurationSpec::values>(
+        "values", "Durations from which an empirical distribution picks one at random.")
+        .needed("specify an array of durations")
         .only(SpecKind::empirical),
-    field<&DurationSpec::weights>("weights", "How often each value comes.")
+    field<&DurationSpec::weights>(
+        "weights", "Relative probability of each entry of `values`. Default: equal weights.")
         .as(types::share)
         .quiet()
         .only(SpecKind::empirical),
-    several("of", "One of these distributions, each time.", parts_of_mix)
-        .needed("an array of { \"weight\": 98, \"is\": ... }")
+    several("of", "Components of a mix. Each sample comes from one component, chosen by weight.",
+            parts_of_mix)
+        .needed("specify an array of { \"weight\": 98, \"is\": ... }")
         .only(SpecKind::mix),
     // Of the others these are no parameters, but cut them off.
-    field<&DurationSpec::min>("min", "None is shorter.").but(SpecKind::uniform, SpecKind::pareto),
-    field<&DurationSpec::max>("max", "None is longer.").but(SpecKind::uniform),
+    field<&DurationSpec::min>("min", "Minimum duration, to which shorter samples are clamped.")
+        .but(SpecKind::uniform, SpecKind::pareto),
+    field<&DurationSpec::max>("max", "Maximum duration, to which longer samples are clamped.")
+        .but(SpecKind::uniform),
 };
 
 // What is wrong with it as a whole, and where; nothing: an empty text.
 std::string problem_of(DurationSpec const& spec)
 {
     if (spec.kind == SpecKind::lognormal && (spec.median.ns < 1 || spec.p99 < spec.median))
-        return "a lognormal distribution's median is above zero and not above its p99";
+        return "the median of a lognormal distribution must be greater than zero and at most p99";
     if (spec.kind == SpecKind::pareto && spec.min->ns < 1)
-        return "a pareto distribution's min is above zero";
+        return "the min of a Pareto distribution must be greater than zero";
     if (!spec.weights.empty() && std::all_of(spec.weights.begin(), spec.weights.end(),
                                              [](std::uint64_t weight) { return weight == 0; }))
-        return "at least one weight is above zero";
+        return "at least one weight must be greater than zero";
     if (spec.min && spec.max && *spec.max < *spec.min)
         return fmt::format("max ({}) is less than min ({})", duration_text(*spec.max),
                            duration_text(*spec.min));
@@ -142,10 +161,12 @@ bool check_spec(Decoder& decoder, Fields& fields, DurationSpec& spec)
     std::size_t const weights = spec.weights.size();
     Node const* const given = spec.kind == SpecKind::empirical ? fields.get("weights") : nullptr;
     if (spec.kind == SpecKind::empirical && values == 0)
-        decoder.error(*fields.get("values"), "an empirical distribution has at least one value");
+        decoder.error(*fields.get("values"), "an empirical distribution needs at least one value");
     else if (given != nullptr && weights != values)
-        decoder.error(*given, fmt::format("{} weight{} for {} value{}", weights,
-                                          weights == 1 ? "" : "s", values, values == 1 ? "" : "s"));
+        decoder.error(
+            *given,
+            fmt::format("expected one weight per value, but found {} weight{} for {} value{}",
+                        weights, weights == 1 ? "" : "s", values, values == 1 ? "" : "s"));
     else if (std::string const problem = problem_of(spec); !problem.empty())
         decoder.error(fields.node(), problem);
     else

@@ -17,13 +17,15 @@ void refuse_no_interval(Decoder& decoder, Fields& fields, DurationSpec const& ev
 {
     if (fields.is_sound("every") && every.kind == DurationSpec::Kind::constant &&
         every.value.ns == 0)
-        decoder.error(*fields.get("every"), "every 0s never ends", "an interval is above zero");
+        decoder.error(*fields.get("every"), "an interval of 0s would repeat forever",
+                      "set \"every\" to a duration greater than zero");
 }
 
 // -- Triggers of steps
 
 constexpr std::array at_fields{
-    field<&At::at>("at", "At this moment.").needed(""),
+    field<&At::at>("at", "Time at which the step fires, measured from the start of the run.")
+        .needed(""),
 };
 
 bool check_at(Decoder& decoder, Fields& fields, At& at)
@@ -33,32 +35,41 @@ bool check_at(Decoder& decoder, Fields& fields, At& at)
 }
 
 constexpr std::array every_fields{
-    field<&Every::every>("every", "Again and again, after so long.").needed(""),
-    field<&Every::from>("from", "The first time."),
-    field<&Every::until>("until", "Without it, until the end of `duration`."),
-    field<&Every::count>("count", "At most so often.").from(1),
+    field<&Every::every>("every", "Interval at which the step repeats.").needed(""),
+    field<&Every::from>("from", "Time at which a step with `every` first fires."),
+    field<&Every::until>(
+        "until",
+        "Time at which a step with `every` stops repeating. Default: the end of `run.duration`."),
+    field<&Every::count>("count", "Maximum number of times that the step fires. Default: 1 with "
+                                  "`when`, unlimited with `every`.")
+        .from(1),
 };
 
 bool check_every(Decoder& decoder, Fields& fields, Every& every)
 {
     refuse_no_interval(decoder, fields, every.every);
     if (every.until && *every.until <= every.from)
-        decoder.error(*fields.get("until"), "it ends before it begins");
+        decoder.error(*fields.get("until"), "\"until\" must be later than \"from\"");
     if (Node const* from = fields.get("from"))
         decoder.happens(every.from, *from);
     return fields.is_sound("every");
 }
 
 constexpr std::array when_fields{
-    field<&When::when>("when", "When this becomes the case.").needed(""),
-    field<&When::count>("count", "At most so often.").from(1),
+    field<&When::when>("when", "Condition that fires the step when it becomes true.").needed(""),
+    field<&When::count>("count", "Maximum number of times that the step fires. Default: 1 with "
+                                 "`when`, unlimited with `every`.")
+        .from(1),
 };
 
 bool check_when(Decoder&, Fields& fields, When&) { return fields.is_sound("when"); }
 
 constexpr std::array after_fields{
-    field<&After::step>("after", "When the step of this id has ended.").needed(""),
-    field<&After::delay>("delay", "So long after it."),
+    field<&After::step>("after", "ID of another step. This step fires when that step has finished, "
+                                 "including its `for` period.")
+        .needed(""),
+    field<&After::delay>("delay",
+                         "Additional time to wait once the step named in `after` has finished."),
 };
 
 bool check_after_step(Decoder&, Fields& fields, After&) { return fields.is_sound("after"); }
@@ -79,12 +90,13 @@ constexpr Shape trigger_shape{.what = "a step",
                               .fields = {},
                               .ways = kinds_of_trigger,
                               .none = "this step has no trigger",
-                              .example = R"(one of "at", "every", "when" and "after" says when)"};
+                              .example = R"(use exactly one of "at", "every", "when", "after")"};
 
 // -- timeline
 
 constexpr std::array step_fields{
-    field<&Step::id>("id", "By which other steps name it."),
+    field<&Step::id>(
+        "id", "Unique name by which other steps refer to this step, for example in `after`."),
     among<&Step::trigger>(trigger_shape),
     among<&Step::action>(action_shape),
 };
@@ -96,36 +108,49 @@ bool check_step(Decoder& decoder, Fields& fields, Step& step)
     if (!step.id.empty() && std::any_of(timeline.begin(), timeline.end(), [&](Step const& other) {
             return &other != &step && other.id == step.id;
         }))
-        decoder.error(*fields.get("id"), fmt::format("a step \"{}\" exists already", step.id));
+        decoder.error(*fields.get("id"), fmt::format("duplicate step ID \"{}\"", step.id));
     return true;
 }
 
 // -- chaos.budget
 
 constexpr std::array budget_fields{
-    field<&Budget::brokers_down>("brokersDown", "At most so many brokers at a time.")
+    field<&Budget::brokers_down>(
+        "brokersDown",
+        "Maximum number of brokers that can be unavailable at the same time. Default: unlimited.")
         .within(0, 1'000'000),
-    field<&Budget::controllers_down>("controllersDown", "At most so many controllers at a time.")
+    field<&Budget::controllers_down>("controllersDown",
+                                     "Maximum number of controllers that can be unavailable at the "
+                                     "same time. Default: unlimited.")
         .within(0, 1'000'000),
-    field<&Budget::replicas_down_per_partition>("replicasDownPerPartition",
-                                                "At most so many replicas of one partition.")
+    field<&Budget::replicas_down_per_partition>(
+        "replicasDownPerPartition", "Maximum number of replicas of any one partition that can be "
+                                    "unavailable at the same time. Default: unlimited.")
         .within(0, 1'000'000),
     field<&Budget::keep_in_sync>("keepInSync",
-                                 "In-sync replicas that keep all they had and are not touched, "
-                                 "while others have lost power.")
+                                 "Minimum number of in-sync replicas per partition that must keep "
+                                 "their data and stay free of faults while another in-sync replica "
+                                 "recovers from a power loss or disk wipe. Default: no minimum.")
         .within(0, 1'000'000),
-    field<&Budget::keep_quorum>("keepQuorum", "Controllers can always elect one of them."),
+    field<&Budget::keep_quorum>(
+        "keepQuorum",
+        "If true, skip faults that would leave the controller quorum without a majority."),
 };
 constexpr Shape budget_shape = shape<Budget>("a budget", budget_fields);
 
 // -- chaos.faults
 
 constexpr std::array fault_fields{
-    field<&Fault::every>("every", "From one to the next.")
-        .needed("such as { \"dist\": \"exponential\", \"mean\": \"8s\" }"),
+    field<&Fault::every>(
+        "every", "Interval between injections of this fault, as a duration or a distribution.")
+        .needed("for example, { \"dist\": \"exponential\", \"mean\": \"8s\" }"),
     field<&Fault::when>(
-        "when", "After `every`, the next time that this becomes the case. `there` is where."),
-    field<&Fault::limit>("limit", "At most so often.").from(1),
+        "when",
+        "Condition to wait for after the `every` interval has elapsed. The fault is injected the "
+        "next time it becomes true. The target \"there\" selects the process that triggered it."),
+    field<&Fault::limit>("limit",
+                         "Maximum number of times that this fault is injected. Default: unlimited.")
+        .from(1),
     among<&Fault::action>(action_shape),
 };
 
@@ -135,8 +160,9 @@ bool check_fault(Decoder& decoder, Fields& fields, Fault& fault)
     refuse_no_interval(decoder, fields, fault.every);
     Verb const verb = fault.action.verb;
     if (verb == Verb::clean_restart || verb == Verb::rolling_restart || verb == Verb::migrate)
-        decoder.error(fields.node(), fmt::format("\"{}\" is a step of a timeline", to_string(verb)),
-                      "chaos has \"shutdown\" with \"for\"");
+        decoder.error(fields.node(),
+                      fmt::format("\"{}\" is allowed only in \"timeline\"", to_string(verb)),
+                      "in \"chaos\", use \"shutdown\" with \"for\" to restart servers");
     return fields.is_sound("every");
 }
 
@@ -152,21 +178,32 @@ constexpr FieldType profile_type{
             names.push_back(known.name);
         auto const name = decoder.string(node);
         if (name && *name != "none")
-            decoder.error(node, fmt::format("\"{}\" is no chaos profile", *name),
+            decoder.error(node, fmt::format("unknown chaos profile \"{}\"", *name),
                           choices_text(names, *name));
         return name == "none";
     },
     [](FieldRow const&, void const*) { return text_node("none"); }, "#chaosProfile"};
 
 constexpr std::array chaos_fields{
-    several("profile", "Faults and a budget that need not be written down; what is, comes on top.",
+    several("profile",
+            "Predefined set of faults with a budget. Entries of `faults` are added to the profile, "
+            "and other fields override it.",
             profile_type),
-    field<&Chaos::from>("from", "From this moment on."),
-    field<&Chaos::until>("until", "Without it, until the end of `duration`.").varies(),
-    field<&Chaos::swarm>("swarm", "Each seed enables its own subset of the faults."),
-    field<&Chaos::rotate>("rotate", "A new subset after so long."),
-    field<&Chaos::budget>("budget", "What chaos may do at most.").as(budget_shape),
-    field<&Chaos::faults>("faults", "What it draws from.").as(fault_shape),
+    field<&Chaos::from>("from", "Time at which random fault injection starts."),
+    field<&Chaos::until>(
+        "until", "Time at which random fault injection ends. Default: the end of `run.duration`.")
+        .varies(),
+    field<&Chaos::swarm>(
+        "swarm", "If true, each seed enables a random subset of the faults (swarm testing)."),
+    field<&Chaos::rotate>("rotate", "Interval after which a new subset of the faults is chosen. "
+                                    "Requires `swarm`. Default: the subset never changes."),
+    field<&Chaos::budget>(
+        "budget", "Limits on simultaneous failures. A fault that would exceed a limit is skipped.")
+        .as(budget_shape),
+    field<&Chaos::faults>(
+        "faults",
+        "Faults to inject repeatedly. Each has an interval (`every`) and an action (`do`).")
+        .as(fault_shape),
 };
 
 bool check_chaos(Decoder& decoder, Fields& fields, Chaos& chaos)
@@ -178,14 +215,14 @@ bool check_chaos(Decoder& decoder, Fields& fields, Chaos& chaos)
     if (from != nullptr)
         decoder.happens(chaos.from, *from);
     if (fields.is_sound("from") && fields.is_sound("until") && chaos.until <= chaos.from)
-        decoder.error(until != nullptr  ? *until
-                      : from != nullptr ? *from
-                                        : fields.node(),
-                      fmt::format("chaos would last from {} until {}", duration_text(chaos.from),
-                                  duration_text(chaos.until)));
+        decoder.error(
+            until != nullptr  ? *until
+            : from != nullptr ? *from
+                              : fields.node(),
+            fmt::format("chaos must start before it ends, but \"from\" is {} and \"until\" is {}",
+                        duration_text(chaos.from), duration_text(chaos.until)));
     if (Node const* rotate = fields.get("rotate"); rotate != nullptr && !chaos.swarm)
-        decoder.error(*rotate, "\"rotate\" draws a new swarm, and there is none",
-                      "say \"swarm\": true");
+        decoder.error(*rotate, "\"rotate\" requires swarm testing", "set \"swarm\": true");
     return true;
 }
 

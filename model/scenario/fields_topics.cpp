@@ -28,14 +28,14 @@ std::vector<std::int32_t> read_replicas(Decoder& decoder, Node const& node)
         if (!id)
             continue;
         if (brokers.count > 0 && (*id < brokers.first_id || *id > last))
-            decoder.error(item, fmt::format("there is no broker {}", *id),
-                          fmt::format("brokers are {} to {}", brokers.first_id, last));
+            decoder.error(item, fmt::format("broker {} does not exist", *id),
+                          fmt::format("broker IDs range from {} to {}", brokers.first_id, last));
         if (std::find(replicas.begin(), replicas.end(), *id) != replicas.end())
-            decoder.error(item, fmt::format("broker {} is named twice", *id));
+            decoder.error(item, fmt::format("broker {} is listed twice", *id));
         replicas.push_back(*id);
     }
     if (replicas.empty())
-        decoder.error(node, "a partition has at least one replica");
+        decoder.error(node, "a partition needs at least one replica");
     return replicas;
 }
 
@@ -48,18 +48,19 @@ bool read_assignment(Decoder& decoder, Node const& node, FieldRow const&, void* 
     for (Member const& member : node.members) {
         auto const partition = parse_scaled(member.name, 1).value.value_or(-1);
         if (partition < 0 || partition >= 1'000'000) {
-            decoder.key_error(member, fmt::format("\"{}\" is no partition", member.name),
-                              "an assignment is such as { \"0\": [1, 2, 3], \"1\": [2, 3, 1] }");
+            decoder.key_error(member, fmt::format("invalid partition number \"{}\"", member.name),
+                              "write the assignment as in { \"0\": [1, 2, 3], \"1\": [2, 3, 1] }");
             continue;
         }
         if (!decoder.is_array(member.value, "a list of replicas"))
             continue;
         std::vector<std::int32_t> replicas = read_replicas(decoder, member.value);
         if (factor != 0 && factor != replicas.size())
-            decoder.error(member.value,
-                          fmt::format("{} replicas, where the first partition has {}",
-                                      replicas.size(), factor),
-                          "Kafka wants the same number for every partition");
+            decoder.error(
+                member.value,
+                fmt::format("this partition has {} replicas, but the first partition has {}",
+                            replicas.size(), factor),
+                "Kafka requires the same number for every partition");
         factor = factor == 0 ? replicas.size() : factor;
         topic.assignment[static_cast<std::int32_t>(partition)] = std::move(replicas);
     }
@@ -71,7 +72,7 @@ bool read_assignment(Decoder& decoder, Node const& node, FieldRow const&, void* 
             break;
         }
     if (topic.assignment.empty())
-        decoder.error(node, "an assignment names at least one partition");
+        decoder.error(node, "an assignment needs at least one partition");
     topic.partitions = std::max(1, static_cast<std::int32_t>(topic.assignment.size()));
     topic.replication_factor = std::max(1, static_cast<std::int32_t>(factor));
     return true;
@@ -92,16 +93,21 @@ constexpr FieldType assignment_type{read_assignment, write_assignment, R"({"type
 // -- A topic
 
 constexpr std::array topic_fields{
-    field<&Topic::partitions>("partitions", "How many it has; without it, num.partitions.")
+    field<&Topic::partitions>("partitions",
+                              "Number of partitions. Default: the broker setting num.partitions.")
         .within(1, 1'000'000)
         .varies(),
-    field<&Topic::replication_factor>(
-        "replicationFactor",
-        "How many brokers have each of them; without it, default.replication.factor.")
+    field<&Topic::replication_factor>("replicationFactor",
+                                      "Number of replicas of each partition. Default: the broker "
+                                      "setting default.replication.factor.")
         .within(1, 32'767)
         .varies(),
-    several("assignment", "Instead of both: the brokers of each partition.", assignment_type),
-    field<&Topic::config>("config", "What differs from the brokers' configuration.")
+    several("assignment",
+            "Map from partition numbers to broker IDs, such as { \"0\": [1, 2, 3] }. Mutually "
+            "exclusive with `partitions` and `replicationFactor`.",
+            assignment_type),
+    field<&Topic::config>("config",
+                          "Kafka topic configuration, which overrides the broker defaults.")
         .as(types::topic_config),
 };
 
@@ -113,9 +119,9 @@ bool check_topic_fields(Decoder& decoder, Fields& fields, Topic& topic)
     if (fields.get("assignment") != nullptr) {
         for (char const* const other : {"replicationFactor", "partitions"})
             if (Node const* const also = fields.get(other))
-                decoder.error(*also,
-                              fmt::format("\"assignment\" and \"{}\" exclude each other", other),
-                              "remove one of them");
+                decoder.error(
+                    *also, fmt::format("\"assignment\" and \"{}\" are mutually exclusive", other),
+                    "remove one of them");
         return true;
     }
     if (partitions != nullptr && factor != nullptr)
@@ -161,7 +167,7 @@ bool read_topics(Decoder& decoder, Node const& node, FieldRow const&, void* into
             continue;
         for (std::string const& name : *names.value) {
             if (!described.insert(name).second) {
-                decoder.key_error(member, fmt::format("topic {} is described twice", name));
+                decoder.key_error(member, fmt::format("topic {} is defined twice", name));
                 break;
             }
             topics.push_back(topic);
@@ -195,7 +201,7 @@ bool read_groups(Decoder& decoder, Node const& node, FieldRow const&, void* into
     for (Member const& member : node.members) {
         Fields fields{decoder, member.value, "a group"};
         if (member.name.empty())
-            decoder.key_error(member, "a group has a name");
+            decoder.key_error(member, "a group ID must not be empty");
         Node const* const given = fields.get("config");
         if (given == nullptr)
             continue;
@@ -228,20 +234,21 @@ FieldType const topics{read_topics, write_topics, R"({"type": "object",
 FieldType const groups{read_groups, write_groups,
                        R"({"type": "object", "propertyNames": {"minLength": 1},
     "additionalProperties": {"type": "object", "additionalProperties": false,
-      "properties": {"config": {"$ref": "#/definitions/groupConfig"}}}})"};
+      "properties": {"config": {"$ref": "#/definitions/groupConfig",
+        "description": "Kafka group configuration, applied when the cluster has started."}}}})"};
 }  // namespace types
 
 std::string wrong_topic_name(std::string_view name)
 {
     if (name.size() > 249)
-        return "a topic's name has at most 249 characters";
+        return "a topic name must not exceed 249 characters";
     bool const good = std::all_of(name.begin(), name.end(), [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                c == '.' || c == '_' || c == '-';
     });
     return good && !name.empty() && name != "." && name != ".."
                ? std::string{}
-               : fmt::format("\"{}\" cannot be a topic's name", name);
+               : fmt::format("invalid topic name \"{}\"", name);
 }
 
 GroupBounds group_bounds(Decoder& decoder)

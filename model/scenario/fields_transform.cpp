@@ -23,7 +23,8 @@ bool read_batch(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     ConfigMap& consumer = static_cast<TransformWorkload*>(into)->consumer_config;
     auto const records = decoder.small(node, 1, 1'000'000);
     if (consumer.contains(batch_key))
-        decoder.error(node, "max.poll.records says the same", "leave one of them out");
+        decoder.error(node, "\"batch\" and max.poll.records are mutually exclusive",
+                      "remove one of them");
     else if (records)
         consumer[batch_key] = std::to_string(*records);
     return records.has_value();
@@ -42,35 +43,54 @@ constexpr FieldType transactional_id{
     R"({"type": "string"})"};
 
 constexpr std::array transform_fields{
-    field<&TransformWorkload::group>("group", "Its name.")
+    field<&TransformWorkload::group>("group", "ID of the consumer group (group.id).")
         .as(types::group_name)
-        .needed("the name of the group, such as \"billing\""),
-    field<&TransformWorkload::topics>("topics", "What it reads.")
+        .needed("specify a group ID, such as \"billing\""),
+    field<&TransformWorkload::topics>(
+        "topics", "Input topics to consume. A range such as \"t-[0-3]\" expands to several topics.")
         .whole(types::topic_ranges)
-        .needed("an array of topic names, such as [\"orders\"]"),
-    field<&TransformWorkload::to>("to", "Where it writes to; \"t-[0-3]\" is several, in turn.")
+        .needed("specify an array of topic names, such as [\"orders\"]"),
+    field<&TransformWorkload::to>("to", "Output topic. With a range such as \"t-[0-3]\", records "
+                                        "are sent to the topics round-robin.")
         .whole(types::topic_range)
-        .needed("the topic that it writes to, such as \"invoices\""),
+        .needed("specify the output topic, such as \"invoices\""),
     field<&TransformWorkload::pattern>(
-        "pattern", "Offsets in one transaction with the records, behind them, or before them.")
+        "pattern", "Delivery semantics: \"exactly-once\" commits offsets and output records in one "
+                   "transaction; \"at-least-once\" commits offsets after the output is "
+                   "acknowledged; \"at-most-once\" commits them before processing.")
         .words("exactly-once at-least-once at-most-once"),
-    field<&TransformWorkload::processing>("processing", "How long it works on each poll."),
-    field<&TransformWorkload::processing>("processingPerRecord", "Instead: on each record."),
+    field<&TransformWorkload::processing>(
+        "processing", "Time that the application spends processing the records of one poll()."),
+    field<&TransformWorkload::processing>("processingPerRecord",
+                                          "Time that the application spends processing each "
+                                          "record. Mutually exclusive with `processing`."),
     field<&TransformWorkload::poll_timeout>(
-        "pollTimeout", "What poll() is called with. A member that looks for its coordinator waits "
-                       "so long in each call.")
+        "pollTimeout", "Timeout passed to poll(). While a member of a classic group is discovering "
+                       "its coordinator, each call blocks for the full timeout.")
         .as(types::poll_timeout),
-    field<&TransformWorkload::value>("value", "Values of what it sends.").as(value_shape),
-    field<&TransformWorkload::consumer_config>("consumerConfig", "Kafka's, of the consumer.")
+    field<&TransformWorkload::value>(
+        "value",
+        "Generator for the values and headers of output records. Default: values of 100 bytes.")
+        .as(value_shape),
+    field<&TransformWorkload::consumer_config>("consumerConfig", "Kafka consumer configuration.")
         .as(types::consumer_config),
-    several("batch", "At most so many records of a poll, and of a transaction: max.poll.records.",
+    several("batch",
+            "Maximum number of records per poll, and therefore per transaction. Shorthand for "
+            "max.poll.records in `consumerConfig`.",
             batch_type),
-    field<&TransformWorkload::producer_config>("producerConfig", "Kafka's, of the producer.")
+    field<&TransformWorkload::producer_config>("producerConfig", "Kafka producer configuration.")
         .as(types::producer_config),
-    several("transactionalId", "{member} in it is the member's number.", transactional_id),
-    field<&TransformWorkload::abort>("abort", "Share that the application aborts.").quiet(),
-    field<&TransformWorkload::rewinds>("afterAbort",
-                                       "Back to what is committed, or on from where it is.")
+    several("transactionalId",
+            "Template for each member's transactional.id, in which {member} is replaced by the "
+            "member's index. Default: the workload name followed by \"-{member}\".",
+            transactional_id),
+    field<&TransformWorkload::abort>(
+        "abort", "Probability that the application aborts a transaction instead of committing it.")
+        .quiet(),
+    field<&TransformWorkload::rewinds>(
+        "afterAbort",
+        "Behavior after an aborted transaction: \"rewind\" seeks back to the committed offsets; "
+        "\"go-on\" continues from the current position and skips the aborted input.")
         .words("rewind go-on")
         .as(types::yes_or_no)
         .quiet(),
@@ -80,14 +100,14 @@ bool check_consuming(Decoder& decoder, Fields& fields, TransformWorkload& transf
 {
     Node const* const topics = fields.get("topics");
     if (topics != nullptr && topics->kind == Node::Kind::array && topics->items.empty())
-        decoder.error(*topics, "a group reads at least one topic");
+        decoder.error(*topics, "\"topics\" must not be empty");
     transform.per_record = is_per_record(decoder, fields);
     Node const* const consumer = fields.get("consumerConfig");
     auto const given = transform.consumer_config.find(commit_key);
     if (given != transform.consumer_config.end() && given->second == "true")
         decoder.error(consumer->member(commit_key)->value,
-                      "the clock would commit what is not transformed yet",
-                      "leave it out: \"pattern\" says when offsets are committed");
+                      "auto-commit would commit records that have not been transformed yet",
+                      "remove this key, because \"pattern\" determines when offsets are committed");
     transform.consumer_config[commit_key] = "false";
     check_member_config(decoder, consumer != nullptr ? *consumer : fields.node(),
                         transform.consumer_config);
@@ -103,7 +123,7 @@ void tidy_transform(TransformWorkload const& transform, Node& json)
 }  // namespace
 
 Shape const transform_shape =
-    shape<TransformWorkload, check_consuming>("an application that transforms", transform_fields)
+    shape<TransformWorkload, check_consuming>("a transform workload", transform_fields)
         .tidied<TransformWorkload, tidy_transform>();
 
 void finish_transform(Decoder& decoder, Fields& fields, Workload& workload)
@@ -113,8 +133,9 @@ void finish_transform(Decoder& decoder, Fields& fields, Workload& workload)
     Node const* const producer = fields.get("producerConfig");
     if (transform.producer_config.contains(id_key))
         decoder.error(producer->member(id_key)->value,
-                      "each member has a transactional.id of its own",
-                      "\"transactionalId\": \"biller-{member}\"");
+                      "transactional.id cannot be set in \"producerConfig\", because each member "
+                      "needs its own",
+                      "use a template such as \"transactionalId\": \"biller-{member}\"");
     Node const* const id = fields.get("transactionalId");
     if (transactional) {
         std::string name = workload.name + "-{member}";
@@ -122,17 +143,19 @@ void finish_transform(Decoder& decoder, Fields& fields, Workload& workload)
             name = decoder.string(*id).value_or(name);
         if (workload.count > 1 && name.find("{member}") == std::string::npos)
             decoder.warning(id == nullptr ? fields.node() : *id,
-                            "all members have one transactional.id, and fence each other",
-                            fmt::format("\"{}-{{member}}\"", name));
+                            "all members share one transactional.id and will fence each other",
+                            fmt::format("use \"{}-{{member}}\"", name));
         transform.producer_config[id_key] = name;
     } else {
         if (id != nullptr)
-            decoder.error(*id, "only exactly-once has transactions",
-                          "leave it out, or the \"pattern\"");
+            decoder.error(*id, "\"transactionalId\" requires \"pattern\": \"exactly-once\"",
+                          "remove it, or change \"pattern\"");
         for (char const* const of_transactions : {"abort", "afterAbort"})
             if (Node const* const given = fields.get(of_transactions))
-                decoder.error(*given, "only exactly-once has transactions to abort",
-                              "leave it out");
+                decoder.error(*given,
+                              "this field requires \"pattern\": \"exactly-once\", the only pattern "
+                              "that uses transactions",
+                              "remove it");
     }
     if (producer != nullptr || transactional)
         check_producer_config(decoder, producer != nullptr ? *producer : fields.node(),

@@ -51,16 +51,29 @@ constexpr FieldType type_name{
     "true"};
 
 constexpr std::array workload_fields{
-    several("type", "What its clients do.", type_name).varies(),
-    field<&Workload::count>("count", "How many clients there are.").within(1, 100'000),
-    field<&Workload::rack>("rack", "Where they are.").as(types::used_rack),
-    field<&Workload::user>("user", "Whom brokers take them for: of quotas.").quiet(),
-    field<&Workload::start>("start", "When they begin."),
-    field<&Workload::stop>("stop", "When they end; without it, producers do so with `duration`."),
-    field<&Workload::on_crash>("onCrash", "Whether one that died comes back by itself.")
+    several("type",
+            "Type of the workload: \"producer\" sends records; \"reader\" consumes assigned "
+            "partitions without a group; \"consumer-group\" consumes as a group and commits "
+            "offsets; \"transform\" runs a consume-transform-produce loop.",
+            type_name)
+        .varies(),
+    field<&Workload::count>("count", "Number of clients in the workload.").within(1, 100'000),
+    field<&Workload::rack>("rack", "Rack in which the clients run. Default: no rack.")
+        .as(types::used_rack),
+    field<&Workload::user>("user",
+                           "User principal of the clients, which determines their user quotas.")
+        .quiet(),
+    field<&Workload::start>("start", "Time at which the clients start."),
+    field<&Workload::stop>("stop",
+                           "Time at which the clients stop. By default, producers stop at the end "
+                           "of `run.duration` and consumers continue through the settle phase."),
+    field<&Workload::on_crash>(
+        "onCrash", "Behavior of a client that is killed by a step without `for`: \"restart\" "
+                   "starts it again after 1 s; \"stay-dead\" leaves it down.")
         .words("restart stay-dead"),
-    field<&Workload::machine>("machine", "What each client runs on; without it, it computes in no "
-                                         "time.")
+    field<&Workload::machine>("machine",
+                              "Hardware and JVM settings of each client. If omitted, the Kafka "
+                              "client's own processing takes no simulated time.")
         .as(machine_shape),
 };
 
@@ -69,8 +82,8 @@ bool check_common(Decoder& decoder, Fields& fields, Workload& workload)
     workload.source = decoder.source_of(fields.node());
     if (workload.stop && *workload.stop <= workload.start)
         decoder.error(*fields.get("stop"),
-                      fmt::format("it stops at {}, but starts at {}", duration_text(*workload.stop),
-                                  duration_text(workload.start)));
+                      fmt::format("\"stop\" ({}) must be later than \"start\" ({})",
+                                  duration_text(*workload.stop), duration_text(workload.start)));
     if (Node const* start = fields.get("start"))
         decoder.happens(workload.start, *start);
     return true;
@@ -78,7 +91,8 @@ bool check_common(Decoder& decoder, Fields& fields, Workload& workload)
 
 // Of groups; written as "count".
 constexpr std::array members_fields{
-    field<&Workload::count>("members", "Another word for count.").within(1, 100'000)};
+    field<&Workload::count>("members", "Number of group members. Alias for `count`.")
+        .within(1, 100'000)};
 
 constexpr Shape members_shape = shape<Workload>("a consumer group", members_fields);
 
@@ -88,7 +102,8 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
 {
     Member const* const given = node.member("type");
     if (given == nullptr) {
-        decoder.error(node, "a workload needs \"type\"", "\"producer\" or \"reader\"");
+        decoder.error(node, "a workload needs \"type\"",
+                      "use \"producer\", \"reader\", \"consumer-group\" or \"transform\"");
         return std::nullopt;
     }
     std::string const& text = given->value.text;
@@ -101,7 +116,7 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
     if (text != "admin")
         return decoder.choice(given->value, {workload_types.begin(), workload_types.end()});
     decoder.not_simulated(given->value, "workloads of type \"admin\" are not simulated yet",
-                          "admin requests are steps of the \"timeline\", such as \"create-topic\"");
+                          "use \"timeline\" steps such as \"create-topic\" for admin requests");
     return std::nullopt;
 }
 
@@ -141,9 +156,8 @@ bool read_workloads(Decoder& decoder, Node const& node, FieldRow const&, void* i
         return false;
     for (Member const& member : node.members) {
         if (!is_name_of_workload(member.name)) {
-            decoder.key_error(member,
-                              fmt::format("\"{}\" cannot be a workload's name", member.name),
-                              "letters, digits, '.', '_' and '-' are fine");
+            decoder.key_error(member, fmt::format("invalid workload name \"{}\"", member.name),
+                              "use letters, digits, '.', '_' and '-'");
             continue;
         }
         Workload workload;
@@ -196,6 +210,8 @@ Node schema_of_workload()
     for (std::string_view const type : workload_types)
         member_named(member_named(member_named(schema, "properties"), "type"), "enum")
             .items.push_back(text_node(std::string{type}));
+    member_named(member_named(member_named(schema, "properties"), "type"), "description") =
+        text_node(std::string{workload_fields.front().doc});
     member_named(schema, "allOf") = std::move(choices);
     return schema;
 }

@@ -16,17 +16,23 @@ namespace {
 // -- A link
 
 constexpr std::array link_fields{
-    field<&LinkSettings::latency>("latency", "One way."),
-    field<&LinkSettings::bandwidth>("bandwidth", "In each direction."),
+    field<&LinkSettings::latency>("latency",
+                                  "One-way latency of the link. Unless overridden, it is lognormal "
+                                  "with a median of 250us and a p99 of 1ms."),
+    field<&LinkSettings::bandwidth>(
+        "bandwidth", "Bandwidth of the link in each direction. Unless overridden, it is 10Gbit/s."),
     field<&LinkSettings::loss>(
-        "loss", "Share of packets that are lost: each costs a retransmission, never a message."),
-    field<&LinkSettings::reset>("reset", "Share of messages at which the connection is reset."),
+        "loss", "Probability that a packet is lost. As in TCP, the packet is retransmitted, so the "
+                "message is delayed but not dropped. Unless overridden, no packets are lost."),
+    field<&LinkSettings::reset>(
+        "reset",
+        "Probability, per message, that the connection is reset. Unless overridden, it is 0."),
 };
 
 bool check_link(Decoder&, Fields& fields, LinkSettings&)
 {
-    fields.refuse("duplicate", "links do not duplicate",
-                  "connections are TCP's: each byte arrives once, in order");
+    fields.refuse("duplicate", "links cannot duplicate messages",
+                  "remove this field, because TCP delivers each byte once and in order");
     return true;
 }
 
@@ -58,8 +64,8 @@ bool read_sides(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     if (!decoder.is_array(node, "between"))
         return false;
     if (node.items.size() != 2) {
-        decoder.error(node,
-                      fmt::format("a link is between two selectors, not {}", node.items.size()));
+        decoder.error(node, fmt::format("\"between\" must contain exactly two selectors, not {}",
+                                        node.items.size()));
         return false;
     }
     for (std::size_t side = 0; side < 2; ++side) {
@@ -67,10 +73,12 @@ bool read_sides(Decoder& decoder, Node const& node, FieldRow const&, void* into)
         chosen = decoder.selector(node.items[side]).value_or(Selector{});
         for (SelectorTerm const& term : chosen.terms)
             if (!is_fixed(term))
-                decoder.error(node.items[side],
-                              fmt::format("\"{}\" changes during a run", to_string(term)),
-                              "links are laid out once: name brokers, controllers, clients or "
-                              "racks");
+                decoder.error(
+                    node.items[side],
+                    fmt::format("the selector \"{}\" can match different processes during a run",
+                                to_string(term)),
+                    "network.links is static, so name specific brokers, controllers, clients or "
+                    "racks");
     }
     return true;
 }
@@ -87,12 +95,15 @@ constexpr FieldType sides{read_sides, write_sides,
     "items": {"$ref": "#/definitions/selector"}})"};
 
 constexpr std::array rule_fields{
-    several("between", "The two sides.", sides)
-        .needed("two selectors, such as [\"rack:a\", \"rack:b\"]"),
-    field<&LinkRule::symmetric>("symmetric", "Both ways; else only from the first to the second."),
-    field<&LinkRule::is>("is", "What differs from the default.")
+    several("between", "Two selectors for the ends of the links, such as [\"rack:a\", \"rack:b\"].",
+            sides)
+        .needed("specify two selectors, such as [\"rack:a\", \"rack:b\"]"),
+    field<&LinkRule::symmetric>("symmetric",
+                                "Whether the settings apply in both directions. If false, they "
+                                "apply only from the first side to the second."),
+    field<&LinkRule::is>("is", "Link settings that override `network.default`.")
         .as(link_shape)
-        .needed("such as { \"latency\": \"2ms\" }"),
+        .needed("for example, { \"latency\": \"2ms\" }"),
 };
 
 bool check_rule(Decoder& decoder, Fields& fields, LinkRule& rule)
@@ -104,25 +115,34 @@ bool check_rule(Decoder& decoder, Fields& fields, LinkRule& rule)
 constexpr Shape rule_shape = shape<LinkRule, check_rule>("a link", rule_fields);
 
 constexpr std::array network_fields{
-    field<&Network::by_default>("default", "Of every link.").as(link_shape),
-    field<&Network::links>("links", "Links that are otherwise; the last that fits counts.")
+    field<&Network::by_default>("default", "Default settings for all network links.")
+        .as(link_shape),
+    field<&Network::links>("links", "Overrides for specific links. If several entries match a "
+                                    "link, the last one takes precedence.")
         .as(rule_shape),
 };
 
 // -- A disk
 
 constexpr std::array disk_fields{
-    field<&DiskSettings::read>("read", "How long a read takes."),
-    field<&DiskSettings::write>("write", "How long a write into the page cache takes."),
-    field<&DiskSettings::fsync>("fsync", "How long a flush takes."),
-    field<&DiskSettings::bandwidth>("bandwidth", "Of all that is written and read."),
-    field<&DiskSettings::capacity_bytes>("capacity", "Without it, it is never full.")
+    field<&DiskSettings::read>("read", "Latency of a disk read. Default: 100us."),
+    field<&DiskSettings::write>("write", "Latency of a write to the page cache. Default: 20us."),
+    field<&DiskSettings::fsync>(
+        "fsync", "Latency of an fsync. Default: lognormal with a median of 1ms and a p99 of 8ms."),
+    field<&DiskSettings::bandwidth>(
+        "bandwidth", "Combined read and write throughput of the disk. Default: 400MB/s."),
+    field<&DiskSettings::capacity_bytes>(
+        "capacity", "Capacity of the disk, such as \"10GiB\". Default: unlimited.")
         .as(types::size),
-    field<&DiskSettings::power_loss>("powerLoss",
-                                     "What a power loss leaves of what was not flushed.")
+    field<&DiskSettings::power_loss>(
+        "powerLoss", "Effect of a power loss on writes that have not reached the disk. "
+                     "\"keep-all\" keeps them; \"lose-unsynced\" (the default) loses them; "
+                     "\"lose-random-unsynced\" keeps a random prefix of each file's writes; "
+                     "\"torn-tail\" also leaves the last surviving append incomplete.")
         .words("keep-all lose-unsynced lose-random-unsynced torn-tail"),
     field<&DiskSettings::bit_rot>("bitRot",
-                                  "Share of what is read anew after a power loss that has rotted."),
+                                  "Probability that an extent has a flipped bit when it is read "
+                                  "from disk again after a power loss. Default: 0."),
 };
 
 // -- storage
@@ -140,7 +160,7 @@ bool read_backend(Decoder& decoder, Node const& node, FieldRow const&, void* int
     else if (name->starts_with("plugin:") && name->size() > 7)
         backend = *name;
     else
-        decoder.error(node, fmt::format("\"{}\" is no storage backend", *name),
+        decoder.error(node, fmt::format("unknown storage backend \"{}\"", *name),
                       "use \"memory\", \"posix\" or \"plugin:PATH/TO/LIB.so\"");
     return true;
 }
@@ -182,10 +202,15 @@ constexpr FieldType disks{read_disks, write_disks, R"({"type": "object",
     "additionalProperties": {"$ref": "#/definitions/disk"}})"};
 
 constexpr std::array storage_fields{
-    field<&Storage::backend>("backend", "Where the bytes of logs are kept while a run lasts.")
+    field<&Storage::backend>(
+        "backend",
+        "Storage backend for the contents of the simulated disks: \"memory\" (alias \"sim\"), "
+        "\"posix\" for real files (alias \"file\"), or \"plugin:PATH\" for a shared library.")
         .as(backend_type),
-    field<&Storage::by_default>("default", "Of every disk.").as(disk_shape),
-    several("nodes", "What single disks have otherwise, by \"broker:2\" or \"controller:0\".",
+    field<&Storage::by_default>("default", "Default settings for all disks.").as(disk_shape),
+    several("nodes",
+            "Overrides of `storage.default` for individual nodes, keyed by node, such as "
+            "\"broker:2\", \"controller:0\" or \"zk:0\".",
             disks),
 };
 

@@ -61,8 +61,8 @@ public:
         Node& object = *stack_.back();
         if (Member const* first = object.member(name)) {
             diagnostics_.error(place, path() + "/" + escaped(name),
-                               fmt::format("{} is given twice", json_quoted(name)),
-                               fmt::format("the first is in line {}", first->place.line));
+                               fmt::format("duplicate field {}", json_quoted(name)),
+                               fmt::format("it first appears on line {}", first->place.line));
         }
         object.members.push_back({std::move(name), place, {}});
         return true;
@@ -107,8 +107,9 @@ private:
     {
         Place const place = next_token();
         if (stack_.size() == deepest_nesting) {
-            diagnostics_.error(place, path(),
-                               fmt::format("more than {} levels deep", deepest_nesting));
+            diagnostics_.error(
+                place, path(),
+                fmt::format("the JSON is nested more than {} levels deep", deepest_nesting));
             return false;
         }
         Node& node = slot();
@@ -197,52 +198,55 @@ private:
         auto const at = [&](std::size_t offset) { return diagnostics_.place_at(text_, offset, 1); };
 
         if (what.find("ill-formed UTF-8") != std::string::npos) {
-            diagnostics_.error(at(read), {}, "this byte is not UTF-8", "save the file as UTF-8");
+            diagnostics_.error(at(read), {}, "invalid UTF-8 byte", "save the file as UTF-8");
         } else if (what.find("control character") != std::string::npos) {
-            diagnostics_.error(at(next), {}, "a string ends at the end of its line",
-                               "close it with \", or write \\n for a line break in it");
+            diagnostics_.error(at(next), {},
+                               "the string contains a line break or control character",
+                               "close the string with \", or write a line break as \\n");
         } else if (what.find("missing closing quote") != std::string::npos) {
-            diagnostics_.error(at(next), {}, "this string is never closed");
+            diagnostics_.error(at(next), {}, "unterminated string");
         } else if (what.find("invalid string") != std::string::npos) {
-            diagnostics_.error(
-                at(read), {}, "this escape means nothing in JSON",
-                "write \\\\ for a backslash; \\\" \\/ \\b \\f \\n \\r \\t \\uXXXX are the others");
+            diagnostics_.error(at(read), {}, "invalid escape sequence",
+                               "write a backslash as \\\\ (the other escapes are \\\" \\/ \\b \\f "
+                               "\\n \\r \\t \\uXXXX)");
         } else if (what.find("number overflow") != std::string::npos) {
             diagnostics_.error(diagnostics_.place_at(text_, next, token.size()), {},
-                               "this number is too large for any use");
+                               "the number is too large");
         } else if (next >= content_.size()) {
             explain_end();
         } else if (starts_with_one_of(next, typographic_quotes)) {
-            diagnostics_.error(at(next), {}, fmt::format("a typographic quote, {}", shown(next)),
-                               "JSON strings are written with \"");
+            diagnostics_.error(at(next), {},
+                               fmt::format("unexpected typographic quote {}", shown(next)),
+                               "enclose JSON strings in straight double quotes (\")");
         } else if (starts_with_one_of(next, invisible_blanks)) {
-            diagnostics_.error(at(next), {}, "an invisible character that is no plain blank",
-                               "delete it, or write a blank in its place");
+            diagnostics_.error(at(next), {}, "unexpected invisible character",
+                               "delete it, or replace it with a space");
         } else if (after_comma && (found == '}' || found == ']')) {
             std::size_t const comma = content_.find(',', cursor_);
-            diagnostics_.error(at(comma), {}, fmt::format("a comma before '{}'", found),
-                               "JSON has no trailing commas: remove it");
+            diagnostics_.error(at(comma), {}, fmt::format("trailing comma before '{}'", found),
+                               "remove it, because JSON does not allow trailing commas");
         } else if (what.find("object separator") != std::string::npos) {
-            diagnostics_.error(at(next), {}, "a colon is missing between field name and value");
+            diagnostics_.error(at(next), {}, "missing colon between field name and value");
         } else if (!after_comma && wants_comma() &&
                    std::string_view{"\"{[-0123456789tfn"}.find(found) != std::string_view::npos) {
-            diagnostics_.error(at(next), {}, "a comma is missing before this");
+            diagnostics_.error(at(next), {}, "missing comma before this token");
         } else if (found == '\'') {
-            diagnostics_.error(at(next), {}, "a string in single quotes",
-                               "JSON strings are written with \"");
+            diagnostics_.error(at(next), {}, "JSON does not allow single-quoted strings",
+                               "enclose JSON strings in straight double quotes (\")");
         } else if (what.find("object key") != std::string::npos) {
             diagnostics_.error(at(next), {},
                                fmt::format("expected a field name, found '{}'", found),
-                               "field names are written in double quotes");
+                               "enclose field names in double quotes");
         } else if (stack_.empty() && cursor_ > 3) {
-            diagnostics_.error(at(next), {}, "something follows the scenario's last '}'");
+            diagnostics_.error(at(next), {}, "unexpected text after the scenario's closing '}'");
         } else {
             std::string const word = shown(next);
-            std::string hint = "values are strings, numbers, true, false, null, objects and arrays";
+            std::string hint =
+                "a value must be a string, number, object, array, true, false or null";
             if (word == "'True'" || word == "'False'")
-                hint = "JSON writes true and false in lower case";
+                hint = "write true and false in lowercase";
             else if (word == "'None'" || word == "'nil'")
-                hint = "JSON writes null";
+                hint = "use null";
             diagnostics_.error(diagnostics_.place_at(text_, next, word.size() - 2), {},
                                fmt::format("expected a value, found {}", word), hint);
         }
@@ -257,8 +261,8 @@ private:
                                "a scenario is a JSON object: { \"version\": 1, ... }");
         else
             diagnostics_.error(
-                place, {}, "the file ends too early",
-                fmt::format("the {} opened in line {} is not closed",
+                place, {}, "unexpected end of file",
+                fmt::format("the {} opened on line {} is not closed",
                             stack_.back()->kind == Node::Kind::object ? "'{'" : "'['",
                             stack_.back()->place.line));
     }

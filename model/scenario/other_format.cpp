@@ -6,7 +6,8 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::string_view save_as_utf8 = "save it as UTF-8, as `iconv -f UTF-16 -t UTF-8` does";
+constexpr std::string_view save_as_utf8 =
+    "convert it to UTF-8, for example with `iconv -f UTF-16 -t UTF-8`";
 
 bool is_key_letter(char c)
 {
@@ -18,13 +19,13 @@ std::optional<OtherFormat> by_first_bytes(std::string_view text)
 {
     auto const begins = [&](std::string_view bytes) { return text.starts_with(bytes); };
     if (begins("\xff\xfe") || begins("\xfe\xff"))
-        return OtherFormat{0, 2, "the file is UTF-16", save_as_utf8};
+        return OtherFormat{0, 2, "the file is encoded as UTF-16", save_as_utf8};
     // Without a mark: every second byte of ASCII is 0.
     if (text.size() >= 4 && (text[0] == '\0') != (text[1] == '\0') &&
         (text[0] == '\0') == (text[2] == '\0') && (text[1] == '\0') == (text[3] == '\0'))
-        return OtherFormat{0, 2, "the file is UTF-16", save_as_utf8};
+        return OtherFormat{0, 2, "the file is encoded as UTF-16", save_as_utf8};
     if (begins("\x1f\x8b"))
-        return OtherFormat{0, 2, "the file is compressed", "`gunzip` it first"};
+        return OtherFormat{0, 2, "the file is compressed", "decompress it with `gunzip`"};
     if (begins("PK\x03\x04"))
         return OtherFormat{0, 4, "the file is a zip archive", "unpack it first"};
     return std::nullopt;
@@ -47,13 +48,13 @@ std::optional<OtherFormat> other_format(std::string_view text)
         at = std::min(text.find('\n', at), text.size());
     }
     if (text.substr(at, 3) == "```")
-        return OtherFormat{at, 3, "this is Markdown with a scenario in it",
-                           "keep what stands between the lines that begin with ```"};
+        return OtherFormat{at, 3, "expected JSON, but the file is Markdown",
+                           "keep only the contents of the ``` code block"};
     if (text[at] == '<')
-        return OtherFormat{at, 1, "this is XML or HTML, and a scenario is JSON", {}};
+        return OtherFormat{at, 1, "expected JSON, but the file is XML or HTML", {}};
     if (text.substr(at, 3) == "---")
-        return OtherFormat{at, 3, "this is YAML, and a scenario is JSON",
-                           "`yq -o json` writes it as JSON"};
+        return OtherFormat{at, 3, "expected JSON, but the file is YAML",
+                           "convert it with `yq -o json`"};
     std::size_t end = at;
     while (end < text.size() && is_key_letter(text[end]))
         ++end;
@@ -62,16 +63,16 @@ std::optional<OtherFormat> other_format(std::string_view text)
         return std::nullopt;
     if (text[next] == '=')
         return OtherFormat{
-            at, end - at, "this is a properties file, and a scenario is JSON",
-            "keys of brokers go under cluster.config, as in \"cluster\": { \"brokers\": { "
-            "\"count\": 3 }, \"config\": { \"num.partitions\": 1 } }; those of a topic or a client "
-            "under its own \"config\""};
+            at, end - at, "expected JSON, but the file is a properties file",
+            "put broker settings in cluster.config, as in \"cluster\": { \"brokers\": { \"count\": "
+            "3 }, \"config\": { \"num.partitions\": 1 } }, and topic or client settings in the "
+            "\"config\" of the topic or workload"};
     bool const is_yaml = text[next] == ':' && (next + 1 == text.size() ||
                                                std::string_view{" \t\r\n"}.find(text[next + 1]) !=
                                                    std::string_view::npos);
     if (is_yaml)
-        return OtherFormat{at, end - at, "this is YAML, and a scenario is JSON",
-                           "`yq -o json` writes it as JSON"};
+        return OtherFormat{at, end - at, "expected JSON, but the file is YAML",
+                           "convert it with `yq -o json`"};
     return std::nullopt;
 }
 

@@ -52,8 +52,8 @@ public:
         if (root->kind != Node::Kind::object) {
             diagnostics_.error(
                 root->place, {},
-                fmt::format("a scenario is an object, not {}", kind_name(root->kind)),
-                "such as { \"version\": 1, \"name\": \"first\", \"cluster\": { ... } }");
+                fmt::format("a scenario must be an object, not {}", kind_name(root->kind)),
+                "for example, { \"version\": 1, \"name\": \"first\", \"cluster\": { ... } }");
             return std::nullopt;
         }
         Member const* const extends = root->member("extends");
@@ -78,14 +78,16 @@ private:
         };
         if (extends.kind != Node::Kind::string)
             return refuse(fmt::format("expected a string, not {}", kind_name(extends.kind)),
-                          "the path of a scenario file");
+                          "specify the path of a scenario file");
         if (!options_.read_file)
-            return refuse("\"extends\" cannot be followed here");
+            return refuse(
+                "\"extends\" is not supported here, because other files cannot be loaded");
         std::string const path = beside(from, extends.text);
         if (std::find(files_.begin(), files_.end(), path) != files_.end())
             return refuse(fmt::format("{} extends itself", path));
         if (files_.size() > deepest_extends)
-            return refuse(fmt::format("more than {} files extend each other", deepest_extends));
+            return refuse(
+                fmt::format("the \"extends\" chain is longer than {} files", deepest_extends));
         auto const text = options_.read_file(path);
         if (!text)
             return refuse(fmt::format("cannot read {}", path), "the path is relative to this file");
@@ -105,7 +107,7 @@ void apply_set(Node& root, std::string const& argument, Diagnostics& diagnostics
     std::string const pointer = argument.substr(0, equals);
     if (equals == std::string::npos || pointer.empty() || !pointer_steps(pointer)) {
         diagnostics.error(diagnostics.place_at(text, 0, argument.size()), {},
-                          "this does not say what to set", "write it as --set /run/duration=10s");
+                          "expected POINTER=VALUE", "for example, --set /run/duration=10s");
         return;
     }
     std::string const value = argument.substr(equals + 1);
@@ -128,9 +130,10 @@ void apply_set(Node& root, std::string const& argument, Diagnostics& diagnostics
     };
     replace(replace, *parsed);
     if (!put_value(root, pointer, std::move(*parsed)))
-        diagnostics.error(diagnostics.place_at(text, 0, pointer.size()), {},
-                          fmt::format("nothing can be set at {}", pointer),
-                          "a step of it is neither in an object nor in an array");
+        diagnostics.error(
+            diagnostics.place_at(text, 0, pointer.size()), {},
+            fmt::format("cannot set a value at {}", pointer),
+            "each segment of the pointer must name an object field or an array element");
 }
 
 struct Axis {
@@ -146,9 +149,10 @@ std::vector<Axis> read_sweep(Node const& root, Diagnostics& diagnostics)
     if (sweep == nullptr)
         return axes;
     if (sweep->value.kind != Node::Kind::object) {
-        diagnostics.error(sweep->value.place, "/sweep",
-                          fmt::format("sweep is an object, not {}", kind_name(sweep->value.kind)),
-                          "such as { \"/run/kafka\": [\"3.9\", \"4.0\"] }");
+        diagnostics.error(
+            sweep->value.place, "/sweep",
+            fmt::format("sweep must be an object, not {}", kind_name(sweep->value.kind)),
+            "for example, { \"/run/kafka\": [\"3.9\", \"4.0\"] }");
         return axes;
     }
     std::size_t variants = 1;
@@ -156,15 +160,15 @@ std::vector<Axis> read_sweep(Node const& root, Diagnostics& diagnostics)
         auto const steps = pointer_steps(member.name);
         if (!steps || steps->empty()) {
             diagnostics.error(member.place, member.value.pointer,
-                              fmt::format("\"{}\" is no JSON pointer", member.name),
-                              "write it as \"/run/kafka\"");
+                              fmt::format("\"{}\" is not a JSON pointer", member.name),
+                              "start it with a slash, as in \"/run/kafka\"");
             continue;
         }
         if (value_at(root, member.name) == nullptr) {
-            diagnostics.error(
-                member.place, member.value.pointer,
-                fmt::format("there is nothing at {}", member.name),
-                "write the field with its normal value first; the sweep then replaces it");
+            diagnostics.error(member.place, member.value.pointer,
+                              fmt::format("the scenario has no value at {}", member.name),
+                              "add the field to the scenario first, because a sweep only replaces "
+                              "existing values");
             continue;
         }
         if (member.value.kind != Node::Kind::array || member.value.items.empty()) {
@@ -199,7 +203,7 @@ void apply_exhibit(Node& root, ReadOptions const& options, Diagnostics& diagnost
     if (wanted == nullptr) {
         if (!diagnostics.has_errors())
             diagnostics.error(section == nullptr ? root.place : section->place, "/exhibit",
-                              fmt::format("there is no exhibit \"{}\" here", options.exhibit),
+                              fmt::format("this scenario has no exhibit \"{}\"", options.exhibit),
                               names.empty() ? "" : choices_text(names, options.exhibit));
         return;
     }

@@ -45,7 +45,10 @@ constexpr std::string_view value_definitions = R"json({
   "scalar": {"type": ["string", "number", "boolean"]},
   "quantity": {"oneOf": [ {"type": "integer"}, {"$ref": "#/definitions/duration"} ]},
   "bound": {"type": "object", "additionalProperties": false, "minProperties": 1, "properties": {
-    "min": {"$ref": "#/definitions/quantity"}, "max": {"$ref": "#/definitions/quantity"}}},
+    "min": {"$ref": "#/definitions/quantity",
+      "description": "Inclusive lower bound: an integer or a duration, depending on the metric."},
+    "max": {"$ref": "#/definitions/quantity",
+      "description": "Inclusive upper bound: an integer or a duration, depending on the metric."}}},
   "onlyIf": {"type": "object", "propertyNames": {"pattern": "^/"},
     "additionalProperties": {"$ref": "#/definitions/scalar"}},
   "seekTo": {"anyOf": [ {"enum": ["beginning", "end"]}, {"type": "integer", "minimum": 0} ]},
@@ -259,7 +262,7 @@ Node switches_schema()
             values.push_back({value.name, docs.back(), value.simulated});
             if (value.also.empty())
                 continue;
-            docs.push_back(fmt::format("the same as {}", value.name));
+            docs.push_back(fmt::format("Alias for {}.", value.name));
             values.push_back({value.also, docs.back()});
         }
         Node& one = member_named(switches, known.name) = word_enum(values);
@@ -279,7 +282,8 @@ void add_names(Node& definitions)
     for (KafkaVersion const version : simulated_versions())
         versions.push_back(to_string(version));
     add("kafkaVersion", object_node({{"enum", strings({versions.begin(), versions.end()})}}));
-    std::vector<Word> profiles{{"none", "what the scenario says"}};
+    std::vector<Word> profiles{
+        {"none", "No predefined faults. Only the entries of `faults` are injected."}};
     for (ChaosProfile const& known : chaos_profiles())
         profiles.push_back({known.name, known.doc});
     add("chaosProfile", word_enum(profiles));

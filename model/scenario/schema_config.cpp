@@ -97,12 +97,13 @@ std::string key_description(ConfigKey const& key)
         std::string const value = !entry.value           ? "unset"
                                   : entry.value->empty() ? "empty"
                                                          : *entry.value;
-        defaults +=
-            defaults.empty() ? value : fmt::format(", since {} {}", to_string(entry.since), value);
+        defaults += defaults.empty()
+                        ? value
+                        : fmt::format("; since Kafka {}: {}", to_string(entry.since), value);
     }
     text += fmt::format(" Default: {}.", defaults);
     if (!key.broker_synonym.empty())
-        text += fmt::format(" The broker's default for it: {}.", key.broker_synonym);
+        text += fmt::format(" Server default property: {}.", key.broker_synonym);
     if (key.since)
         text += fmt::format(" Since Kafka {}.", to_string(*key.since));
     if (key.removed_in)

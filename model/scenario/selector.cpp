@@ -183,8 +183,8 @@ Parsed<SelectorTerm> parse_selector_term(std::string_view text)
                                : number(rest.substr(open + 1, rest.size() - open - 2));
         if (!count || *count == 0)
             return {{},
-                    fmt::format("\"{}\" has a count that is not one or more", text),
-                    "two random brokers are \"broker:*(2)\""};
+                    fmt::format("the count in \"{}\" must be a positive integer", text),
+                    "for example, \"broker:*(2)\" selects two random brokers"};
         term.count = count;
         rest = rest.substr(0, open);
     }
@@ -200,19 +200,18 @@ Parsed<SelectorTerm> parse_selector_term(std::string_view text)
         bool const is_read = !meant.empty() && parse_selector_term(meant).value;
         std::string hint =
             is_read ? did_you_mean({meant}) : did_you_mean(nearest_names(word, words));
-        return {
-            {},
-            fmt::format("\"{}\" is no selector", text),
-            hint.empty()
-                ? "selectors are such as \"broker:3\", \"leader:orders-0\", \"rack:az1\" or \"all\""
-                : hint};
+        return {{},
+                fmt::format("unknown selector \"{}\"", text),
+                hint.empty() ? "use a selector such as \"broker:3\", \"leader:orders-0\", "
+                               "\"rack:az1\" or \"all\""
+                             : hint};
     }
     term.kind = row->kind;
     bool const has_rest = colon != std::string_view::npos;
     if ((row->shape == SelectorForm::word) == has_rest) {
         return {{},
-                has_rest ? fmt::format("\"{}\" takes nothing after a colon", word)
-                         : fmt::format("\"{}\" does not say which", text),
+                has_rest ? fmt::format("the selector \"{}\" does not take an argument", word)
+                         : fmt::format("the selector \"{}\" needs an argument after a colon", text),
                 fmt::format("write it as \"{}\"", row->example)};
     }
     std::string_view const after = has_rest ? rest.substr(colon + 1) : std::string_view{};
@@ -241,16 +240,16 @@ Parsed<SelectorTerm> parse_selector_term(std::string_view text)
         break;
     }
     if (!good) {
-        std::string hint = fmt::format("it is written as \"{}\"", row->example);
+        std::string hint = fmt::format("write it as \"{}\"", row->example);
         if (row->shape == SelectorForm::node)
             hint =
-                fmt::format("it is \"{0}:3\", \"{0}:[1-3]\", \"{0}:*\" or \"{0}:*(2)\"{1}", word,
+                fmt::format("use \"{0}:3\", \"{0}:[1-3]\", \"{0}:*\" or \"{0}:*(2)\"{1}", word,
                             word_of_leader(term.kind).empty()
                                 ? ""
                                 : fmt::format(", or \"{}:{}\"", word, word_of_leader(term.kind)));
         else if (row->shape == SelectorForm::partition)
-            hint = fmt::format("a partition is a topic, a dash and a number: \"{}\"", row->example);
-        return {{}, fmt::format("cannot read \"{}\" in the selector \"{}\"", after, text), hint};
+            hint = fmt::format("write the partition as TOPIC-NUMBER, as in \"{}\"", row->example);
+        return {{}, fmt::format("cannot parse \"{}\" in the selector \"{}\"", after, text), hint};
     }
     return {term};
 }
@@ -300,15 +299,15 @@ Parsed<std::vector<std::string>> expand_range(std::string_view text)
     if (open == std::string_view::npos)
         return {std::vector<std::string>{std::string{text}}};
     std::size_t const close = text.find(']', open);
-    std::string const shape = "a range is \"t-[0-3]\", which is t-0, t-1, t-2 and t-3";
+    std::string const shape = "for example, \"t-[0-3]\" expands to t-0, t-1, t-2 and t-3";
     if (close == std::string_view::npos)
         return {{}, fmt::format("\"{}\" has a '[' without ']'", text), shape};
     SelectorTerm range;
     if (!read_index(text.substr(open, close - open + 1), range) ||
         text.find('[', close) != std::string_view::npos)
-        return {{}, fmt::format("\"{}\" is no range of names", text), shape};
+        return {{}, fmt::format("invalid name range \"{}\"", text), shape};
     if (*range.last - *range.first >= 10'000)
-        return {{}, fmt::format("\"{}\" is more than 10000 names", text), {}};
+        return {{}, fmt::format("\"{}\" expands to more than 10000 names", text), {}};
     std::vector<std::string> names;
     for (std::int32_t i = *range.first; i <= *range.last; ++i)
         names.push_back(fmt::format("{}{}{}", text.substr(0, open), i, text.substr(close + 1)));

@@ -123,7 +123,7 @@ bool read_poll_timeout(Decoder& decoder, Node const& node, FieldRow const&, void
     if (!timeout)
         return false;
     if (*timeout < sim::Duration{1'000'000}) {
-        decoder.error(node, "poll() waits at least 1ms here", "100ms is usual");
+        decoder.error(node, "the poll timeout must be at least 1ms", "100ms is typical");
         return false;
     }
     *static_cast<sim::Duration*>(into) = *timeout;
@@ -139,7 +139,7 @@ bool read_value_size(Decoder& decoder, Node const& node, FieldRow const&, void* 
         return false;
     if (*bytes > most) {
         decoder.error(node, fmt::format("values of {} bytes are too large", *bytes),
-                      "at most 1 GB");
+                      "the limit is 1 GB");
         return false;
     }
     *static_cast<std::int64_t*>(into) = *bytes;
@@ -289,7 +289,7 @@ bool read_group_name(Decoder& decoder, Node const& node, FieldRow const&, void* 
     auto& name = *static_cast<std::string*>(into);
     name = decoder.string(node).value_or("");
     if (name.empty())
-        decoder.error(node, "a group has a name");
+        decoder.error(node, "a group ID must not be empty");
     return !name.empty();
 }
 
@@ -299,8 +299,8 @@ bool read_broker(Decoder& decoder, Node const& node, FieldRow const&, void* into
     ClusterSpec::Brokers const& brokers = decoder.scenario().cluster.brokers;
     std::int32_t const last = brokers.first_id + brokers.count - 1;
     if (id && brokers.count > 0 && (*id < brokers.first_id || *id > last)) {
-        decoder.error(node, fmt::format("there is no broker {}", *id),
-                      fmt::format("brokers are {} to {}", brokers.first_id, last));
+        decoder.error(node, fmt::format("broker {} does not exist", *id),
+                      fmt::format("broker IDs range from {} to {}", brokers.first_id, last));
         return false;
     }
     *static_cast<std::int32_t*>(into) = id.value_or(0);
@@ -320,7 +320,7 @@ bool read_brokers(Decoder& decoder, Node const& node, FieldRow const& field, voi
         if (!read_broker(decoder, item, field, &id))
             continue;
         if (std::find(brokers.begin(), brokers.end(), id) != brokers.end())
-            decoder.error(item, fmt::format("broker {} is named twice", id));
+            decoder.error(item, fmt::format("broker {} is listed twice", id));
         else
             brokers.push_back(id);
     }

@@ -176,7 +176,7 @@ Parsed<std::int64_t> parse_with_unit(std::string_view text, KindOfUnits const& k
     if (!text.empty() && text.front() == '-')
         return {{},
                 fmt::format("\"{}\" is negative", text),
-                fmt::format("{} are zero or more", kind.what)};
+                fmt::format("{} must be zero or greater", kind.what)};
     auto const split = split_number(text);
     if (!split)
         return {{}, fmt::format("\"{}\" does not start with a number", text), shape};
@@ -192,7 +192,9 @@ Parsed<std::int64_t> parse_with_unit(std::string_view text, KindOfUnits const& k
         case Fit::exact:
             return {result};
         case Fit::inexact:
-            return {{}, fmt::format("\"{}\" is finer than {}", text, kind.finest), {}};
+            return {{},
+                    fmt::format("\"{}\" is too precise: the resolution is {}", text, kind.finest),
+                    {}};
         case Fit::overflow:
             return {{}, fmt::format("\"{}\" is too large", text), {}};
         }
@@ -201,7 +203,7 @@ Parsed<std::int64_t> parse_with_unit(std::string_view text, KindOfUnits const& k
         return {{}, fmt::format("\"{}\" has a space before its unit", text), shape};
     return {{},
             fmt::format("\"{}\" has the unknown unit \"{}\"", text, split->rest),
-            fmt::format("units are {}", unit_list(kind))};
+            fmt::format("valid units: {}", unit_list(kind))};
 }
 
 // The largest unit of which `value` is a multiple with at most `decimals` decimals.
@@ -226,7 +228,7 @@ Parsed<sim::Duration> parse_duration(std::string_view text)
     if (*parsed.value > longest)
         return {{},
                 fmt::format("\"{}\" is too long", text),
-                "nothing here may exceed 100 years (876000h)"};
+                "the maximum duration is 100 years (876000h)"};
     return {sim::Duration{*parsed.value}};
 }
 
@@ -248,8 +250,8 @@ Parsed<Bandwidth> parse_bandwidth(std::string_view text)
         return {{}, parsed.problem, parsed.suggestion};
     if (*parsed.value == 0)
         return {{},
-                fmt::format("\"{}\" lets nothing through", text),
-                "cut a link with a \"partition\" step instead"};
+                fmt::format("the bandwidth must be greater than zero, not \"{}\"", text),
+                "use a \"partition\" step to block a link"};
     return {Bandwidth{*parsed.value}};
 }
 
@@ -269,17 +271,17 @@ Parsed<Rate> parse_rate(std::string_view text)
         case Fit::exact:
             break;
         case Fit::inexact:
-            return {{}, fmt::format("\"{}\" has more than six decimals", text), {}};
+            return {{}, fmt::format("\"{}\" has more than six decimal places", text), {}};
         case Fit::overflow:
             return {{}, fmt::format("\"{}\" is too large", text), {}};
         }
         if (millionths == 0)
             return {{},
-                    fmt::format("\"{}\" never sends anything", text),
-                    "leave the workload out, or end it with \"stop\""};
+                    fmt::format("the rate must be greater than zero, not \"{}\"", text),
+                    "remove the workload, or end it with \"stop\""};
         std::int64_t per = 0;
         if (__builtin_mul_overflow(unit.factor, std::int64_t{1'000'000}, &per))
-            return {{}, fmt::format("\"{}\" is too small", text), "say it per second"};
+            return {{}, fmt::format("\"{}\" is too small", text), "specify the rate per second"};
         std::int64_t const common = std::gcd(millionths, per);
         Rate const rate{millionths / common, sim::Duration{per / common}};
         if (rate.events > rate.per.ns)
@@ -290,7 +292,7 @@ Parsed<Rate> parse_rate(std::string_view text)
         return {{}, fmt::format("\"{}\" has no unit", text), shape};
     return {{},
             fmt::format("\"{}\" has the unknown unit \"{}\"", text, split->rest),
-            "units are /ms, /s, /m, /h"};
+            "valid units: /ms, /s, /m, /h"};
 }
 
 // "2.5e-3" as "0.0025": JSON numbers may have an exponent.
@@ -328,15 +330,16 @@ Parsed<std::int64_t> parse_scaled(std::string_view text, std::int64_t scale)
     auto const plain = without_exponent(negative ? text.substr(1) : text);
     auto const split = plain ? split_number(*plain) : std::nullopt;
     if (!split || !split->rest.empty())
-        return {{}, fmt::format("{} is not a number that fits here", text), {}};
+        return {{}, fmt::format("{} is not a valid number for this field", text), {}};
     std::int64_t value = 0;
     switch (multiply(*split, scale, value)) {
     case Fit::exact:
         return {negative ? -value : value};
     case Fit::inexact:
         return {{},
-                scale == 1 ? fmt::format("{} is not a whole number", text)
-                           : fmt::format("{} has more decimals than are kept (1/{})", text, scale),
+                scale == 1 ? fmt::format("{} is not an integer", text)
+                           : fmt::format("{} has too many decimal places (the resolution is 1/{})",
+                                         text, scale),
                 {}};
     case Fit::overflow:
         break;

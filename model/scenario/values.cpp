@@ -38,7 +38,7 @@ std::optional<bool> Decoder::boolean(Node const& node)
 std::optional<std::int64_t> Decoder::integer(Node const& node, std::int64_t min, std::int64_t max)
 {
     if (node.kind != Node::Kind::number) {
-        error(node, fmt::format("expected a whole number, not {}", kind_name(node.kind)));
+        error(node, fmt::format("expected an integer, not {}", kind_name(node.kind)));
         return std::nullopt;
     }
     auto const value = taken(node, parse_scaled(node.text, 1));
@@ -47,8 +47,8 @@ std::optional<std::int64_t> Decoder::integer(Node const& node, std::int64_t min,
     bool const bounded = max < std::numeric_limits<std::int32_t>::max() || *value > max;
     if (*value < min || *value > max) {
         error(node, fmt::format("{} is too {}", node.text, *value < min ? "small" : "large"),
-              bounded ? fmt::format("it lies between {} and {}", min, max)
-                      : fmt::format("it is at least {}", min));
+              bounded ? fmt::format("it must be between {} and {}", min, max)
+                      : fmt::format("it must be at least {}", min));
         return std::nullopt;
     }
     return value;
@@ -88,7 +88,9 @@ std::optional<Probability> Decoder::probability(Node const& node)
         return std::nullopt;
     if (*value < 0 || *value > 1'000'000'000) {
         error(node, fmt::format("the probability {} is not between 0 and 1", node.text),
-              *value > 0 && *value <= 100'000'000'000 ? "2 percent is 0.02" : "");
+              *value > 0 && *value <= 100'000'000'000
+                  ? "write a percentage as a fraction, such as 0.02 for 2%"
+                  : "");
         return std::nullopt;
     }
     return Probability{*value};
@@ -147,7 +149,7 @@ std::optional<std::size_t> Decoder::choice(Node const& node,
     auto const at = std::find(names.begin(), names.end(), *text);
     if (at != names.end())
         return static_cast<std::size_t>(at - names.begin());
-    error(node, fmt::format("\"{}\" is not known here", *text), choices_text(names, *text));
+    error(node, fmt::format("invalid value \"{}\"", *text), choices_text(names, *text));
     return std::nullopt;
 }
 
@@ -162,8 +164,8 @@ std::optional<std::string> Decoder::word(Node const& node, std::vector<Word> con
         std::string hint = did_you_mean(nearest_names(*text, names_of(words, true)));
         auto const names = names_of(words, true);
         if (hint.empty() && names.size() <= 20)
-            hint = listed("known", names);
-        error(node, fmt::format("\"{}\" is no {}", *text, kind), hint);
+            hint = listed("valid values", names);
+        error(node, fmt::format("\"{}\" is not a known {}", *text, kind), hint);
         return std::nullopt;
     }
     if (!found->simulated) {
@@ -197,8 +199,8 @@ Labels Decoder::labels(Node const& node, std::vector<Word> const& known, std::st
         Word const* const found = find_word(known, member.name);
         if (found == nullptr) {
             std::string hint = did_you_mean(nearest_names(member.name, names_of(known, true)));
-            key_error(member, fmt::format("\"{}\" is no {}", member.name, kind),
-                      hint.empty() ? listed("known", names_of(known, true)) : hint);
+            key_error(member, fmt::format("\"{}\" is not a known {}", member.name, kind),
+                      hint.empty() ? listed("valid values", names_of(known, true)) : hint);
             continue;
         }
         if (!found->simulated) {
@@ -238,8 +240,7 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
                 good = false;
             if (problem.suggestion.starts_with("run.kafka is") &&
                 value_at(root_, "/run/kafka") == nullptr)
-                problem.suggestion +=
-                    " by default; name another version there, or leave the key out";
+                problem.suggestion += " by default, so select another version or remove the key";
             good = good && (problem.severity == Severity::warning);
             diagnostics_.add(
                 problem.severity, problem.about_key ? member.place : member.value.place,
