@@ -20,11 +20,11 @@ BatchInFile legacy(BatchInFile batch, ByteReader& in)
     batch.attributes = in.i8();
     batch.max_timestamp = batch.magic == 1 ? in.i64() : -1;
     batch.base_timestamp = batch.max_timestamp;
-    batch.problem = BytesProblem{
-        batch.position + magic_at,
-        fmt::format("magic {}: a message set of Kafka {}, which is not read here; Kafka 3.0 and "
-                    "later write magic 2",
-                    batch.magic, batch.magic == 0 ? "before 0.10" : "0.10 and 0.10.x")};
+    batch.problem = BytesProblem{batch.position + magic_at,
+                                 fmt::format("unsupported magic {} (the message format of Kafka "
+                                             "{}); Kafka 3.0 and later write magic 2",
+                                             batch.magic,
+                                             batch.magic == 0 ? "before 0.10" : "0.10 and 0.10.x")};
     return batch;
 }
 
@@ -46,14 +46,15 @@ void read_headers(ByteReader& in, std::vector<HeaderInFile>& headers)
 {
     std::int32_t const count = in.varint();
     if (count < 0)
-        return in.fail(fmt::format("{} headers", count));
+        return in.fail(fmt::format("invalid header count {}", count));
     if (static_cast<std::uint64_t>(count) > in.left())
-        return in.fail(fmt::format("{} headers, where {} bytes are left", count, in.left()));
+        return in.fail(fmt::format("the record declares {} headers, but only {} bytes remain",
+                                   count, in.left()));
     for (std::int32_t i = 0; i < count && in.good(); ++i) {
-        auto key = length_and_text(in, "the key of a header");
+        auto key = length_and_text(in, "a header key");
         if (!key)
-            return in.fail("a header without a key");
-        auto value = length_and_text(in, "the value of a header");
+            return in.fail("a header has a null key");
+        auto value = length_and_text(in, "a header value");
         headers.push_back({std::move(*key), std::move(value)});
     }
 }
@@ -84,20 +85,21 @@ std::optional<BatchInFile> BatchReader::next()
     batch.base_offset = in.i64();
     std::int32_t const length = in.i32();
     if (!in.good() || left() <= magic_at) {
-        problem_ =
-            BytesProblem{at_, fmt::format("{} byte{} left, too few for the header of a batch",
-                                          left(), left() == 1 ? "" : "s")};
+        problem_ = BytesProblem{at_, fmt::format("incomplete batch header: only {} byte{} left",
+                                                 left(), left() == 1 ? "" : "s")};
         return std::nullopt;
     }
     if (length < legacy_overhead) {
-        problem_ = BytesProblem{
-            at_ + 8, fmt::format("a batch of {} bytes; the least is {}", length, legacy_overhead)};
+        problem_ =
+            BytesProblem{at_ + 8, fmt::format("invalid batch size of {} bytes; the minimum is {}",
+                                              length, legacy_overhead)};
         return std::nullopt;
     }
     std::uint64_t const size = log_overhead + static_cast<std::uint64_t>(length);
     if (size > left()) {
         problem_ = BytesProblem{
-            at_, fmt::format("a batch of {} bytes, where {} are left: it is torn", size, left())};
+            at_,
+            fmt::format("truncated batch: its size is {} bytes, but only {} remain", size, left())};
         return std::nullopt;
     }
     batch.bytes = file_.substr(at_, size);
@@ -108,8 +110,9 @@ std::optional<BatchInFile> BatchReader::next()
         return legacy(std::move(batch), in);
     if (size < batch_header_bytes) {
         batch.problem =
-            BytesProblem{batch.position, fmt::format("{} bytes are too few for a header of {}",
-                                                     size, batch_header_bytes)};
+            BytesProblem{batch.position,
+                         fmt::format("a batch of {} bytes is shorter than its header of {} bytes",
+                                     size, batch_header_bytes)};
         return batch;
     }
     batch.crc = in.u32();
@@ -122,15 +125,16 @@ std::optional<BatchInFile> BatchReader::next()
     batch.base_sequence = in.i32();
     batch.count = in.i32();
     if (batch.magic != 2) {
-        batch.problem = BytesProblem{batch.position + magic_at,
-                                     fmt::format("magic {}; the newest is 2", batch.magic)};
+        batch.problem = BytesProblem{
+            batch.position + magic_at,
+            fmt::format("unknown magic {}; the latest supported value is 2", batch.magic)};
         return batch;
     }
     std::uint32_t const computed = crc32c(batch.bytes.substr(attributes_at));
     if (computed != batch.crc)
         batch.problem = BytesProblem{
             batch.position + crc_at,
-            fmt::format("checksum {} says the header, {} say the bytes", batch.crc, computed)};
+            fmt::format("checksum mismatch: stored {}, computed {}", batch.crc, computed)};
     return batch;
 }
 
@@ -143,22 +147,23 @@ RecordsInFile read_records(BatchInFile const& batch, std::uint64_t bytes_max)
     };
     if (batch.magic != 2)
         return wrong(batch.position + magic_at,
-                     fmt::format("records of magic {} are not read here", batch.magic));
+                     fmt::format("records with magic {} are not supported", batch.magic));
     if (batch.bytes.size() < batch_header_bytes)
         return wrong(batch.position, "the batch is shorter than a header");
     if (batch.count < 0)
-        return wrong(batch.position + 57, fmt::format("a count of {} records", batch.count));
+        return wrong(batch.position + 57, fmt::format("invalid record count {}", batch.count));
     auto const codec = batch.codec();
     if (!codec)
         return wrong(batch.position + attributes_at,
-                     fmt::format("no codec has the id {}", batch.codec_id()));
+                     fmt::format("unknown compression codec ID {}", batch.codec_id()));
     std::string decompressed;
     std::string_view bytes = records_bytes(batch);
     std::uint64_t begin = batch.position + batch_header_bytes;
     if (batch.count == 0) {
         if (!bytes.empty())
-            return wrong(begin, fmt::format("{} bytes behind a header that counts no records",
-                                            bytes.size()));
+            return wrong(begin,
+                         fmt::format("{} unexpected bytes after the header of an empty batch",
+                                     bytes.size()));
         return result;
     }
     if (*codec != Codec::none) {
@@ -173,13 +178,14 @@ RecordsInFile read_records(BatchInFile const& batch, std::uint64_t bytes_max)
     for (std::int32_t i = 0; i < batch.count && in.good(); ++i) {
         std::uint64_t const record_at = in.position();
         if (in.left() == 0) {
-            in.fail(fmt::format("{} records, where the header counts {}", i, batch.count));
+            in.fail(
+                fmt::format("found {} records, but the batch header declares {}", i, batch.count));
             break;
         }
         std::int32_t const size = in.varint();
         std::uint64_t const body_at = in.position();
         if (size < 0)
-            in.fail_at(record_at, fmt::format("a record of {} bytes", size));
+            in.fail_at(record_at, fmt::format("invalid record size of {} bytes", size));
         ByteReader body(in.take(static_cast<std::uint64_t>(std::max(size, 0)), "a record"),
                         body_at);
         if (!in.good())
@@ -203,7 +209,7 @@ RecordsInFile read_records(BatchInFile const& batch, std::uint64_t bytes_max)
         record.value = length_and_text(body, "a value");
         read_headers(body, record.headers);
         if (body.good() && body.left() != 0)
-            body.fail(fmt::format("{} bytes behind the headers of a record", body.left()));
+            body.fail(fmt::format("{} unexpected bytes after the record headers", body.left()));
         if (!body.good()) {
             in.fail_at(body.problem()->position, body.problem()->what);
             break;
@@ -211,7 +217,8 @@ RecordsInFile read_records(BatchInFile const& batch, std::uint64_t bytes_max)
         result.records.push_back(std::move(record));
     }
     if (in.good() && in.left() != 0)
-        in.fail(fmt::format("{} bytes behind the last of {} records", in.left(), batch.count));
+        in.fail(fmt::format("{} unexpected bytes after the last of {} records", in.left(),
+                            batch.count));
     result.problem = in.problem();
     return result;
 }

@@ -106,7 +106,8 @@ void write_batch(RecordBatch const& batch, std::string& bytes)
         bytes += records;
     else
         compress(batch.codec, records, batch.size_bytes - batch_header_bytes, bytes);
-    ENSURE(bytes.size() - begin == batch.size_bytes, "a batch has as many bytes as it says");
+    ENSURE(bytes.size() - begin == batch.size_bytes,
+           "the encoded batch must match its declared size");
     std::string_view const guarded = std::string_view(bytes).substr(begin + attributes_at);
     std::string crc;
     put_u32(crc, crc32c(guarded));

@@ -33,7 +33,7 @@ std::uint64_t ByteReader::unsigned_varint(int bytes_max)
             // As in Java, where what does not fit is shifted out.
             return bytes_max <= 5 ? number & 0xffffffff : number;
     }
-    fail_at(begin, fmt::format("a varint of more than {} bytes", bytes_max));
+    fail_at(begin, fmt::format("a varint is longer than {} bytes", bytes_max));
     return 0;
 }
 
@@ -42,7 +42,7 @@ std::string_view ByteReader::take(std::uint64_t bytes, std::string_view what)
     if (problem_)
         return {};
     if (bytes > left()) {
-        fail(fmt::format("{} of {} bytes, where {} are left", what, bytes, left()));
+        fail(fmt::format("{} needs {} bytes, but only {} remain", what, bytes, left()));
         return {};
     }
     std::string_view const taken = bytes_.substr(at_, bytes);

@@ -46,14 +46,14 @@ std::string deflated(std::string_view raw)
     // Negative window bits: without a header of its own.
     int const made =
         deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, -MAX_WBITS, 8, Z_DEFAULT_STRATEGY);
-    ENSURE(made == Z_OK, "zlib can compress");
+    ENSURE(made == Z_OK, "zlib initialization must succeed");
     std::string bytes(deflateBound(&stream, static_cast<uLong>(raw.size())), '\0');
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(raw.data()));
     stream.avail_in = static_cast<uInt>(raw.size());
     stream.next_out = reinterpret_cast<Bytef*>(bytes.data());
     stream.avail_out = static_cast<uInt>(bytes.size());
     int const done = deflate(&stream, Z_FINISH);
-    ENSURE(done == Z_STREAM_END, "zlib's bound is a bound");
+    ENSURE(done == Z_STREAM_END, "the compressed data must fit within zlib's size bound");
     bytes.resize(stream.total_out);
     deflateEnd(&stream);
     return bytes;
@@ -94,7 +94,7 @@ Decompressed gunzip(std::string_view bytes, std::uint64_t bytes_max)
     Decompressed result;
     z_stream stream{};
     if (inflateInit2(&stream, MAX_WBITS + 16) != Z_OK) {
-        result.wrong = "zlib has no memory";
+        result.wrong = "zlib ran out of memory";
         return result;
     }
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
@@ -116,13 +116,14 @@ Decompressed gunzip(std::string_view bytes, std::uint64_t bytes_max)
         }
         if (answer != Z_OK) {
             result.wrong = answer == Z_BUF_ERROR
-                               ? "the gzip stream ends too early"
+                               ? "the gzip stream is truncated"
                                : fmt::format("not a gzip stream: {}",
                                              stream.msg != nullptr ? stream.msg : "bad data");
             break;
         }
         if (result.bytes.size() > bytes_max) {
-            result.wrong = fmt::format("more than {} bytes come out of the gzip stream", bytes_max);
+            result.wrong =
+                fmt::format("the gzip stream decompresses to more than {} bytes", bytes_max);
             break;
         }
     }

@@ -179,7 +179,7 @@ std::string compressed_block(std::string_view raw)
                       '\0');
     int const size = LZ4_compress_default(raw.data(), bytes.data(), static_cast<int>(raw.size()),
                                           static_cast<int>(bytes.size()));
-    ENSURE(size > 0, "lz4 can compress");
+    ENSURE(size > 0, "lz4 compression must succeed");
     bytes.resize(static_cast<std::size_t>(size));
     return bytes;
 }
@@ -248,7 +248,7 @@ Decompressed unlz4(std::string_view bytes, std::uint64_t bytes_max)
     Decompressed result;
     LZ4F_dctx* context = nullptr;
     if (LZ4F_isError(LZ4F_createDecompressionContext(&context, LZ4F_VERSION)) != 0) {
-        result.wrong = "lz4 has no memory";
+        result.wrong = "lz4 ran out of memory";
         return result;
     }
     std::size_t at = 0;
@@ -265,11 +265,12 @@ Decompressed unlz4(std::string_view bytes, std::uint64_t bytes_max)
         at += in;
         result.bytes.append(chunk, out);
         if (result.bytes.size() > bytes_max) {
-            result.wrong = fmt::format("more than {} bytes come out of the lz4 frame", bytes_max);
+            result.wrong =
+                fmt::format("the lz4 frame decompresses to more than {} bytes", bytes_max);
             break;
         }
         if (wants != 0 && in == 0 && out == 0) {
-            result.wrong = "the lz4 frame ends too early";
+            result.wrong = "the lz4 frame is truncated";
             break;
         }
     }

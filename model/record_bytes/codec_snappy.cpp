@@ -108,12 +108,12 @@ std::string widened(std::string const& chunk, std::string_view raw, std::uint64_
             offset |= static_cast<std::uint64_t>(static_cast<unsigned char>(in.i8())) << 8;
             break;
         }
-        ENSURE(in.good(), "what snappy has made can be read");
+        ENSURE(in.good(), "snappy output must be readable");
         std::string_view const text = raw.substr(out, length);
         std::uint64_t const was = in.position() - element_begin;
         out += length;
         if (first_literal == 0) {
-            ENSURE((tag & 3) == 0, "snappy begins with a literal");
+            ENSURE((tag & 3) == 0, "a snappy chunk must begin with a literal");
             first = text;
             put_literal(bytes, first);
             first_literal = bytes.size();
@@ -143,7 +143,7 @@ std::string widened(std::string const& chunk, std::string_view raw, std::uint64_
         }
     }
     std::uint64_t const wider_max = 5 - tag_bytes(first.size());
-    ENSURE(more <= wider_max, "a chunk of snappy can be widened to what storing takes");
+    ENSURE(more <= wider_max, "a snappy chunk must have room for the required padding");
     std::string widened_first;
     put_literal(widened_first, first, more);
     return bytes.substr(0, begin) + widened_first + bytes.substr(first_literal);
@@ -205,16 +205,17 @@ Decompressed unsnappy(std::string_view bytes, std::uint64_t bytes_max)
     auto const one = [&](std::string_view chunk) {
         std::size_t size = 0;
         if (!snappy::GetUncompressedLength(chunk.data(), chunk.size(), &size)) {
-            result.wrong = "a chunk of snappy does not say how long it is";
+            result.wrong = "a snappy chunk has no valid length";
             return false;
         }
         if (result.bytes.size() + size > bytes_max) {
-            result.wrong = fmt::format("more than {} bytes come out of snappy", bytes_max);
+            result.wrong =
+                fmt::format("the snappy stream decompresses to more than {} bytes", bytes_max);
             return false;
         }
         std::string text;
         if (!snappy::Uncompress(chunk.data(), chunk.size(), &text)) {
-            result.wrong = "a chunk is not what snappy makes";
+            result.wrong = "corrupt snappy chunk";
             return false;
         }
         result.bytes += text;
@@ -231,7 +232,7 @@ Decompressed unsnappy(std::string_view bytes, std::uint64_t bytes_max)
     in.i32();
     while (in.good() && in.left() > 0) {
         std::uint32_t const size = in.u32();
-        std::string_view const chunk = in.take(size, "a chunk of snappy");
+        std::string_view const chunk = in.take(size, "a snappy chunk");
         if (in.good() && !one(chunk))
             return result;
     }

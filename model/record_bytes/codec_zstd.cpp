@@ -76,7 +76,7 @@ std::string zstd_by_library(std::string_view raw)
     std::string bytes(ZSTD_compressBound(raw.size()), '\0');
     std::size_t const size =
         ZSTD_compress(bytes.data(), bytes.size(), raw.data(), raw.size(), level);
-    ENSURE(ZSTD_isError(size) == 0, "zstd can compress");
+    ENSURE(ZSTD_isError(size) == 0, "zstd compression must succeed");
     bytes.resize(size);
     return bytes;
 }
@@ -108,7 +108,8 @@ Decompressed unzstd(std::string_view bytes, std::uint64_t bytes_max)
             break;
         }
         if (result.bytes.size() > bytes_max) {
-            result.wrong = fmt::format("more than {} bytes come out of the zstd stream", bytes_max);
+            result.wrong =
+                fmt::format("the zstd stream decompresses to more than {} bytes", bytes_max);
             break;
         }
         bool const over = in.pos == in.size && out.pos < out.size;
@@ -116,7 +117,7 @@ Decompressed unzstd(std::string_view bytes, std::uint64_t bytes_max)
             break;
     }
     if (!result.wrong && answer != 0)
-        result.wrong = "the zstd stream ends too early";
+        result.wrong = "the zstd stream is truncated";
     ZSTD_freeDCtx(context);
     return result;
 }

@@ -57,8 +57,8 @@ void compress(Codec codec, std::string_view raw, std::uint64_t size, std::string
                       : codec == Codec::lz4    ? lz4_of(raw, size)
                       : codec == Codec::zstd   ? zstd_of(raw, size)
                                                : std::optional{std::string(raw)};
-    ENSURE(made.has_value(), "the size model leaves a codec the bytes it needs");
-    ENSURE(made->size() == size, "compressed bytes have exactly the size of the model");
+    ENSURE(made.has_value(), "the modeled size must be large enough for the codec's output");
+    ENSURE(made->size() == size, "the compressed data must have exactly the modeled size");
     bytes += *made;
 }
 
@@ -104,8 +104,8 @@ Decompressed decompress(Codec codec, std::string_view bytes, std::uint64_t bytes
 {
     Decompressed result = decompress_any(codec, bytes, bytes_max);
     if (!result.wrong && result.bytes.size() > bytes_max)
-        result.wrong =
-            fmt::format("more than {} bytes come out of {}", bytes_max, to_string(codec));
+        result.wrong = fmt::format("the data decompresses to more than {} bytes with {}", bytes_max,
+                                   to_string(codec));
     return result;
 }
 

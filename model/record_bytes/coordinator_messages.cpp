@@ -164,8 +164,9 @@ CoordinatorRecordInFile read_coordinator_record(CoordinatorTopic topic, std::str
     ByteReader value_in(*value);
     record.version = value_in.i16();
     if (value_in.good() && (record.version < 0 || record.version > row->newest))
-        value_in.fail_at(
-            0, fmt::format("version {}; the newest known here is {}", record.version, row->newest));
+        value_in.fail_at(0,
+                         fmt::format("unsupported version {}; the latest supported version is {}",
+                                     record.version, row->newest));
     if (value_in.good())
         record.value = read_as_json(row->value, value_in,
                                     {record.version, record.version >= row->flexible_since});

@@ -20,7 +20,8 @@ std::optional<BytesProblem> odd_size(std::string_view bytes, std::uint64_t entry
         return std::nullopt;
     return BytesProblem{
         bytes.size() / entry * entry,
-        fmt::format("{} bytes are no whole number of entries of {} bytes", bytes.size(), entry)};
+        fmt::format("the file size ({} bytes) is not a multiple of the entry size ({} bytes)",
+                    bytes.size(), entry)};
 }
 
 template <class Entry, class Read>
@@ -77,10 +78,11 @@ EntriesInFile<AbortedTransactionInFile> read_transaction_index(std::string_view 
         entry.last_offset = in.i64();
         entry.last_stable_offset = in.i64();
         if (entry.version > 0) {
-            result.problem =
-                BytesProblem{begin, fmt::format("version {} of an aborted transaction; the newest "
-                                                "is 0",
-                                                entry.version)};
+            result.problem = BytesProblem{
+                begin,
+                fmt::format(
+                    "unsupported aborted transaction version {}; only version 0 is supported",
+                    entry.version)};
             return result;
         }
         result.entries.push_back(entry);
@@ -96,8 +98,9 @@ EntriesInFile<ProducerEntryInFile> read_producer_snapshot(std::string_view bytes
     ByteReader in(bytes);
     std::int16_t const version = in.i16();
     if (in.good() && version != 1) {
-        result.problem =
-            BytesProblem{0, fmt::format("a snapshot of version {}; 1 is read here", version)};
+        result.problem = BytesProblem{
+            0,
+            fmt::format("unsupported snapshot version {}; only version 1 is supported", version)};
         return result;
     }
     std::uint32_t const crc = in.u32();
@@ -105,12 +108,12 @@ EntriesInFile<ProducerEntryInFile> read_producer_snapshot(std::string_view bytes
         bytes.size() >= entries_at ? crc32c(bytes.substr(entries_at)) : 0;
     if (in.good() && crc != computed) {
         result.problem = BytesProblem{
-            2, fmt::format("checksum {} says the header, {} say the bytes", crc, computed)};
+            2, fmt::format("checksum mismatch: stored {}, computed {}", crc, computed)};
         return result;
     }
     std::int32_t const count = in.i32();
     if (in.good() && count < 0)
-        in.fail(fmt::format("{} producers", count));
+        in.fail(fmt::format("invalid producer count {}", count));
     for (std::int32_t i = 0; i < count && in.good(); ++i) {
         ProducerEntryInFile entry;
         entry.producer_id = in.i64();
@@ -125,7 +128,7 @@ EntriesInFile<ProducerEntryInFile> read_producer_snapshot(std::string_view bytes
             result.entries.push_back(entry);
     }
     if (in.good() && in.left() != 0)
-        in.fail(fmt::format("{} bytes behind the last producer", in.left()));
+        in.fail(fmt::format("{} unexpected bytes after the last producer entry", in.left()));
     result.problem = in.problem();
     return result;
 }

@@ -104,13 +104,13 @@ SchemaRow const* row_of(Rows const& rows, std::uint64_t type)
 void read_fields(SchemaRow const& row, ByteReader& in, MessageInFile& message)
 {
     if (message.version < 0 || message.version > row.newest) {
-        in.fail(fmt::format("{} of version {}; the newest known here is {}", row.name,
-                            message.version, row.newest));
+        in.fail(fmt::format("{} has unsupported version {}; the latest supported version is {}",
+                            row.name, message.version, row.newest));
         return;
     }
     message.json = read_as_json(row.fields, in, {message.version, true});
     if (in.good() && in.left() != 0)
-        in.fail(fmt::format("{} bytes behind the record", in.left()));
+        in.fail(fmt::format("{} unexpected bytes after the record", in.left()));
 }
 
 }  // namespace
@@ -124,11 +124,12 @@ MessageInFile read_metadata_record(std::string_view value)
     std::uint64_t const version = in.unsigned_varint();
     SchemaRow const* const row = row_of(metadata_rows, type);
     if (in.good() && frame != 1)
-        in.fail_at(0, fmt::format("a frame of version {}; 1 is the only one", frame));
+        in.fail_at(0,
+                   fmt::format("unsupported frame version {}; only version 1 is supported", frame));
     else if (in.good() && row == nullptr)
-        in.fail_at(1, fmt::format("no record of the metadata log has type {}", type));
+        in.fail_at(1, fmt::format("unknown metadata record type {}", type));
     else if (in.good() && version > 0x7fff)
-        in.fail_at(2, fmt::format("version {}", version));
+        in.fail_at(2, fmt::format("invalid record version {}", version));
     if (in.good()) {
         message.type = row->name;
         message.version = static_cast<std::int16_t>(version);
@@ -144,7 +145,7 @@ MessageInFile read_control_record(ControlType type, std::string_view value)
     ByteReader in(value);
     SchemaRow const* const row = row_of(control_rows, static_cast<std::uint64_t>(type));
     if (row == nullptr) {
-        in.fail(fmt::format("{} is no record of the quorum", to_string(type)));
+        in.fail(fmt::format("{} is not a KRaft control record", to_string(type)));
     } else {
         message.type = row->name;
         message.version = ByteReader(value).i16();  // Its first field.

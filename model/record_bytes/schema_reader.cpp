@@ -58,7 +58,7 @@ public:
             }
             if (type == "{") {
                 field.fields = this->fields();
-                ENSURE(take() == "}", "a structure of a schema ends");
+                ENSURE(take() == "}", "a struct in a schema must have a closing brace");
                 type.clear();
             }
             field.type = type;
@@ -139,7 +139,7 @@ std::string structure_json(std::vector<Field> const& fields, ByteReader& in, Enc
             if (values[i] == fields[i].otherwise)
                 values[i].clear();
             if (field_in.good() && field_in.left() != 0)
-                field_in.fail("bytes behind a tagged field");
+                field_in.fail("unexpected bytes after a tagged field");
             if (!field_in.good())
                 in.fail_at(field_in.problem()->position, field_in.problem()->what);
         }
@@ -168,7 +168,7 @@ std::optional<std::uint64_t> length_of(Field const& field, ByteReader& in, bool 
     if (length >= 0)
         return static_cast<std::uint64_t>(length);
     if (!field.nullable)
-        in.fail(fmt::format("{} is null, which it may not be", field.name));
+        in.fail(fmt::format("{} must not be null", field.name));
     return std::nullopt;
 }
 
@@ -213,7 +213,7 @@ std::string plain_json(Field const& field, ByteReader& in, bool flexible)
     }
     bool const is_string = type == "string";
     ENSURE(is_string || type == "bytes" || type == "subscription" || type == "assignment",
-           "a schema has types that are known");
+           "a schema must use only known types");
     auto const length = length_of(field, in, flexible, is_string);
     if (!length)
         return "null";
@@ -239,7 +239,7 @@ std::string value_json(Field const& field, ByteReader& in, Encoding is)
     if (!length)
         return "null";
     if (*length > in.left()) {
-        in.fail(fmt::format("{} has {} entries, where {} bytes are left", field.name, *length,
+        in.fail(fmt::format("{} declares {} entries, but only {} bytes remain", field.name, *length,
                             in.left()));
         return {};
     }

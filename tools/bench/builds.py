@@ -19,7 +19,7 @@ def checkout(commit: str) -> pathlib.Path:
     known = subprocess.run(["git", "-C", ROOT, "cat-file", "-e", f"{commit}^{{commit}}"],
                            capture_output=True, check=False)
     if known.returncode != 0:
-        sys.exit(f"commit {commit} is not in this clone; `git fetch --unshallow` brings it")
+        sys.exit(f"commit {commit} is not in this clone; run `git fetch --unshallow`")
     unfinished = folder.with_name(f"{commit}.new")
     shutil.rmtree(unfinished, ignore_errors=True)
     unfinished.mkdir(parents=True)
@@ -34,7 +34,7 @@ def odradek_of(root: pathlib.Path) -> pathlib.Path:
     print(f"speed: building {root}", file=sys.stderr)
     if subprocess.run([root / "tools" / "odradek", "--version"], stdout=subprocess.DEVNULL,
                       check=False).returncode:
-        sys.exit(f"speed: {root} cannot be built")
+        sys.exit(f"speed: failed to build {root}")
     return root / "build" / "release" / "tools" / "odradek"
 
 
@@ -43,7 +43,7 @@ def odradek_here() -> pathlib.Path:
     said = subprocess.run([ROOT / "tools" / "odradek", "--which"], stdout=subprocess.PIPE,
                           text=True, check=False)
     if said.returncode != 0:
-        sys.exit(f"speed: {ROOT} cannot be built")
+        sys.exit(f"speed: failed to build {ROOT}")
     return pathlib.Path(said.stdout.strip())
 
 
@@ -54,9 +54,9 @@ def bench_of(root: pathlib.Path, target: str) -> pathlib.Path:
         [ -f "$2/build.ninja" ] || configure "$2" --buildtype=release -Dtests=disabled \\
           -Dbenchmarks=enabled
         logged "$2.log" meson compile -C "$2" "$3" """
-    print(f"speed: building {target} of {root}", file=sys.stderr)
+    print(f"speed: building {target} in {root}", file=sys.stderr)
     if subprocess.run(["sh", "-euc", script, "sh", root, folder, target], check=False).returncode:
-        sys.exit(f"speed: {target} cannot be built")
+        sys.exit(f"speed: failed to build {target}")
     return folder / "tools" / "bench" / target
 
 

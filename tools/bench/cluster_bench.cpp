@@ -33,7 +33,7 @@ void run_scenario(benchmark::State& state, std::shared_ptr<kafka::Scenario const
         kafka::Cluster cluster(scenario, scenario->run.seed.value_or(1));
         kafka::RunResult const result = cluster.run();
         if (result.verdict == kafka::RunResult::Verdict::violated)
-            state.SkipWithError("the scenario did not hold");
+            state.SkipWithError("the scenario did not pass");
         events += static_cast<double>(result.events);
         simulated += static_cast<double>(result.end.ns) / 1e9;
         for (kafka::ClientResult const& client : result.clients) {

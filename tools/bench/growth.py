@@ -83,9 +83,9 @@ class Growing(NamedTuple):
 GROWING = [
     Growing("records", 200_000, records),
     Growing("partitions", 900, partitions),
-    Growing("partitions, read", 600, read_partitions),
+    Growing("consumed partitions", 600, read_partitions),
     Growing("brokers", 30, brokers),
-    Growing("members of a group", 50, members),
+    Growing("group members", 50, members),
     Growing("groups", 5, groups),
     Growing("seeds", 20, seeds),
     Growing("minutes", 10, virtual_time),

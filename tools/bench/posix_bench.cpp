@@ -122,7 +122,7 @@ void verify(benchmark::State& state)
     for (auto _ : state) {
         DataReport const report = verify_data(DataDirectory::open(place.path + "/data"));
         if (!failure.empty() || !report.good() || report.bytes != run_bytes)
-            state.SkipWithError("the directory is not as it was left");
+            state.SkipWithError("the directory contents changed unexpectedly");
     }
     state.SetBytesProcessed(static_cast<std::int64_t>(run_bytes) * state.iterations());
 }

@@ -36,7 +36,7 @@ constexpr std::array<std::string_view, 4> cause_names{
     "produce, replicate, consume",
     "append to and follow the metadata log",
     "other events",
-    "make, judge at the end, free",
+    "setup, final checks, teardown",
 };
 
 struct Heard {
@@ -159,7 +159,7 @@ int main(int argc, char** argv)
 try {
     std::uint64_t const seeds = argc == 3 ? number_of(argv[2]) : 0;
     if (seeds == 0) {
-        fmt::print(stderr, "usage: time_by_cause SCENARIO.json SEEDS, with 1 seed or more\n");
+        fmt::print(stderr, "usage: time_by_cause SCENARIO.json SEEDS (SEEDS must be at least 1)\n");
         return 2;
     }
     SharedScenario const scenario = read_first_variant(argv[1]);
@@ -167,8 +167,8 @@ try {
         return 2;
     if (scenario->cluster.controllers.combined) {
         fmt::print(stderr,
-                   "{} has combined nodes, whose fetches of the metadata log cannot be told from "
-                   "those of partitions; give it controllers of their own\n",
+                   "{} has combined nodes, whose metadata fetches cannot be distinguished from "
+                   "partition fetches; use dedicated controllers\n",
                    argv[1]);
         return 2;
     }

@@ -146,8 +146,8 @@ static ExitCode check(CheckArguments const& arguments)
     bool const json = is_json(arguments.format);
     Paint const paint{shows_color(arguments.color, stdout)};
     if (arguments.files.size() != 1)
-        throw usage_error("check needs one history",
-                          "odradek check HISTORY.ndjson, or - for stdin");
+        throw usage_error("check needs exactly one history file",
+                          "run `odradek check HISTORY.ndjson`, or use - for stdin");
     std::string const path = file_of(arguments.files.front());
     History history;
     expected_of(arguments, history);  // What is misspelt is said before the file is read.
@@ -179,29 +179,27 @@ static ExitCode check(CheckArguments const& arguments)
 
 static void check_options(Options& options, CheckArguments& a)
 {
-    options.value(
-        "HISTORY", a.files, "HISTORY",
-        "One operation a line, as JSON or as Jepsen's history.edn; a folder of `run --out`; "
-        "or - for stdin.");
+    options.value("HISTORY", a.files, "HISTORY",
+                  "Check this history from a real or simulated cluster with Jepsen's rules for "
+                  "Kafka. Give a file with one operation per line (JSON or Jepsen's history.edn), "
+                  "a run folder, or - for stdin.");
     options.value(
         "--sub-via", a.sub_via, "subscribe,assign",
-        "How clients came to their partitions (default: as the history shows). Who subscribes "
-        "may skip and repeat between operations.");
+        "Specify how consumers obtained their partitions (default: inferred from the history). "
+        "Consumers that subscribe may skip or reread records between operations.");
     options.flag(
         "--ww-deps", a.ww_deps,
-        "Take the order of writes in a log for dependencies too; cycles are then allowed.");
+        "Infer write-write dependencies from log order. Dependency cycles are then allowed.");
     options.format(a);
     options.quiet(a, "warnings");
-    options.flag("-v,--verbose", a.verbose, "Every anomaly, not the worst ones only.");
+    options.flag("-v,--verbose", a.verbose,
+                 "Show every anomaly instead of only the worst examples.");
     options.color(a);
 }
 
 Verb check_verb()
 {
-    return {"check",
-            "Judge a history of what clients did and were told, of any cluster, "
-            "by Jepsen's rules for Kafka.",
-            check_options, check};
+    return {"check", "Check a client history for anomalies.", check_options, check};
 }
 
 }  // namespace odradek::cli

@@ -58,7 +58,7 @@ public:
         for (Touch const& poll : history_.polls(lost.max_read))
             if (history_.key_of(poll.message) == key)
                 furthest = std::max(furthest, poll.offset);
-        return fmt::format("{} was sent by {}; {} has read this log up to offset {}",
+        return fmt::format("{} was sent by {}; {} read this log up to offset {}",
                            message(lost.message), operation(lost.writer), operation(lost.max_read),
                            furthest.value);
     }
@@ -76,13 +76,13 @@ public:
     }
     std::string say(InconsistentOffset const& one) const
     {
-        return fmt::format("offset {} of key {} has held {}", one.offset.value,
+        return fmt::format("offset {} of key {} contained different values: {}", one.offset.value,
                            history_.text(one.key), texts(one.values, " and "));
     }
     std::string say(Duplicate const& duplicate) const
     {
         std::string text =
-            fmt::format("{} of key {} is at offsets ", history_.text(duplicate.message),
+            fmt::format("{} of key {} appears at offsets ", history_.text(duplicate.message),
                         history_.text(history_.key_of(duplicate.message)));
         for (kafka::Offset const offset : duplicate.offsets)
             text +=
@@ -97,9 +97,8 @@ public:
                 ? fmt::format("the log of key {} has {} between {} and {}", of,
                               texts(jump.skipped, ", "), place(jump.from), place(jump.to))
             : jump.delta == 0
-                ? fmt::format("{} of key {} comes again", place(jump.to), of)
-                : fmt::format("{} of key {} comes after {}, which stands {} further "
-                              "on in the log",
+                ? fmt::format("{} of key {} is repeated", place(jump.to), of)
+                : fmt::format("{} of key {} follows {}, which is {} later in the log",
                               place(jump.to), of, place(jump.from),
                               counted(static_cast<std::size_t>(-jump.delta), "message"));
         text += ": " + operation(jump.operation);
@@ -133,13 +132,14 @@ private:
         std::string const then = fmt::format("operation {}", history_[next].index);
         switch (step.relation) {
         case Relation::ww:
-            return fmt::format("sent {}, and {} what stands behind it", message(step.value), then);
+            return fmt::format("sent {}, and {} sent a later message in that log",
+                               message(step.value), then);
         case Relation::wr:
-            return fmt::format("sent {}, which {} has read", message(step.value), then);
+            return fmt::format("sent {}, which {} read", message(step.value), then);
         case Relation::process:
-            return fmt::format("came before {} of the same process", then);
+            return fmt::format("preceded {} in the same process", then);
         case Relation::realtime:
-            return fmt::format("was over before {} began, at {}", then,
+            return fmt::format("completed before {} started at {}", then,
                                sim::to_string(sim::Instant{history_[next].invoked_time}));
         }
         return {};
@@ -214,13 +214,13 @@ std::string progress_text(CheckedHistory const& checked)
     History const& history = checked.history;
     std::string text;
     if (checked.worst_lag)
-        text += fmt::format("worst lag: {} behind, key {} in process {} at {}\n",
+        text += fmt::format("maximum lag: {} for key {} in process {} at {}\n",
                             sim::to_string(sim::Duration{checked.worst_lag->lag}),
                             history.text(checked.worst_lag->key),
                             history.process(checked.worst_lag->process),
                             sim::to_string(sim::Instant{checked.worst_lag->time}));
     if (!checked.consumed.again.empty())
-        text += fmt::format("read again: {} by a subscribed process that had read {} before\n",
+        text += fmt::format("redelivered: {} to a subscribed process that had already read {}\n",
                             counted(checked.consumed.again.size(), "message"),
                             checked.consumed.again.size() == 1 ? "it" : "them");
     return text;
@@ -255,9 +255,9 @@ std::string check_text(CheckedHistory const& checked, bool all, Paint const& pai
 {
     History const& history = checked.history;
     std::string const head =
-        fmt::format("{}: {} of {}, {} under {}\n", checked.name,
-                    counted(history.size(), "operation"), counted(history.processes(), "process"),
-                    counted(history.messages(), "message"), counted(history.keys(), "key"));
+        fmt::format("{}: {} by {}, {} in {}\n", checked.name, counted(history.size(), "operation"),
+                    counted(history.processes(), "process"), counted(history.messages(), "message"),
+                    counted(history.keys(), "key"));
     std::string verdict;
     for (Kind const kind : checked.anomalies.kinds())
         if (!checked.allows(kind))

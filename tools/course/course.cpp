@@ -60,9 +60,10 @@ lessons::Page const& page_called(lessons::Course const& course, std::string cons
     } else if (lessons::Page const* const page = course.find(word)) {
         return *page;
     }
-    throw usage_error(fmt::format("there is no lesson \"{}\"", word),
-                      fmt::format("they are numbered from 1 to {}; `odradek course` lists them",
-                                  course.pages.size()));
+    throw usage_error(
+        fmt::format("unknown lesson \"{}\"", word),
+        fmt::format("use a number from 1 to {}, or run `odradek course` to list the lessons",
+                    course.pages.size()));
 }
 
 ChosenLesson choose_lesson(CourseArguments const& arguments)
@@ -78,7 +79,7 @@ ChosenLesson choose_lesson(CourseArguments const& arguments)
         if (lessons::is_markdown(first.string())) {
             std::filesystem::path const folder = first.parent_path();
             if (!std::filesystem::exists(first, error))
-                throw io_error(first.string(), "cannot be read: there is no such file");
+                throw io_error(first.string(), "cannot be read: no such file");
             std::string const name = first.stem().string();
             chosen.course = lessons::course_in(folder.empty() ? "." : folder.string(),
                                                arguments.language, name);
@@ -107,7 +108,7 @@ void list_lessons(ChosenLesson const& chosen)
             title.erase(0, numbered.size());
         fmt::print("{:>3}  {}\n", number, sim::one_line(title));
     }
-    fmt::print("\nodradek course{} 1   opens the first in a browser; --terminal prints it.\n",
+    fmt::print("\nRun `odradek course{} 1` to open lesson 1 in a browser (--terminal prints it).\n",
                chosen.typed);
 }
 
@@ -135,8 +136,8 @@ std::uint16_t read_port(std::string const& typed)
     unsigned long const port =
         is_all_digits(typed) && typed.size() <= most_digits ? std::stoul(typed) : ~0UL;
     if (port > std::numeric_limits<std::uint16_t>::max())
-        throw usage_error(fmt::format("--port: \"{}\" is no port", typed),
-                          "take one from 1024 to 65535, or 0 for any that is free");
+        throw usage_error(fmt::format("--port: invalid port \"{}\"", typed),
+                          "use a port from 1024 to 65535, or 0 for any free port");
     return static_cast<std::uint16_t>(port);
 }
 
@@ -152,10 +153,10 @@ void serve_lesson(ChosenLesson const& chosen, CourseArguments const& arguments)
         [&](std::uint16_t port) {
             std::string const address =
                 fmt::format("http://127.0.0.1:{}/{}", port, lessons::in_address(chosen.page->name));
-            fmt::print("{}\nCtrl-C ends it.\n", address);
+            fmt::print("{}\nPress Ctrl-C to stop the server.\n", address);
             std::fflush(stdout);
             if (lessons::has_browser() && !lessons::open_in_browser(address))
-                fmt::print(stderr, "odradek: no browser could be started; open the address\n");
+                fmt::print(stderr, "odradek: could not start a browser; open the URL manually\n");
         },
         [&](lessons::WebRequest const& request) { return site.answer(request); },
         interrupted_flag());
@@ -185,23 +186,24 @@ static ExitCode course(CourseArguments const& arguments)
 static void course_options(Options& options, CourseArguments& a)
 {
     options.value("LESSON", a.words, "LESSON",
-                  "Its number, or a page of your own; a folder of pages is a course. Without it "
-                  "the lessons are listed.");
+                  "Open a lesson by number, your own Markdown lesson, or a folder of lessons. If "
+                  "omitted, list the lessons.");
     options.flag("--terminal", a.terminal,
-                 "Print it. So it is without a browser, a display or a terminal, too.");
+                 "Print the lesson as text. This is the default if there is no browser or display, "
+                 "or if output is redirected.");
     options.value("--port", a.port, "N",
-                  "Serve the page on this port of 127.0.0.1, even where no browser can be opened; "
-                  "0 is any that is free.");
-    options.value("--language", a.language, "LANGUAGE",
-                  "Such as fr (default: that of LANG, where there is a translation).");
+                  "Serve the lesson on this port of 127.0.0.1, even if no browser is available. "
+                  "Use 0 for any free port.");
+    options.value(
+        "--language", a.language, "LANGUAGE",
+        "Show lessons in this language, such as fr (default: from LANG, if a translation exists).");
     options.value("--seconds", a.seconds, "N",
-                  "How long a run beside the page may take (default: 60).");
+                  "Limit each simulation started from the page to N seconds (default: 60).");
 }
 
 Verb course_verb()
 {
-    return {"course", "Lessons on Kafka's internals, each beside a run that you can change.",
-            course_options, course};
+    return {"course", "Open interactive lessons on Kafka internals.", course_options, course};
 }
 
 }  // namespace odradek::cli

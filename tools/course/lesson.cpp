@@ -77,7 +77,7 @@ void add_commands(Node const& node, std::vector<std::string>& commands,
                 continue;
             if (!call->follows_prompt()) {
                 warnings.push_back(fmt::format(
-                    "`{}` is not run beside the page; put `odradek run` at the start of a line",
+                    "the lesson page cannot run `{}`; put `odradek run` at the start of a line",
                     line));
                 continue;
             }
@@ -147,7 +147,7 @@ void add_settings(LessonScenario& scenario, std::vector<std::string> const& set)
         std::size_t const equals = one.find('=');
         if (equals == std::string::npos)
             throw cli::usage_error(fmt::format("--set: \"{}\" has no value", one),
-                                   "write it as --set /run/duration=10s");
+                                   "for example, --set /run/duration=10s");
         std::string const name = one.substr(0, equals);
         auto setting = std::find_if(scenario.settings.begin(), scenario.settings.end(),
                                     [&](Setting const& known) { return known.name == name; });
@@ -185,7 +185,7 @@ Lesson read_lesson(Course const& course, Page const& page)
                 continue;
             if (!typed.real.empty() || typed.seed == "random")
                 lesson.warnings.push_back(
-                    fmt::format("`{}` is run beside the page without {}", command,
+                    fmt::format("the lesson page runs `{}` without {}", command,
                                 typed.real.empty() ? "--seed random" : "--real"));
             LessonScenario scenario = scenario_of(course, typed);
             auto known = std::find_if(

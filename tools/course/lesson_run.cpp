@@ -57,8 +57,9 @@ std::vector<std::string> changes_by(LessonScenario const& scenario, Values const
     }
     for (auto const& [name, value] : values)
         if (std::find(known.begin(), known.end(), name) == known.end()) {
-            std::string const right = kafka::listed("known", known);
-            mistakes.push_back({"", fmt::format("there is no setting \"{}\" here{}{}", name,
+            std::string const right =
+                kafka::listed(known.size() == 1 ? "the only setting" : "the settings", known);
+            mistakes.push_back({"", fmt::format("unknown setting \"{}\"{}{}", name,
                                                 right.empty() ? "" : "; ", right)});
         }
     return set;
@@ -155,10 +156,9 @@ LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsig
             done.data, shown, [&] { budget.look(); }, budget.is_over());
     }
     if (budget.is_over())
-        done.mistakes.push_back(
-            {"", fmt::format("this takes longer than {} s; a smaller value is quicker, or run it "
-                             "without this page: {}",
-                             seconds, sweep.command())});
+        done.mistakes.push_back({"", fmt::format("the simulation exceeded the time limit of {} s; "
+                                                 "use a smaller value, or run it in a terminal: {}",
+                                                 seconds, sweep.command())});
     return done;
 }
 

@@ -40,7 +40,7 @@ std::string address_of_link(Course const& course, std::string const& to)
 std::string help_for(Setting const& setting)
 {
     std::vector<std::string_view> const tried{setting.tried.begin(), setting.tried.end()};
-    return fmt::format("{}; the lesson tries {}", setting.name, kafka::quoted_list(tried, "and"));
+    return fmt::format("{}; the lesson uses {}", setting.name, kafka::quoted_list(tried, "and"));
 }
 
 WebAnswer in_words(unsigned status, std::string text)
@@ -66,8 +66,8 @@ Values values_in(std::string const& body)
 {
     Json const json = Json::parse(body, nullptr, false);
     if (!json.is_object() || !json.contains("settings") || !json["settings"].is_object())
-        throw cli::usage_error("this is no JSON with settings",
-                               R"(write { "settings": { "/run/duration": "10s" } })");
+        throw cli::usage_error("the request body must be a JSON object with settings",
+                               R"(for example, { "settings": { "/run/duration": "10s" } })");
     Values values;
     for (auto const& [name, value] : json["settings"].items())
         values[name] = value.is_string() ? value.get<std::string>() : value.dump();
@@ -85,7 +85,7 @@ WebAnswer LessonSite::answer(WebRequest const& request)
     Page const* const page =
         course_.find(request.path.empty() ? "" : from_address(request.path.substr(1)));
     if (page == nullptr)
-        return in_words(not_found, fmt::format("there is no lesson \"{}\"", request.path));
+        return in_words(not_found, fmt::format("unknown lesson \"{}\"", request.path));
     Lesson const lesson = read_lesson(course_, *page);
     LessonScenario const* shown = lesson.scenarios.empty() ? nullptr : &lesson.scenarios.front();
     if (request.query.starts_with(scenario_is)) {

@@ -61,12 +61,12 @@ public:
                 if (!error)
                     self->handle();
                 else if (error == http::error::body_limit)
-                    self->reply(refusal(http::status::payload_too_large,
-                                        "this is more than a few settings"));
-                else if (error == http::error::header_limit)
                     self->reply(
-                        refusal(http::status::request_header_fields_too_large,
-                                "the headers are too large; delete the cookies of this address"));
+                        refusal(http::status::payload_too_large, "the request body is too large"));
+                else if (error == http::error::header_limit)
+                    self->reply(refusal(
+                        http::status::request_header_fields_too_large,
+                        "the request headers are too large; clear the cookies for this address"));
                 else if (error != http::error::end_of_stream && error != beast::error::timeout)
                     self->reply(refusal(http::status::bad_request, error.message()));
             });
@@ -98,21 +98,22 @@ private:
     {
         std::string_view const host = view_of(asked[http::field::host]);
         if (!is_ours(host))
-            return refusal(http::status::forbidden,
-                           fmt::format("this is 127.0.0.1:{}, not \"{}\"", port_, host));
+            return refusal(
+                http::status::forbidden,
+                fmt::format("the Host header must be 127.0.0.1:{}, not \"{}\"", port_, host));
         std::string_view const origin = view_of(asked[http::field::origin]);
         constexpr std::string_view scheme = "http://";
         if (!origin.empty() &&
             !(origin.starts_with(scheme) && is_ours(origin.substr(scheme.size()))))
             return refusal(
                 http::status::forbidden,
-                fmt::format("\"{}\" may not ask here; only a page from here may", origin));
+                fmt::format("cross-origin requests from \"{}\" are not allowed", origin));
         bool const is_post = asked.method() == http::verb::post;
         if (!is_post && asked.method() != http::verb::get)
-            return refusal(http::status::method_not_allowed, "only GET and POST are understood");
+            return refusal(http::status::method_not_allowed, "only GET and POST are supported");
         if (is_post && !view_of(asked[http::field::content_type]).starts_with("application/json"))
             return refusal(http::status::unsupported_media_type,
-                           "settings are sent as application/json");
+                           "the Content-Type must be application/json");
         std::string_view const target = view_of(asked.target());
         std::size_t const question = std::min(target.find('?'), target.size());
         WebRequest request;
@@ -198,8 +199,8 @@ void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const&
         acceptor.listen(tcp::acceptor::max_listen_connections, error);
     if (error)
         throw cli::UserError{cli::ExitCode::io, fmt::format("127.0.0.1:{}", port),
-                             "cannot be listened on: " + error.message(),
-                             "--port 0 takes one that is free"};
+                             "cannot listen: " + error.message(),
+                             "use --port 0 to pick a free port"};
     std::uint16_t const taken = acceptor.local_endpoint().port();
     asio::thread_pool handlers{handler_threads};
     accept_next(acceptor, taken, answer, handlers);

@@ -218,7 +218,7 @@ Node read_markdown(std::string_view page, std::string const& path)
                              "the page is nested more than " + std::to_string(deepest_nesting) +
                                  " levels deep",
                              "use fewer levels of quotes, lists, emphasis and <details>"};
-    ENSURE(failed == 0, "any text is Markdown");
+    ENSURE(failed == 0, "the Markdown parser must accept any text");
     return read;
 }
 

@@ -49,8 +49,9 @@ Course in_language(Folders folders, std::string const& wanted, std::string folde
         std::vector<std::string_view> known{"en"};
         for (auto const& [name, pages] : folders)
             known.push_back(name);
-        throw cli::usage_error(fmt::format("--language: there is no page in \"{}\"", wanted),
-                               kafka::listed("known", known));
+        throw cli::usage_error(
+            fmt::format("--language: no lessons are available in \"{}\"", wanted),
+            kafka::listed(known.size() == 1 ? "the only language" : "the languages", known));
     }
     for (Page& page : course.pages)
         for (Page const& translated : found->second)
@@ -120,8 +121,8 @@ Course course_in(std::string const& folder, std::string const& language, std::st
     Folders folders;
     folders[""] = pages_in(folder, also);
     if (folders[""].empty())
-        throw cli::UserError{cli::ExitCode::io, folder, "has no lesson",
-                             "a lesson is a Markdown page with a number, such as 01-orders.md"};
+        throw cli::UserError{cli::ExitCode::io, folder, "the folder contains no lessons",
+                             "add numbered Markdown files, such as 01-orders.md"};
     std::error_code error;
     for (fs::directory_entry const& entry : fs::directory_iterator(folder, error))
         if (entry.is_directory(error) && is_language(entry.path().filename().string()))

@@ -68,13 +68,13 @@ std::string_view wanted_type(EntityArguments const& arguments)
         return "clients";
     if (arguments.entity_type.empty())
         throw usage_error("kafka-configs needs --entity-type",
-                          "topics, groups, brokers, clients or users");
+                          "use topics, groups, brokers, clients or users");
     std::string_view const type = choose("--entity-type", arguments.entity_type,
                                          {"topics", "brokers", "clients", "users", "broker-loggers",
                                           "ips", "client-metrics", "groups"});
     if (type == "broker-loggers" || type == "ips" || type == "client-metrics")
         throw usage_error(fmt::format("configurations of {} are not simulated", type),
-                          "--entity-type is topics, groups, brokers, clients or users");
+                          "set --entity-type to topics, groups, brokers, clients or users");
     return type;
 }
 
@@ -254,7 +254,7 @@ static ExitCode kafka_configs(EntityArguments const& arguments)
 {
     if (!arguments.describe)
         throw usage_error("kafka-configs needs --describe",
-                          "configurations are changed by the scenario");
+                          "to change a configuration, add a \"config\" step to the scenario");
     bool const json = is_json(arguments.format);
     std::string_view const type = wanted_type(arguments);
     SavedCluster const opened = open_saved_run(arguments, "kafka-configs");
@@ -297,32 +297,32 @@ static void kafka_configs_options(Options& options, EntityArguments& a)
     a.typed = options.line();
     options.flag("--describe", a.describe, "List the configurations of an entity.");
     options.value("--entity-type", a.entity_type, "topics|groups|brokers|clients|users",
-                  "Of what.");
-    options.value(
-        "--entity-name", a.entity_name, "NAME",
-        "The name of a topic, group, client id or user, or a broker's id; without it, all "
-        "of them.");
+                  "Select the type of entity to describe.");
+    options.value("--entity-name", a.entity_name, "NAME",
+                  "Describe only this topic, group, client ID, user or broker ID (default: all).");
     options.flag("--entity-default", a.entity_default,
-                 "What was set dynamically for all brokers, clients or users.");
-    options.value("--topic", a.topic, "NAME", "Short for --entity-type topics.");
-    options.value("--group", a.groups, "NAME", "Short for --entity-type groups.");
-    options.value("--broker", a.broker, "ID", "Short for --entity-type brokers.");
+                 "Describe the dynamic defaults for all brokers, clients or users.");
+    options.value("--topic", a.topic, "NAME",
+                  "Describe this topic (implies --entity-type topics).");
+    options.value("--group", a.groups, "NAME",
+                  "Describe this group (implies --entity-type groups).");
+    options.value("--broker", a.broker, "ID",
+                  "Describe this broker (implies --entity-type brokers).");
     options.flag("--broker-defaults", a.broker_defaults,
-                 "Short for --entity-type brokers --entity-default.");
-    options.value("--client", a.client, "NAME", "Quotas of a client id.");
-    options.flag("--client-defaults", a.client_defaults, "Quotas of client ids without their own.");
-    options.value("--user", a.user, "NAME", "Quotas of a user.");
-    options.flag("--user-defaults", a.user_defaults, "Quotas of users without their own.");
-    options.flag("--all", a.all, "Defaults and server.properties too.");
+                 "Describe the dynamic defaults for all brokers.");
+    options.value("--client", a.client, "NAME", "Describe the quotas of this client ID.");
+    options.flag("--client-defaults", a.client_defaults,
+                 "Describe the default quotas for client IDs.");
+    options.value("--user", a.user, "NAME", "Describe the quotas of this user.");
+    options.flag("--user-defaults", a.user_defaults, "Describe the default quotas for users.");
+    options.flag("--all", a.all,
+                 "Include default values and static settings from server.properties.");
     add_run_folder(options, a);
 }
 
 Verb kafka_configs_verb()
 {
-    return {"kafka-configs",
-            "Kafka's own tool on a run: configurations of topics, groups and brokers, whence they "
-            "come, "
-            "and quotas.",
+    return {"kafka-configs", "Describe configurations and quotas in a saved run.",
             kafka_configs_options, kafka_configs};
 }
 

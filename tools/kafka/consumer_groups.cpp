@@ -332,13 +332,13 @@ void check_words(ConsumerGroupsArguments const& arguments)
     if (arguments.describe && arguments.groups.empty() && !arguments.all_groups)
         throw usage_error("--describe needs --group or --all-groups");
     if (arguments.list && (!arguments.groups.empty() || arguments.members || arguments.offsets))
-        throw usage_error("--group, --members and --offsets go with --describe");
+        throw usage_error("--group, --members and --offsets require --describe");
     if (arguments.describe && (arguments.type || !states_of(arguments).empty()))
-        throw usage_error("--type and the states of --state go with --list");
+        throw usage_error("--type and --state with a list of states require --list");
     if (static_cast<int>(arguments.members) + static_cast<int>(wants_state(arguments)) +
             static_cast<int>(arguments.offsets) >
         1)
-        throw usage_error("--offsets, --members and --state exclude one another");
+        throw usage_error("--offsets, --members and --state are mutually exclusive");
 }
 
 // ConsumerGroupCommand.printGroupInfo.
@@ -434,52 +434,58 @@ static ExitCode kafka_consumer_groups(ConsumerGroupsArguments const& arguments)
 
 static void kafka_consumer_groups_options(Options& options, ConsumerGroupsArguments& a)
 {
-    options.flag("--list", a.list, "List the names of groups.");
+    options.flag("--list", a.list, "List the consumer groups.");
     options.value("--validate-regex", a.regex_to_validate, "REGEX",
-                  "Say whether members could subscribe by it.");
-    options.value("--timeout", a.timeout, "MS", "Understood and not needed.");
-    options.flag("--describe", a.describe, "Offsets and lag of a group, by partition.");
-    options.value("--group", a.groups, "NAME", "Which group. May be repeated.");
-    options.flag("--all-groups", a.all_groups, "All of them.");
-    options.flag("--offsets", a.offsets, "With --describe: offsets, as without it.");
-    options.flag("--members", a.members, "With --describe: the members.");
+                  "Check whether a regular expression is valid for a subscription.");
+    options.value("--timeout", a.timeout, "MS", "Ignored; accepted for compatibility with Kafka.");
+    options.flag("--describe", a.describe, "Show a group's offsets and lag for each partition.");
+    options.value("--group", a.groups, "NAME", "Select a consumer group. May be repeated.");
+    options.flag("--all-groups", a.all_groups, "Select all consumer groups.");
+    options.flag("--offsets", a.offsets, "With --describe, show offsets and lag (the default).");
+    options.flag("--members", a.members, "With --describe, show the group's members.");
     // A flag that may be told states: Kafka's own option is both.
-    options.optional_value("--state", a.states, "[STATES]",
-                           "With --describe: coordinator, assignor and state; "
-                           "with --list: states too, or only groups in these.");
-    options.flag("--type", a.type, "With --list: of which protocol each group is.");
-    options.flag("--verbose", a.verbose, "Leader epochs, or what members are assigned.");
-    options.flag("--delete", a.delete_groups, "What would come of deleting groups.");
+    options.optional_value(
+        "--state", a.states, "[STATES]",
+        "With --describe, show the coordinator, assignor and state. With --list, show each group's "
+        "state, or list only groups in the given states.");
+    options.flag("--type", a.type, "With --list, show each group's protocol type.");
+    options.flag("--verbose", a.verbose, "Also show leader epochs or member assignments.");
+    options.flag("--delete", a.delete_groups, "Simulate deleting the selected groups.");
     options.flag("--delete-offsets", a.delete_offsets,
-                 "What would come of forgetting what a group has committed of a --topic.");
-    options.flag("--reset-offsets", a.reset_offsets, "Where a group without members would go on.");
-    options.value("--topic", a.group_topics, "TOPIC[:0,1]", "Of which topics, or partitions.");
-    options.flag("--all-topics", a.all_topics, "All that the group has committed.");
-    options.flag("--to-earliest", a.to_earliest, "At the first record.");
-    options.flag("--to-latest", a.to_latest, "At the end.");
-    options.flag("--to-current", a.to_current, "Where it is.");
-    options.value("--to-offset", a.to_offset, "N", "At this offset.");
-    options.value("--to-datetime", a.to_datetime, "YYYY-MM-DDTHH:mm:SS.sss",
-                  "At the first record of this time; a run begins at 2024-01-01T00:00:00.000.");
-    options.value("--by-duration", a.by_duration, "PnDTnHnMnS", "So long ago.");
-    options.value("--shift-by", a.shift_by, "N", "So far from where it is; back, if negative.");
+                 "Simulate deleting a group's committed offsets for --topic.");
+    options.flag("--reset-offsets", a.reset_offsets,
+                 "Simulate resetting the offsets of an inactive group.");
     options.value(
-        "--from-file", a.from_file, "FILE",
-        "As lines of this file say: topic,partition,offset, with the group in front where "
-        "there are several.");
-    options.flag("--dry-run", a.dry_run, "Only tell the new offsets, as without --execute.");
+        "--topic", a.group_topics, "TOPIC[:0,1]",
+        "Select the topic, and optionally the partitions, whose offsets are reset or deleted.");
+    options.flag("--all-topics", a.all_topics,
+                 "Reset all topics for which the group has committed offsets.");
+    options.flag("--to-earliest", a.to_earliest, "Reset to the earliest offset.");
+    options.flag("--to-latest", a.to_latest, "Reset to the latest offset.");
+    options.flag("--to-current", a.to_current, "Reset to the current offset.");
+    options.value("--to-offset", a.to_offset, "N", "Reset to this offset.");
+    options.value("--to-datetime", a.to_datetime, "YYYY-MM-DDTHH:mm:SS.sss",
+                  "Reset to the first record at or after this time. A run starts at "
+                  "2024-01-01T00:00:00.000.");
+    options.value("--by-duration", a.by_duration, "PnDTnHnMnS",
+                  "Reset to the offset at the current time minus this duration.");
+    options.value("--shift-by", a.shift_by, "N",
+                  "Shift the current offset by N, which may be negative.");
+    options.value("--from-file", a.from_file, "FILE",
+                  "Reset to the offsets in a CSV file with lines topic,partition,offset "
+                  "(group,topic,partition,offset for several groups).");
+    options.flag("--dry-run", a.dry_run,
+                 "Show the new offsets without committing them (the default).");
     options.flag("--execute", a.execute,
-                 "Commit them, and tell what came of it; the run stays as it is.");
-    options.flag("--export", a.export_offsets, "Lines for --from-file in place of a table.");
+                 "Simulate committing the new offsets. The saved run is not modified.");
+    options.flag("--export", a.export_offsets, "Print CSV for --from-file instead of a table.");
     add_run_folder(options, a);
 }
 
 Verb kafka_consumer_groups_verb()
 {
-    return {
-        "kafka-consumer-groups",
-        "Kafka's own tool on a run: consumer groups, their members, offsets and lag at a moment.",
-        kafka_consumer_groups_options, kafka_consumer_groups};
+    return {"kafka-consumer-groups", "Describe consumer groups and lag in a saved run.",
+            kafka_consumer_groups_options, kafka_consumer_groups};
 }
 
 }  // namespace odradek::cli

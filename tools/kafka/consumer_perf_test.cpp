@@ -58,8 +58,10 @@ std::string date_text(std::string const& pattern, sim::Instant time)
         default:
             if ((pattern[i] >= 'a' && pattern[i] <= 'z') ||
                 (pattern[i] >= 'A' && pattern[i] <= 'Z'))
-                throw usage_error(fmt::format("--date-format: \"{}\" is not simulated", pattern[i]),
-                                  "y M d H m s S are");
+                throw usage_error(
+                    fmt::format("--date-format: the pattern letter \"{}\" is not supported",
+                                pattern[i]),
+                    "use y, M, d, H, m, s or S");
             text += pattern.substr(i, end - i);
         }
         i = end;
@@ -156,7 +158,8 @@ static ExitCode kafka_consumer_perf_test(PerfArguments const& arguments)
     if (arguments.topic.empty())
         throw usage_error("Missing required argument \"[topic]\"");
     if (perf.print_metrics)
-        throw usage_error("--print-metrics is not simulated", "`odradek run -v` tells more");
+        throw usage_error("--print-metrics is not simulated",
+                          "use `odradek run -v` for detailed metrics");
     auto const records = static_cast<std::uint64_t>(read_whole("--num-records", perf.records, {}));
     std::int64_t const interval = read_whole("--reporting-interval", perf.interval, {});
     std::int64_t const timeout = read_whole("--timeout", perf.timeout, {});
@@ -171,7 +174,10 @@ static ExitCode kafka_consumer_perf_test(PerfArguments const& arguments)
                    perf.detailed ? "time, threadId" : "start.time, end.time");
     while (!cluster.engine().running(perf_test.node))
         if (!cluster.step())
-            throw UserError{ExitCode::invalid, perf.cluster, "is over before --at", {}};
+            throw UserError{ExitCode::invalid,
+                            perf.cluster,
+                            "the scenario ends before the time given by --at",
+                            {}};
     sim::Instant const start = cluster.now();
     sim::Instant last_consumed = start;
     sim::Instant last_report = start;
@@ -238,33 +244,36 @@ static ExitCode kafka_consumer_perf_test(PerfArguments const& arguments)
 
 static void kafka_consumer_perf_test_options(Options& options, PerfArguments& a)
 {
-    options.value("--topic", a.topic, "NAME", "Where from.");
-    options.value("--num-records,--messages", a.records, "N", "How many records.");
+    options.value("--topic", a.topic, "NAME", "Consume from this topic.");
+    options.value("--num-records,--messages", a.records, "N", "Consume this many records.");
     options.value("--record-size", a.record_size, "BYTES",
-                  "Of what is there to be read, without --cluster (default: 100).");
-    options.value("--group", a.groups, "NAME", "Which group (default: perf-consumer).");
+                  "Set the size of the records that are generated when --cluster is not given "
+                  "(default: 100).");
+    options.value("--group", a.groups, "NAME", "Use this consumer group (default: perf-consumer).");
     options.value("--fetch-size", a.fetch_size, "BYTES",
-                  "max.partition.fetch.bytes (default: 1048576).");
+                  "Set max.partition.fetch.bytes (default: 1048576).");
     options.flag("--from-latest", a.from_latest,
-                 "Begin at the end where the group has committed nothing.");
+                 "Start at the latest offset if the group has no committed offset.");
     options.value("--socket-buffer-size", a.socket_buffer_size, "BYTES",
-                  "Understood and not needed.");
-    options.several("--command-property", a.properties, "NAME=VALUE...", "Of the consumer.");
+                  "Ignored; accepted for compatibility with Kafka.");
+    options.several("--command-property", a.properties, "NAME=VALUE...",
+                    "Set consumer configuration properties.");
     options.value("--consumer.config,--command-config", a.properties_file, "FILE",
-                  "The same, from a properties file.");
-    options.flag("--show-detailed-stats", a.detailed, "A line for each interval.");
+                  "Read consumer configuration from a properties file.");
+    options.flag("--show-detailed-stats", a.detailed,
+                 "Print statistics for each reporting interval.");
     options.value("--timeout", a.timeout, "MS",
-                  "Ends when nothing comes for so long (default: 10000).");
-    options.value("--date-format", a.date_format, "PATTERN",
-                  "As Java's SimpleDateFormat has it (default: yyyy-MM-dd HH:mm:ss:SSS).");
-    options.flag("--hide-header", a.hide_header, "Only numbers.");
+                  "Stop if no record arrives within this time (default: 10000).");
+    options.value(
+        "--date-format", a.date_format, "PATTERN",
+        "Format times with this Java SimpleDateFormat pattern (default: yyyy-MM-dd HH:mm:ss:SSS).");
+    options.flag("--hide-header", a.hide_header, "Omit the header line.");
     add_perf_cluster(options, a);
 }
 
 Verb kafka_consumer_perf_test_verb()
 {
-    return {"kafka-consumer-perf-test",
-            "Kafka's own tool on a cluster of its own or a scenario's: how fast it reads.",
+    return {"kafka-consumer-perf-test", "Benchmark a consumer on a simulated cluster.",
             kafka_consumer_perf_test_options, kafka_consumer_perf_test};
 }
 

@@ -40,8 +40,9 @@ static ExitCode kafka_delete_records(DeletionArguments const& arguments)
 {
     if (arguments.offset_file.empty())
         throw usage_error("kafka-delete-records needs --offset-json-file FILE",
-                          "in it: {\"partitions\":[{\"topic\":\"orders\",\"partition\":0,"
-                          "\"offset\":100}],\"version\":1}");
+                          "example contents: "
+                          "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":100}],"
+                          "\"version\":1}");
     bool const json = is_json(arguments.format);
     kafka::DeleteRecordsOrder order;
     order.partitions = parse_deletion(read_file(arguments.offset_file));
@@ -75,16 +76,14 @@ static ExitCode kafka_delete_records(DeletionArguments const& arguments)
 static void kafka_delete_records_options(Options& options, DeletionArguments& a)
 {
     options.value("--offset-json-file", a.offset_file, "FILE",
-                  "Of each partition the first offset that stays, in Kafka's format; -1: the high "
-                  "watermark.");
+                  "Read the first offset to keep in each partition from this file, in Kafka's JSON "
+                  "format (-1 means the high watermark). The saved run is not modified.");
     add_run_folder(options, a);
 }
 
 Verb kafka_delete_records_verb()
 {
-    return {"kafka-delete-records",
-            "Kafka's own tool on a run: what would come of deleting records "
-            "at a moment. The folder stays as it is.",
+    return {"kafka-delete-records", "Simulate deleting records in a saved run.",
             kafka_delete_records_options, kafka_delete_records};
 }
 

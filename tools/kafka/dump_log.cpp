@@ -58,9 +58,9 @@ DumpWishes wishes_of(DumpArguments const& arguments)
     refuse(arguments.share_state_decoder, "--share-group-state-decoder",
            "share groups are not simulated");
     refuse(!arguments.value_decoder.empty(), "--value-decoder-class",
-           "keys and values are printed as text; --format json has their bytes");
+           "keys and values are printed as text; use --format json for the raw bytes");
     refuse(!arguments.key_decoder.empty(), "--key-decoder-class",
-           "keys and values are printed as text; --format json has their bytes");
+           "keys and values are printed as text; use --format json for the raw bytes");
     DumpWishes wishes;
     // Of several, Kafka takes the first.
     wishes.decoder = arguments.offsets_decoder           ? Decoder::consumer_offsets
@@ -88,7 +88,8 @@ static ExitCode kafka_dump_log(DumpArguments const& arguments)
     auto const files = open_log_files(arguments, paths);
     if (paths.empty()) {
         if (files->names().empty())
-            throw usage_error("kafka-dump-log needs --files", "files separated by commas");
+            throw usage_error("kafka-dump-log needs --files",
+                              "give a comma-separated list of files");
         for (std::string const& name : files->names())
             fmt::print("{}\n", name);
         return ExitCode::held;
@@ -97,10 +98,10 @@ static ExitCode kafka_dump_log(DumpArguments const& arguments)
     for (std::string const& path : paths) {
         auto const file = files->find(path);
         if (!file)
-            throw io_error(path, files->names().empty()
-                                     ? "there is no such file"
-                                     : "there is no such file at that moment; without --files all "
-                                       "are listed");
+            throw io_error(
+                path, files->names().empty()
+                          ? "no such file"
+                          : "no such file at that time in the run; omit --files to list the files");
         if (is_json(arguments.format)) {
             std::string text;
             good = dump_json(*files, *file, wishes, text) && good;
@@ -114,40 +115,44 @@ static ExitCode kafka_dump_log(DumpArguments const& arguments)
 
 static void kafka_dump_log_options(Options& options, DumpArguments& a)
 {
-    options.value(
-        "--files", a.dump_files, "F,...",
-        ".log, .index, .timeindex, .txnindex, .snapshot and .checkpoint files; with --run, "
-        "BROKER/PATH, and without --files they are listed.");
-    options.flag("--print-data-log", a.print_data_log, "Keys and values of records too.");
-    options.flag("--deep-iteration", a.deep_iteration, "Records, not only batches.");
+    options.value("--files", a.dump_files, "F,...",
+                  "Dump these .log, .index, .timeindex, .txnindex, .snapshot or .checkpoint files, "
+                  "which may come from a real broker. With --run, name each as BROKER/PATH, or "
+                  "omit --files to list them.");
+    options.flag("--print-data-log", a.print_data_log, "Also print record keys and values.");
+    options.flag("--deep-iteration", a.deep_iteration,
+                 "Print individual records as well as batches.");
     options.flag("--skip-record-metadata", a.skip_record_metadata,
-                 "Of records nothing but key and value.");
+                 "Print only the key and value of each record.");
     options.flag("--cluster-metadata-decoder", a.metadata_decoder,
-                 "Values are records of the metadata log.");
+                 "Decode records as cluster metadata.");
     options.flag("--offsets-decoder", a.offsets_decoder,
-                 "Records are of __consumer_offsets: groups and what they have committed.");
+                 "Decode records as group metadata and offset commits from __consumer_offsets.");
     options.flag("--transaction-log-decoder", a.transaction_log_decoder,
-                 "Records are of __transaction_state.");
+                 "Decode records as transaction metadata from __transaction_state.");
     options.flag("--verify-index-only", a.verify_index_only,
-                 "Compare indexes with the log, print no entry.");
+                 "Verify indexes against the log without printing their entries.");
     options.flag("--index-sanity-check", a.index_sanity_check,
-                 "What a broker checks of an index when it starts.");
-    options.value("--max-bytes", a.max_bytes, "N", "Read so much of a .log.");
+                 "Run the index sanity check that a broker performs at startup.");
+    options.value("--max-bytes", a.max_bytes, "N",
+                  "Read at most this many bytes of each .log file.");
     options.value("--max-message-size", a.max_message_size, "N",
-                  "Of a batch that an index leads to; 5 MiB.");
-    options.flag("--remote-log-metadata-decoder", a.remote_log_decoder, "Not simulated.");
-    options.flag("--share-group-state-decoder", a.share_state_decoder, "Not simulated.");
-    options.value("--key-decoder-class", a.key_decoder, "CLASS", "Not simulated.");
-    options.value("--value-decoder-class", a.value_decoder, "CLASS", "Not simulated.");
+                  "Set the maximum batch size, in bytes, for index verification (default: 5 MiB).");
+    options.flag("--remote-log-metadata-decoder", a.remote_log_decoder,
+                 "Not supported; using this option is an error.");
+    options.flag("--share-group-state-decoder", a.share_state_decoder,
+                 "Not supported; using this option is an error.");
+    options.value("--key-decoder-class", a.key_decoder, "CLASS",
+                  "Not supported; using this option is an error.");
+    options.value("--value-decoder-class", a.value_decoder, "CLASS",
+                  "Not supported; using this option is an error.");
     add_run_folder(options, a);
 }
 
 Verb kafka_dump_log_verb()
 {
-    return {"kafka-dump-log",
-            "Kafka's own tool: what is in the files of a log, a run's or a real "
-            "broker's.",
-            kafka_dump_log_options, kafka_dump_log};
+    return {"kafka-dump-log", "Dump log segments and index files.", kafka_dump_log_options,
+            kafka_dump_log};
 }
 
 }  // namespace odradek::cli

@@ -57,13 +57,14 @@ std::int16_t lowest(KafkaVersion version, std::string_view feature)
 static ExitCode kafka_features(FeaturesArguments const& arguments)
 {
     if (arguments.action.empty())
-        throw usage_error("kafka-features needs to know what to do", "describe");
+        throw usage_error("kafka-features needs a subcommand", "use describe");
     std::string_view const action = choose(
         "kafka-features", arguments.action,
         {"describe", "upgrade", "downgrade", "disable", "version-mapping", "feature-dependencies"});
     if (action != "describe")
-        throw usage_error(fmt::format("kafka-features {} is not simulated", action),
-                          "describe is; features are changed by the scenario");
+        throw usage_error(
+            fmt::format("kafka-features {} is not simulated", action),
+            "use describe, or change features with an \"update-features\" step in the scenario");
     bool const json = is_json(arguments.format);
     SavedCluster const opened = open_saved_run(arguments, "kafka-features");
     kafka::MetadataImage const& image = opened.view().image();
@@ -98,14 +99,14 @@ static ExitCode kafka_features(FeaturesArguments const& arguments)
 
 static void kafka_features_options(Options& options, FeaturesArguments& a)
 {
-    options.value("ACTION", a.action, "describe", "What to do.");
+    options.value("ACTION", a.action, "describe", "Choose the subcommand.");
     add_run_folder(options, a);
 }
 
 Verb kafka_features_verb()
 {
-    return {"kafka-features", "Kafka's own tool on a run: features and their levels.",
-            kafka_features_options, kafka_features};
+    return {"kafka-features", "Describe feature levels in a saved run.", kafka_features_options,
+            kafka_features};
 }
 
 }  // namespace odradek::cli

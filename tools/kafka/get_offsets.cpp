@@ -245,23 +245,22 @@ static ExitCode kafka_get_offsets(OffsetsArguments const& arguments)
 static void kafka_get_offsets_options(Options& options, OffsetsArguments& a)
 {
     options.value("--topic", a.topic, "PATTERN",
-                  "Topics whose whole name matches; without it all.");
-    options.value("--partitions", a.partitions, "N,...", "Only these partitions of each.");
+                  "Select topics whose whole name matches this pattern (default: all).");
+    options.value("--partitions", a.partitions, "N,...", "Select these partitions of each topic.");
     options.value("--topic-partitions", a.topic_partitions, "PATTERN[:N|:N-M],...",
-                  "Topics and of each a partition or a range, in place of the two above.");
+                  "Select topic patterns, each with an optional partition or range, instead of "
+                  "using --topic and --partitions.");
     options.value(
         "--time", a.time, "latest|earliest|max-timestamp|MS",
-        "Which offset (default: latest); MS: of the first record that bears that time or a "
-        "later one (kafka-dump-log shows which they bear).");
-    options.flag("--exclude-internal-topics", a.exclude_internal, "No internal topics.");
+        "Choose the offset to look up (default: latest). A timestamp in milliseconds finds the "
+        "first record at or after that time; kafka-dump-log shows record timestamps.");
+    options.flag("--exclude-internal-topics", a.exclude_internal, "Exclude internal topics.");
     add_run_folder(options, a);
 }
 
 Verb kafka_get_offsets_verb()
 {
-    return {"kafka-get-offsets",
-            "Kafka's own tool on a run: where partitions begin or end, or which record is the "
-            "first of a time.",
+    return {"kafka-get-offsets", "Look up partition offsets in a saved run.",
             kafka_get_offsets_options, kafka_get_offsets};
 }
 

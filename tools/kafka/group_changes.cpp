@@ -46,8 +46,9 @@ AdminResult const& answer_of(Cluster& cluster, kafka::AdminRequest request)
     if (result == nullptr)
         throw UserError{ExitCode::violated,
                         {},
-                        "the admin client has no answer",
-                        "at that moment it is not started, or busy with what was asked before"};
+                        "the admin client returned no result",
+                        "it has not started yet or is busy with an earlier request, so try another "
+                        "time with --at"};
     return *result;
 }
 
@@ -55,7 +56,7 @@ std::int64_t number_of(std::string_view option, std::string const& text)
 {
     auto const number = kafka::to_number(text);
     if (!number)
-        throw usage_error(fmt::format("{} \"{}\" is no whole number", option, text));
+        throw usage_error(fmt::format("{} \"{}\" is not an integer", option, text));
     return *number;
 }
 
@@ -131,15 +132,16 @@ NewOffsets new_offsets(ConsumerGroupsArguments const& a)
         auto const ms = kafka::datetime_ms(a.to_datetime);
         if (!ms)
             throw usage_error(
-                fmt::format("--to-datetime \"{}\" is no date and time", a.to_datetime),
-                "a run begins at 2024-01-01T00:00:00.000");
+                fmt::format("--to-datetime \"{}\" is not a valid date and time", a.to_datetime),
+                "use the format 2024-01-01T00:00:00.000, which is the start time of every run");
         given.push_back({Kind::time, *ms});
     }
     if (!a.by_duration.empty()) {
         auto const ago = kafka::to_iso_duration(a.by_duration);
         if (!ago)
-            throw usage_error(fmt::format("--by-duration \"{}\" is no duration", a.by_duration),
-                              "such as PT1H30M, or PT5S");
+            throw usage_error(
+                fmt::format("--by-duration \"{}\" is not an ISO 8601 duration", a.by_duration),
+                "for example, PT1H30M or PT5S");
         given.push_back({Kind::ago, ago->ns / 1'000'000});
     }
     if (given.size() + (a.from_file.empty() ? 0 : 1) != 1)
@@ -172,8 +174,8 @@ std::map<std::string, Partitions> planned_offsets(Cluster const& cluster,
         if (!partition || !offset)
             throw UserError{ExitCode::invalid, arguments.from_file,
                             fmt::format("cannot read \"{}\"", line),
-                            *without_group ? "a line is topic,partition,offset"
-                                           : "a line is group,topic,partition,offset"};
+                            *without_group ? "each line must be topic,partition,offset"
+                                           : "each line must be group,topic,partition,offset"};
         Partitions const one = partitions_of(cluster, {fmt::format("{}:{}", parts[1], *partition)});
         plan[parts[0]].push_back(one.front());
         plan[parts[0]].back().offset = *offset;
@@ -236,7 +238,7 @@ void print(std::vector<GroupReset> const& resets, ConsumerGroupsArguments const&
 ExitCode reset_offsets(ConsumerGroupsArguments const& arguments)
 {
     if (arguments.execute && arguments.dry_run)
-        throw usage_error("--dry-run and --execute exclude one another");
+        throw usage_error("--dry-run and --execute are mutually exclusive");
     if (arguments.groups.empty() && !arguments.all_groups)
         throw usage_error("--reset-offsets needs --group or --all-groups");
     NewOffsets const to = new_offsets(arguments);

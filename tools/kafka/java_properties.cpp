@@ -99,7 +99,8 @@ private:
                     .find(c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c);
             if (digit == std::string_view::npos)
                 throw UserError{ExitCode::invalid, fmt::format("{}:{}", file_, number_),
-                                "\\u wants four hexadecimal digits", "such as \\u00e9"};
+                                "\\u must be followed by four hexadecimal digits",
+                                "for example, \\u00e9"};
             code = code * 16 + static_cast<std::uint32_t>(digit);
         }
         return code;

@@ -146,7 +146,8 @@ ExitCode print_json(Cluster const& cluster, std::vector<PartitionOutcome> const&
 static ExitCode kafka_leader_election(ElectionArguments const& arguments)
 {
     if (arguments.election_type.empty())
-        throw usage_error("kafka-leader-election needs --election-type", "preferred or unclean");
+        throw usage_error("kafka-leader-election needs --election-type",
+                          "use preferred or unclean");
     std::string lower;
     for (char const c : arguments.election_type)
         lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -183,20 +184,20 @@ static ExitCode kafka_leader_election(ElectionArguments const& arguments)
 static void kafka_leader_election_options(Options& options, ElectionArguments& a)
 {
     options.value("--election-type", a.election_type, "preferred|unclean",
-                  "Of the preferred replica, or of any where there is no leader.");
-    options.value("--topic", a.topic, "NAME", "Of a partition of this topic.");
-    options.value("--partition", a.partition, "N", "Which, with --topic.");
-    options.flag("--all-topic-partitions", a.all_partitions, "Of every partition.");
+                  "Elect the preferred replica, or with unclean, any live replica of a partition "
+                  "that has no leader. The saved run is not modified.");
+    options.value("--topic", a.topic, "NAME",
+                  "Elect a leader in this topic. Requires --partition.");
+    options.value("--partition", a.partition, "N", "Select this partition of --topic.");
+    options.flag("--all-topic-partitions", a.all_partitions, "Elect leaders for all partitions.");
     options.value("--path-to-json-file", a.election_file, "FILE",
-                  "Of the partitions in it, in Kafka's format.");
+                  "Elect leaders for the partitions listed in this file, in Kafka's JSON format.");
     add_run_folder(options, a);
 }
 
 Verb kafka_leader_election_verb()
 {
-    return {"kafka-leader-election",
-            "Kafka's own tool on a run: what would come of an election asked for at a "
-            "moment. The folder stays as it is.",
+    return {"kafka-leader-election", "Simulate a leader election in a saved run.",
             kafka_leader_election_options, kafka_leader_election};
 }
 

@@ -126,7 +126,7 @@ static ExitCode kafka_log_dirs(LogDirsArguments const& arguments)
             throw UserError{ExitCode::violated,
                             {},
                             exception_text(answer),
-                            fmt::format("of broker {}", answer.broker.value)};
+                            fmt::format("the request to broker {} failed", answer.broker.value)};
     Json brokers = Json::array();
     for (kafka::BrokerAnswer const& answer : answers)
         brokers.push_back(to_json(cluster, answer, items(arguments.topic_list)));
@@ -143,16 +143,16 @@ static ExitCode kafka_log_dirs(LogDirsArguments const& arguments)
 
 static void kafka_log_dirs_options(Options& options, LogDirsArguments& a)
 {
-    options.flag("--describe", a.describe, "What to do.");
+    options.flag("--describe", a.describe, "Describe the log directories (required).");
     options.value("--broker-list", a.broker_list, "ID,...",
-                  "Of these brokers; without it of all that are alive.");
-    options.value("--topic-list", a.topic_list, "NAME,...", "Only these topics.");
+                  "Query only these brokers (default: all live brokers).");
+    options.value("--topic-list", a.topic_list, "NAME,...", "Show only these topics.");
     add_run_folder(options, a);
 }
 
 Verb kafka_log_dirs_verb()
 {
-    return {"kafka-log-dirs", "Kafka's own tool on a run: what is in brokers' log directories.",
+    return {"kafka-log-dirs", "Describe broker log directories in a saved run.",
             kafka_log_dirs_options, kafka_log_dirs};
 }
 

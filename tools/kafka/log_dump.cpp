@@ -32,7 +32,8 @@ DecodedRecord decoded(RecordInFile const& record, Decoder decoder)
                             message.version, message.json)};
     }
     if (!record.key)
-        return {fmt::format("Error at offset {}, skipping. It has no key", record.offset), {}};
+        return {fmt::format("Error at offset {}, skipping. The record has no key", record.offset),
+                {}};
     CoordinatorRecordInFile const is = read_coordinator_record(
         decoder == Decoder::consumer_offsets ? CoordinatorTopic::consumer_offsets
                                              : CoordinatorTopic::transaction_state,
@@ -60,13 +61,13 @@ std::string control_text(RecordInFile const& record)
         in.i16();
         std::int32_t const epoch = in.i32();
         if (!in.good())
-            return fmt::format("endTxnMarker: {} of {} bytes, which are too few", to_string(*type),
+            return fmt::format("endTxnMarker: {} is truncated ({} bytes)", to_string(*type),
                                value.size());
         return fmt::format("endTxnMarker: {} coordinatorEpoch: {}", to_string(*type), epoch);
     }
     MessageInFile const message = read_control_record(*type, value);
     if (message.problem)
-        return fmt::format("{} that cannot be read: {}", to_string(*type), message.problem->what);
+        return fmt::format("{} cannot be decoded: {}", to_string(*type), message.problem->what);
     // Of all of them Kafka prints a colon behind this one.
     return fmt::format("{}{} {}", message.type, *type == ControlType::leader_change ? ":" : "",
                        message.json);

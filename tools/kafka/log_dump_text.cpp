@@ -151,7 +151,7 @@ bool compared(LogFiles const& files, LogFile const& file, DumpWishes const& wish
         complain(file, *read.problem);
     auto const log = files.beside(file, "log");
     if (!log) {
-        fmt::print(stderr, "{}: no .log beside it to compare with\n", file.path);
+        fmt::print(stderr, "{}: no matching .log file to verify the index against\n", file.path);
         return !read.problem;
     }
     return said(file, words, mismatches(read.entries, *log, wishes)) && !read.problem;

@@ -153,13 +153,13 @@ std::unique_ptr<LogFiles> open_log_files(RunFolderArguments const& arguments,
     });
     if (arguments.run_folder.empty() && (here || !newest_run("out"))) {
         if (!arguments.at.empty())
-            throw usage_error("--at is a moment of a run", "name its folder with --run DIR");
+            throw usage_error("--at requires a saved run", "specify the run folder with --run DIR");
         return std::make_unique<FilesHere>();
     }
     SavedCluster opened = open_saved_run(arguments, "kafka-dump-log");
     if (opened.real && !arguments.at.empty())
-        throw usage_error("the files of a real run are there as they were at its end",
-                          "leave --at out");
+        throw usage_error("a run on real Kafka keeps only the final state of its files",
+                          "omit --at");
     if (opened.real)
         return std::make_unique<FilesOfRealRun>(opened.real);
     return std::make_unique<FilesOfRun>(std::move(opened));

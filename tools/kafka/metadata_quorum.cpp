@@ -180,13 +180,12 @@ std::string json_text(DescribeQuorumResponse const& quorum, std::string const& c
 static ExitCode kafka_metadata_quorum(QuorumArguments const& arguments)
 {
     if (arguments.action.empty())
-        throw usage_error("kafka-metadata-quorum needs to know what to do", "describe");
+        throw usage_error("kafka-metadata-quorum needs a subcommand", "use describe");
     std::string_view const action = choose("kafka-metadata-quorum", arguments.action,
                                            {"describe", "add-controller", "remove-controller"});
     if (action != "describe")
-        throw usage_error(
-            fmt::format("kafka-metadata-quorum {} does not change a finished run", action),
-            "let the scenario do it");
+        throw usage_error(fmt::format("kafka-metadata-quorum {} cannot modify a saved run", action),
+                          "add the corresponding step to the scenario's timeline");
     if (arguments.status && arguments.replication)
         throw usage_error("Only one of --status or --replication should be specified with describe "
                           "sub-command");
@@ -220,16 +219,17 @@ static ExitCode kafka_metadata_quorum(QuorumArguments const& arguments)
 
 static void kafka_metadata_quorum_options(Options& options, QuorumArguments& a)
 {
-    options.value("ACTION", a.action, "describe", "What to do.");
-    options.flag("--status", a.status, "A summary: leader, epoch, voters, observers.");
-    options.flag("--replication", a.replication, "How far each replica is.");
-    options.flag("--human-readable", a.human_readable, "With --replication: times ago.");
+    options.value("ACTION", a.action, "describe", "Choose the subcommand.");
+    options.flag("--status", a.status, "Show the quorum's leader, epoch, voters and observers.");
+    options.flag("--replication", a.replication, "Show the replication progress of each replica.");
+    options.flag("--human-readable", a.human_readable,
+                 "With --replication, show timestamps as elapsed times.");
     add_run_folder(options, a);
 }
 
 Verb kafka_metadata_quorum_verb()
 {
-    return {"kafka-metadata-quorum", "Kafka's own tool on a run: the quorum of the metadata log.",
+    return {"kafka-metadata-quorum", "Describe the KRaft quorum in a saved run.",
             kafka_metadata_quorum_options, kafka_metadata_quorum};
 }
 

@@ -46,7 +46,7 @@ kafka::Scenario read_variant(ScenarioText const& text, kafka::ReadOptions const&
     kafka::ReadResult read = read_text(text, options);
     if (read.has_errors()) {
         fmt::print(stderr, "{}", kafka::render(read.diagnostics));
-        throw UserError{ExitCode::invalid, text.name, "this cannot be run", {}};
+        throw UserError{ExitCode::invalid, text.name, "the scenario is invalid", {}};
     }
     for (kafka::Diagnostic const& warning : read.diagnostics)
         if (warns && warning.file == "--set")
@@ -69,17 +69,21 @@ void add_property(Json& properties, std::string const& name, std::string const& 
 void add_perf_cluster(Options& options, PerfArguments& a)
 {
     options.value("--bootstrap-server", a.bootstrap, "ADDRESS",
-                  "Understood and not needed: the cluster is simulated.");
+                  "Ignored; the cluster is simulated.");
     options.value("--cluster", a.cluster, "FILE",
-                  "A scenario: its cluster, and everything that happens to it (default: three "
-                  "brokers where nothing does).");
-    options.value("--kafka", a.kafka, "VERSION", "Of the default cluster, as in 4.4.");
-    options.value("--seed", a.seed, "N", "Decimal or 0x... (default: the scenario's, or 1).");
+                  "Run against this scenario, including its workloads and faults (default: three "
+                  "brokers without faults).");
+    options.value("--kafka", a.kafka, "VERSION",
+                  "Set the Kafka version of the default cluster (default: 4.0).");
+    options.value(
+        "--seed", a.seed, "N",
+        "Use this seed, in decimal or 0x hexadecimal (default: the scenario's seed, or 1).");
     options.set(a);
-    options.value("--at", a.at, "TIME", "When the tool is started, as in 20s (default: 5s).");
+    options.value("--at", a.at, "TIME", "Start the client at this simulated time (default: 5s).");
     options.value("--reporting-interval", a.interval, "MS",
-                  "How often progress is printed (default: 5000).");
-    options.flag("--print-metrics", a.print_metrics, "Not simulated.");
+                  "Print progress at this interval (default: 5000).");
+    options.flag("--print-metrics", a.print_metrics,
+                 "Not supported; using this option is an error.");
 }
 
 PerfCluster perf_cluster(std::string const& tool, PerfArguments const& arguments,
@@ -88,8 +92,8 @@ PerfCluster perf_cluster(std::string const& tool, PerfArguments const& arguments
 {
     std::string const& file = arguments.cluster;
     if (!file.empty() && !arguments.kafka.empty())
-        throw usage_error("--cluster says which version of Kafka it is",
-                          "--set /run/kafka=4.4 changes it");
+        throw usage_error("--kafka cannot be combined with --cluster",
+                          "change the scenario's version with --set /run/kafka=4.4");
     ScenarioText const text =
         file.empty() ? own_cluster(tool, arguments.kafka) : find_scenario(file);
     kafka::ReadOptions options;
@@ -138,7 +142,7 @@ Json perf_properties(std::string const& file, std::vector<std::string> const& gi
         std::size_t const equals = one.find('=');
         if (equals == std::string::npos)
             throw usage_error(fmt::format("Invalid property: {}", one),
-                              "NAME=VALUE, as in acks=all");
+                              "use NAME=VALUE, such as acks=all");
         add_property(properties, one.substr(0, equals), one.substr(equals + 1));
     }
     return properties;
@@ -152,7 +156,7 @@ std::int64_t read_whole(std::string_view option, std::string const& value, std::
     if (text.empty())
         throw usage_error(fmt::format("argument {} is required", option));
     if (error != std::errc{} || end != text.data() + text.size())
-        throw usage_error(fmt::format("{} wants a number, not \"{}\"", option, text));
+        throw usage_error(fmt::format("{} must be an integer, not \"{}\"", option, text));
     if (number <= 0)
         throw usage_error(fmt::format("{} should be greater than zero.", option));
     return number;

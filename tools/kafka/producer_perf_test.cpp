@@ -27,10 +27,11 @@ double read_throughput(std::string const& text)
     double rate = 0;
     auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), rate);
     if (text.empty())
-        throw usage_error("argument --throughput is required", "records a second; -1: no limit");
+        throw usage_error("argument --throughput is required",
+                          "give the number of records per second, or -1 for no limit");
     if (error != std::errc{} || end != text.data() + text.size() || rate == 0)
-        throw usage_error(fmt::format("--throughput wants a number, not \"{}\"", text),
-                          "records a second; -1: no limit");
+        throw usage_error(fmt::format("--throughput must be a number, not \"{}\"", text),
+                          "give the number of records per second, or -1 for no limit");
     return rate;
 }
 
@@ -41,7 +42,7 @@ Json payloads_of(PerfArguments const& perf)
     std::string const delimiter =
         perf.payload_delimiter == "\\n" ? std::string{"\n"} : perf.payload_delimiter;
     if (text.empty() || delimiter.empty())
-        throw UserError{ExitCode::io, perf.payload_file, "there is no payload in it", {}};
+        throw UserError{ExitCode::io, perf.payload_file, "the file contains no payloads", {}};
     std::string picks;
     std::size_t count = 0;
     for (std::size_t begin = 0; begin < text.size(); ++count) {
@@ -61,7 +62,7 @@ Json value_of(PerfArguments const& perf)
                      (perf.payload_monotonic ? 1 : 0);
     if (ways != 1)
         throw usage_error(
-            "exactly one of --record-size, --payload-file and --payload-monotonic is needed");
+            "exactly one of --record-size, --payload-file and --payload-monotonic is required");
     if (perf.payload_monotonic)
         return {{"text", "{number}"}};
     if (!perf.payload_file.empty())
@@ -139,12 +140,13 @@ static ExitCode kafka_producer_perf_test(PerfArguments const& arguments)
     if (arguments.topic.empty())
         throw usage_error("argument --topic is required");
     if (perf.print_metrics)
-        throw usage_error("--print-metrics is not simulated", "`odradek run -v` tells more");
+        throw usage_error("--print-metrics is not simulated",
+                          "use `odradek run -v` for detailed metrics");
     std::int64_t const records = read_whole("--num-records", perf.records, {});
     std::int64_t const warmup =
         perf.warmup_records.empty() ? 0 : read_whole("--warmup-records", perf.warmup_records, {});
     if (warmup >= records)
-        throw usage_error("--warmup-records must be fewer than --num-records");
+        throw usage_error("--warmup-records must be less than --num-records");
     sim::Duration const interval{read_whole("--reporting-interval", perf.interval, {}) * 1'000'000};
     PerfCluster const perf_test =
         perf_cluster("kafka-producer-perf-test", arguments, arguments.topic,
@@ -189,36 +191,39 @@ static ExitCode kafka_producer_perf_test(PerfArguments const& arguments)
         fmt::print("{}\n", perf_total(perf_test.version(), total));
     }
     if (!finished)
-        fmt::print(stderr, "the scenario is over before all records have an outcome\n");
+        fmt::print(stderr, "the scenario ended before all sends completed\n");
     return ExitCode::held;
 }
 
 static void kafka_producer_perf_test_options(Options& options, PerfArguments& a)
 {
-    options.value("--topic", a.topic, "NAME", "Where to.");
-    options.value("--num-records", a.records, "N", "How many records.");
-    options.value("--record-size", a.record_size, "BYTES", "Of each value.");
-    options.flag("--payload-monotonic", a.payload_monotonic, "Values are numbers: 0, 1, 2 ...");
-    options.value("--payload-file", a.payload_file, "FILE", "Values are drawn from what is in it.");
+    options.value("--topic", a.topic, "NAME", "Produce to this topic.");
+    options.value("--num-records", a.records, "N", "Produce this many records.");
+    options.value("--record-size", a.record_size, "BYTES", "Set the size of each record value.");
+    options.flag("--payload-monotonic", a.payload_monotonic,
+                 "Send increasing integers (0, 1, 2, ...) as values.");
+    options.value("--payload-file", a.payload_file, "FILE",
+                  "Pick values at random from this file.");
     options.value("--payload-delimiter", a.payload_delimiter, "TEXT",
-                  "What stands between them (default: a new line).");
-    options.value("--throughput", a.throughput, "N", "Records a second; -1: as many as it can.");
+                  "Split --payload-file at this delimiter (default: newline).");
+    options.value("--throughput", a.throughput, "N",
+                  "Limit the rate to N records per second, or use -1 for no limit.");
     options.several("--producer-props,--command-property", a.properties, "NAME=VALUE...",
-                    "Of the producer, as in acks=all linger.ms=5.");
+                    "Set producer configuration properties, such as acks=all linger.ms=5.");
     options.value("--producer.config,--command-config", a.properties_file, "FILE",
-                  "The same, from a properties file.");
-    options.value("--transactional-id", a.transactional_id, "ID", "Sends in transactions.");
+                  "Read producer configuration from a properties file.");
+    options.value("--transactional-id", a.transactional_id, "ID",
+                  "Send records in transactions with this transactional.id.");
     options.value("--transaction-duration-ms", a.transaction_duration, "MS",
-                  "How long each is open (default: 3000).");
+                  "Commit each transaction after this time (default: 3000).");
     options.value("--warmup-records", a.warmup_records, "N",
-                  "A second total leaves out the first N.");
+                  "Also print a steady-state summary that excludes the first N records.");
     add_perf_cluster(options, a);
 }
 
 Verb kafka_producer_perf_test_verb()
 {
-    return {"kafka-producer-perf-test",
-            "Kafka's own tool on a cluster of its own or a scenario's: how fast it writes.",
+    return {"kafka-producer-perf-test", "Benchmark a producer on a simulated cluster.",
             kafka_producer_perf_test_options, kafka_producer_perf_test};
 }
 

@@ -148,7 +148,7 @@ std::vector<ReassignedPartition> reassignment_of(ReassignmentArguments const& ar
         if (std::any_of(target.log_dirs.begin(), target.log_dirs.end(),
                         [](std::string const& directory) { return directory != "any"; }))
             throw usage_error("moves between log directories of one broker are not simulated",
-                              "log_dirs are \"any\", or left out");
+                              "set all log_dirs to \"any\", or omit them");
     return targets;
 }
 
@@ -398,7 +398,7 @@ static ExitCode kafka_reassign_partitions(ReassignmentArguments const& arguments
         throw usage_error("kafka-reassign-partitions needs --reassignment-json-file FILE");
     bool const asks = arguments.execute || arguments.cancel;
     if (is_json(arguments.format) && (asks || arguments.generate))
-        throw usage_error("--generate, --execute and --cancel print text only");
+        throw usage_error("--generate, --execute and --cancel support only text output");
     SavedCluster const opened = asks ? replay_to_ask(arguments, "kafka-reassign-partitions")
                                      : replay_saved_run(arguments, "kafka-reassign-partitions");
     Cluster& cluster = *opened.cluster;
@@ -419,34 +419,38 @@ static ExitCode kafka_reassign_partitions(ReassignmentArguments const& arguments
 
 static void kafka_reassign_partitions_options(Options& options, ReassignmentArguments& a)
 {
-    options.flag("--verify", a.verify, "Say how far the reassignment of a file has come.");
-    options.flag("--list", a.list, "List what is being moved.");
+    options.flag("--verify", a.verify,
+                 "Show the status of the reassignments in --reassignment-json-file.");
+    options.flag("--list", a.list, "List the active reassignments.");
     options.value("--reassignment-json-file", a.reassignment_file, "FILE",
-                  "The reassignment, in Kafka's format.");
-    options.flag("--execute", a.execute, "Ask for the reassignment of a file.");
-    options.flag("--cancel", a.cancel, "Call off the reassignments of a file.");
-    options.flag("--additional", a.additional, "--execute beside what is under way.");
+                  "Read the reassignment from this file, in Kafka's JSON format.");
+    options.flag("--execute", a.execute,
+                 "Simulate starting the reassignment. The saved run is not modified.");
+    options.flag("--cancel", a.cancel,
+                 "Simulate canceling the reassignment. The saved run is not modified.");
+    options.flag("--additional", a.additional,
+                 "Allow --execute while other reassignments are active.");
     options.flag("--preserve-throttles", a.preserve_throttles,
-                 "--cancel and leave throttles as they are.");
+                 "With --cancel, keep the replication throttles.");
     options.flag("--generate", a.generate, "Propose a reassignment of whole topics.");
-    options.value("--topics-to-move-json-file", a.topics_file, "FILE",
-                  "With --generate: the topics, in Kafka's format.");
+    options.value(
+        "--topics-to-move-json-file", a.topics_file, "FILE",
+        "With --generate, read the topics to move from this file, in Kafka's JSON format.");
     options.value("--broker-list", a.broker_list, "ID,...",
-                  "With --generate: the brokers that they are to be on.");
-    options.flag("--disable-rack-aware", a.no_racks, "With --generate: racks do not count.");
+                  "With --generate, place the replicas on these brokers.");
+    options.flag("--disable-rack-aware", a.no_racks,
+                 "With --generate, ignore racks when placing replicas.");
     options.value("--throttle", a.throttle, "BYTES",
-                  "With --execute: say how fast replicas may be copied, per second.");
+                  "With --execute, set the replication throttle in bytes per second.");
     options.flag("--disallow-replication-factor-change", a.keep_factor,
-                 "With --execute: each partition keeps as many replicas as it has.");
-    options.value("--timeout", a.timeout, "MS", "Understood and not needed.");
+                 "With --execute, reject changes to a partition's replication factor.");
+    options.value("--timeout", a.timeout, "MS", "Ignored; accepted for compatibility with Kafka.");
     add_run_folder(options, a);
 }
 
 Verb kafka_reassign_partitions_verb()
 {
-    return {"kafka-reassign-partitions",
-            "Kafka's own tool on a run: how far reassignments have come, and "
-            "what would come of one. The folder stays as it is.",
+    return {"kafka-reassign-partitions", "Inspect or simulate reassignments in a saved run.",
             kafka_reassign_partitions_options, kafka_reassign_partitions};
 }
 

@@ -27,12 +27,13 @@ std::string chosen_folder(RunFolderArguments const& arguments, std::string_view 
     std::optional<std::string> const newest = newest_run(usual);
     if (!newest)
         throw usage_error(
-            fmt::format("{} looks at a run, and there is none under ./{}", verb, usual),
-            fmt::format("`odradek run leader-crash --out {}` leaves one there; --run DIR names one "
-                        "that is elsewhere",
-                        usual));
-    fmt::print(stderr, "odradek: {}, the newest run under ./{}; --run DIR names another\n", *newest,
-               usual);
+            fmt::format("{} needs a saved run, but none was found in ./{}", verb, usual),
+            fmt::format(
+                "save one with `odradek run leader-crash --out {}`, or select one with --run DIR",
+                usual));
+    fmt::print(stderr,
+               "odradek: using {}, the newest run in ./{} (select another with --run DIR)\n",
+               *newest, usual);
     return *newest;
 }
 
@@ -50,7 +51,10 @@ SavedCluster open(RunFolderArguments const& arguments, std::string_view verb, bo
         kafka::read_scenario(saved.scenario_text, saved.scenario_path, options);
     if (read.has_errors() || read.variants.size() != 1) {
         fmt::print(stderr, "{}", kafka::render(read.diagnostics));
-        throw UserError{ExitCode::invalid, saved.scenario_path, "is no scenario of this build", {}};
+        throw UserError{ExitCode::invalid,
+                        saved.scenario_path,
+                        "this build cannot read the saved scenario",
+                        {}};
     }
     fmt::print(stderr, "{}", text_of_left_out(read.diagnostics));
     auto scenario = std::make_shared<kafka::Scenario const>(read.variants.front());
@@ -85,7 +89,9 @@ SavedCluster run_again(SavedCluster opened, RunFolderArguments const& arguments)
         return opened;
     throw UserError{
         ExitCode::nondeterminism, saved.scenario_path,
-        fmt::format("the run does not repeat: digest {}, saved was {}", digest, saved.digest),
+        fmt::format(
+            "the replay differs from the saved run: its digest is {}, but the saved digest is {}",
+            digest, saved.digest),
         cause_of_difference(saved)};
 }
 
@@ -102,13 +108,15 @@ SavedCluster run_to_ask(SavedCluster opened, RunFolderArguments const& arguments
 void add_run_folder(Options& options, RunFolderArguments& a)
 {
     options.value("--run", a.run_folder, "DIR",
-                  "The folder of the run, or its `latest` (default: the newest run under ./out).");
-    options.value("--at", a.at, "TIME",
-                  "The virtual time to look at, as in 10.2s (default: the end).");
+                  "Read this run folder or `latest` link, written by `run --out` (default: the "
+                  "newest run in ./out).");
+    options.value(
+        "--at", a.at, "TIME",
+        "Inspect the cluster at this simulated time, such as 10.2s (default: the end of the run).");
     options.value("--bootstrap-server,--bootstrap-controller", a.bootstrap, "ADDRESS",
-                  "Understood and not needed: the cluster is that of the run.");
+                  "Ignored; the command reads the saved run.");
     options.value("--command-config,--admin.config", a.command_config, "FILE",
-                  "Understood and not needed.");
+                  "Ignored; accepted for compatibility with Kafka.");
     options.format(a);
 }
 
@@ -138,8 +146,8 @@ void say_unchanged(std::string_view step)
 {
     std::fflush(stdout);
     fmt::print(stderr,
-               "odradek: that is what would have come of it; the run is over and stays as it is. "
-               "The step \"{}\" of a scenario's timeline does it.\n",
+               "odradek: the operation was simulated, and the saved run is unchanged. To make it "
+               "part of a run, add the step \"{}\" to the scenario's timeline.\n",
                step);
 }
 
@@ -163,8 +171,9 @@ std::vector<kafka::BrokerAnswer> ask_brokers(Cluster& cluster, kafka::BrokerOrde
     if (result == nullptr)
         throw UserError{ExitCode::violated,
                         {},
-                        "the admin client has no answer",
-                        "at that moment it is not started, or busy with what was asked before"};
+                        "the admin client returned no result",
+                        "it has not started yet or is busy with an earlier request, so try another "
+                        "time with --at"};
     return result->answers;
 }
 

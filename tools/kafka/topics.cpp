@@ -196,14 +196,14 @@ void check_filters(TopicsArguments const& arguments)
 {
     if (arguments.describe == arguments.list)
         throw usage_error("kafka-topics needs one of --describe and --list",
-                          "topics are created and changed by the scenario");
+                          "to create or change topics, edit the scenario");
     bool const filters = arguments.under_replicated || arguments.unavailable ||
                          arguments.under_min_isr || arguments.at_min_isr;
     if (arguments.with_overrides && filters)
-        throw usage_error("--topics-with-overrides excludes filters of partitions");
+        throw usage_error("--topics-with-overrides cannot be combined with partition filters");
     if (arguments.list &&
         (filters || arguments.with_overrides || arguments.if_exists || !arguments.topic_id.empty()))
-        throw usage_error("filters, --topic-id and --if-exists go with --describe");
+        throw usage_error("filters, --topic-id and --if-exists require --describe");
     if (arguments.if_exists && arguments.topic.empty() && arguments.topic_id.empty())
         throw usage_error("--if-exists needs --topic or --topic-id");
 }
@@ -267,30 +267,30 @@ static void kafka_topics_options(Options& options, TopicsArguments& a)
 {
     options.flag("--describe", a.describe, "List details for the topics.");
     options.flag("--list", a.list, "List the names of topics.");
-    options.value("--topic", a.topic, "REGEX", "Only topics whose whole name matches.");
-    options.value("--topic-id", a.topic_id, "ID", "Only the topic of that id.");
-    options.flag("--if-exists", a.if_exists, "A topic that is not there is no error.");
+    options.value("--topic", a.topic, "REGEX",
+                  "Show only topics whose whole name matches this pattern.");
+    options.value("--topic-id", a.topic_id, "ID", "Show only the topic with this ID.");
+    options.flag("--if-exists", a.if_exists, "Do not fail if the topic does not exist.");
     options.flag("--under-replicated-partitions", a.under_replicated,
-                 "Only partitions with replicas out of sync.");
+                 "Show only partitions with out-of-sync replicas.");
     options.flag("--unavailable-partitions", a.unavailable,
-                 "Only partitions without a live leader.");
+                 "Show only partitions without a live leader.");
     options.flag("--under-min-isr-partitions", a.under_min_isr,
-                 "Only partitions whose ISR is smaller than min.insync.replicas.");
+                 "Show only partitions whose ISR is smaller than min.insync.replicas.");
     options.flag("--at-min-isr-partitions", a.at_min_isr,
-                 "Only partitions whose ISR is just min.insync.replicas.");
+                 "Show only partitions whose ISR size equals min.insync.replicas.");
     options.flag("--topics-with-overrides", a.with_overrides,
-                 "Only topics with configurations of their own, without their partitions.");
-    options.flag("--exclude-internal", a.exclude_internal, "Leave out internal topics.");
+                 "Show only topics with configuration overrides, and omit their partitions.");
+    options.flag("--exclude-internal", a.exclude_internal, "Exclude internal topics.");
     options.value("--partition-size-limit-per-response", a.partitions, "N",
-                  "Understood and not needed.");
+                  "Ignored; accepted for compatibility with Kafka.");
     add_run_folder(options, a);
 }
 
 Verb kafka_topics_verb()
 {
-    return {"kafka-topics",
-            "Kafka's own tool on a run written with `run --out`: topics at a moment.",
-            kafka_topics_options, kafka_topics};
+    return {"kafka-topics", "List or describe topics in a saved run.", kafka_topics_options,
+            kafka_topics};
 }
 
 }  // namespace odradek::cli

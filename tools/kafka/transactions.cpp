@@ -210,7 +210,7 @@ std::optional<TopicPartition> named_partition(Cluster const& cluster,
 void check_partition_is_named(TransactionsArguments const& arguments)
 {
     if (arguments.topic.empty() || arguments.partition.empty())
-        throw usage_error("this needs --topic and --partition");
+        throw usage_error("this subcommand needs --topic and --partition");
     read_seed("--partition", arguments.partition);
 }
 
@@ -345,7 +345,7 @@ ExitCode abort(TransactionsArguments const& arguments)
 {
     if (arguments.start_offset.empty())
         throw usage_error("kafka-transactions abort needs --start-offset",
-                          "as find-hanging and describe-producers print it");
+                          "use the offset shown by find-hanging or describe-producers");
     check_partition_is_named(arguments);
     SavedCluster const opened = replay_to_ask(arguments, "kafka-transactions");
     Cluster& cluster = *opened.cluster;
@@ -387,8 +387,8 @@ ExitCode abort(TransactionsArguments const& arguments)
 static ExitCode kafka_transactions(TransactionsArguments const& arguments)
 {
     if (arguments.action.empty())
-        throw usage_error("kafka-transactions needs to know what to do",
-                          "list, describe, describe-producers, find-hanging or abort");
+        throw usage_error("kafka-transactions needs a subcommand",
+                          "use list, describe, describe-producers, find-hanging or abort");
     std::string_view const action =
         choose("kafka-transactions", arguments.action,
                {"list", "describe", "describe-producers", "find-hanging", "abort"});
@@ -405,32 +405,32 @@ static ExitCode kafka_transactions(TransactionsArguments const& arguments)
 
 static void kafka_transactions_options(Options& options, TransactionsArguments& a)
 {
-    options.value("ACTION", a.action, "list|describe|describe-producers|find-hanging|abort",
-                  "What to do.");
-    options.value("--transactional-id", a.transactional_id, "ID", "Of describe.");
-    options.value("--topic", a.topic, "NAME",
-                  "Of describe-producers and abort; of find-hanging: only this one. "
-                  "find-hanging needs it or --broker-id.");
-    options.value("--partition", a.partition, "N", "Which, with --topic.");
     options.value(
-        "--broker-id", a.broker, "ID",
-        "Of find-hanging: only what has a replica on this one; of describe-producers: its "
-        "replica.");
+        "ACTION", a.action, "list|describe|describe-producers|find-hanging|abort",
+        "Choose the subcommand. An abort is simulated and does not modify the saved run.");
+    options.value("--transactional-id", a.transactional_id, "ID",
+                  "With describe, select this transactional ID.");
+    options.value("--topic", a.topic, "NAME",
+                  "Select the topic for describe-producers, abort or find-hanging. find-hanging "
+                  "needs either this option or --broker-id.");
+    options.value("--partition", a.partition, "N", "Select this partition of --topic.");
+    options.value("--broker-id", a.broker, "ID",
+                  "With find-hanging, search only partitions on this broker. With "
+                  "describe-producers, query this broker's replica.");
     options.value("--max-transaction-timeout", a.max_transaction_timeout, "MINUTES",
-                  "Of find-hanging: open for so long is too long. 15 without it.");
+                  "With find-hanging, set the maximum transaction timeout (default: 15).");
     options.value("--duration-filter", a.duration_filter, "MS",
-                  "Of list: only what has been open for longer.");
+                  "With list, show only transactions that have been open for longer than this.");
     options.value("--transactional-id-pattern", a.id_pattern, "REGEX",
-                  "Of list: only ids that match it.");
-    options.value("--start-offset", a.start_offset, "N", "Of abort: where the transaction begins.");
+                  "With list, show only transactional IDs that match this pattern.");
+    options.value("--start-offset", a.start_offset, "N",
+                  "With abort, select the transaction that starts at this offset.");
     add_run_folder(options, a);
 }
 
 Verb kafka_transactions_verb()
 {
-    return {"kafka-transactions",
-            "Kafka's own tool on a run: transactions, and what would come of aborting one. "
-            "The folder stays as it is.",
+    return {"kafka-transactions", "Inspect transactions in a saved run.",
             kafka_transactions_options, kafka_transactions};
 }
 

@@ -92,8 +92,8 @@ std::string exception_text(kafka::BrokerAnswer const& answer)
     if (answer.error != kafka::Error::request_timed_out)
         return exception_text(answer.error);
     return exception_text(answer.error, answer.last == kafka::Error::none
-                                            ? std::string("Timed out waiting for an answer.")
-                                            : fmt::format("Timed out; the last answer was {}.",
+                                            ? std::string("Timed out waiting for a response.")
+                                            : fmt::format("Timed out; the last response was {}.",
                                                           to_string(answer.last)));
 }
 
@@ -167,8 +167,8 @@ TopicPattern::TopicPattern(std::string const& text)
     : pattern_(one_of(text), kafka::NamePattern::ReadBy::client), takes_all_(one_of(text).empty())
 {
     if (!pattern_.problem().empty())
-        throw usage_error(
-            fmt::format("--topic: \"{}\" is no regular expression: {}", text, pattern_.problem()));
+        throw usage_error(fmt::format("--topic: \"{}\" is not a valid regular expression: {}", text,
+                                      pattern_.problem()));
 }
 
 bool is_internal_topic(std::string_view topic)

@@ -81,7 +81,7 @@ std::string Run::text() const
 {
     std::string text =
         fmt::format("{}{}{}, seed {}: {}\n", scenario, variant.empty() ? "" : " ", variant, seed,
-                    held()                         ? "held"
+                    held()                         ? "passed"
                     : verdict == Verdict::violated ? "VIOLATED"
                                                    : "inconclusive");
     for (Violation const& violation : violations) {
@@ -105,8 +105,8 @@ Scenario Scenario::from_file(std::string const& path, std::vector<std::string> s
         cli::ScenarioText const found = cli::find_scenario(path);
         return from_text(found.text, found.name, std::move(settings));
     } catch (cli::UserError const& error) {
-        throw BadScenario(fmt::format("{}: error: {}; gallery() has those that the library brings",
-                                      path, error.message));
+        throw BadScenario(fmt::format("{}: error: {}; gallery() lists the built-in examples", path,
+                                      error.message));
     }
 }
 

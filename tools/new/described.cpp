@@ -91,9 +91,9 @@ private:
         constexpr std::int64_t most = 1'000'000;
         if (!number || *number < 0 || *number > most)
             refuse_line(file_, number_,
-                        fmt::format("\"{}\" has no number behind it, but \"{}\"", label,
+                        fmt::format("expected a number after \"{}\", but found \"{}\"", label,
                                     sim::one_line(std::string{text})),
-                        "a line of kafka-topics --describe has it");
+                        "use the unmodified output of kafka-topics --describe");
         return static_cast<std::int32_t>(*number);
     }
 
@@ -117,8 +117,8 @@ private:
             constexpr std::int64_t last_id = 2'147'483'647;
             if (!broker || *broker < 0 || *broker > last_id)
                 refuse_line(file_, number_,
-                            fmt::format("\"{}\" is no broker", sim::one_line(std::string{id})),
-                            "as in Replicas: 1,2,3");
+                            fmt::format("invalid broker ID \"{}\"", sim::one_line(std::string{id})),
+                            "expected a list such as Replicas: 1,2,3");
             replicas.push_back(static_cast<std::int32_t>(*broker));
         }
     }
@@ -215,10 +215,9 @@ void read_properties(Described& described, std::string const& text, std::string 
         config[key] = value.substr(0, value.find_last_not_of(" \t") + 1);
     auto const is_known = [](auto const& one) { return !kafka::find_key(one.first).empty(); };
     if (std::none_of(config.begin(), config.end(), is_known))
-        throw UserError{ExitCode::invalid, file,
-                        "this is nothing that Kafka would say of a cluster",
-                        "a server.properties, or what kafka-topics --describe or kafka-configs "
-                        "--describe has printed"};
+        throw UserError{ExitCode::invalid, file, "unrecognized file format",
+                        "provide a server.properties file, or the output of kafka-topics "
+                        "--describe or kafka-configs --describe"};
     std::optional<std::int64_t> id;
     for (char const* const key : {"broker.id", "node.id"})
         if (auto const at = config.find(key); at != config.end())
@@ -259,11 +258,10 @@ std::optional<std::size_t> first_yaml_line(std::vector<std::string_view> const& 
 
 [[noreturn]] void refuse_yaml(std::string const& place)
 {
-    throw UserError{
-        ExitCode::invalid, place,
-        "this is YAML (as for Strimzi, Spring, Helm or Compose), which `new` cannot read",
-        "give it a server.properties, or the output of kafka-topics --describe or "
-        "kafka-configs --describe"};
+    throw UserError{ExitCode::invalid, place,
+                    "`new` cannot read YAML (such as Strimzi, Spring, Helm or Compose files)",
+                    "provide a server.properties file, or the output of kafka-topics --describe or "
+                    "kafka-configs --describe"};
 }
 
 }  // namespace
@@ -272,8 +270,8 @@ void read_described(Described& described, std::string_view bytes, std::string co
 {
     std::string const text = plain_text(bytes);
     if (text.find_first_not_of(" \t\n") == std::string::npos)
-        throw UserError{ExitCode::invalid, file, "it is empty",
-                        "what kafka-topics --describe has printed belongs there"};
+        throw UserError{ExitCode::invalid, file, "the file is empty",
+                        "provide the output of kafka-topics --describe"};
     std::vector<std::string_view> const lines = kafka::split(text, '\n');
     if (std::string const name = kafka::lower(file);
         name.ends_with(".yaml") || name.ends_with(".yml"))

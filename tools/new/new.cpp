@@ -34,7 +34,7 @@ std::int32_t read_small(std::string_view option, std::string const& value)
     constexpr unsigned most = 1'000;
     unsigned const count = value.empty() ? 0 : read_count(option, value);
     if (count > most)
-        throw usage_error(fmt::format("{}: {} is more than {}", option, count, most));
+        throw usage_error(fmt::format("{}: {} exceeds the maximum of {}", option, count, most));
     return static_cast<std::int32_t>(count);
 }
 
@@ -47,8 +47,8 @@ std::vector<std::string> read_racks(std::string const& value)
     if (!kafka::to_number(value)) {
         for (std::string_view const rack : kafka::split(value, ',')) {
             if (rack.empty())
-                throw usage_error(fmt::format("--racks {}: a rack needs a name", value),
-                                  "as in --racks az1,az2,az3");
+                throw usage_error(fmt::format("--racks {}: a rack name must not be empty", value),
+                                  "for example, --racks az1,az2,az3");
             racks.emplace_back(rack);
         }
         return racks;
@@ -85,36 +85,40 @@ static ExitCode write_new(NewArguments const& arguments)
                    paint_diagnostics(kafka::render(read.diagnostics),
                                      Paint{shows_color(arguments.color, stderr)}));
     if (!read.has_errors() && !arguments.quiet)
-        fmt::print(stderr, "odradek: save it as a file, and `odradek run` that\n");
+        fmt::print(stderr,
+                   "odradek: save this scenario to a file, then run it with `odradek run FILE`\n");
     return read.has_errors() ? ExitCode::invalid : ExitCode::held;
 }
 
 static void new_options(Options& options, NewArguments& a)
 {
     a.typed = options.line();
-    options.value(
-        "--from", a.from, "FILE",
-        "What describes the cluster: a server.properties, or what kafka-topics --describe "
-        "or kafka-configs --describe has printed; - for stdin. May be repeated.");
-    options.value("--brokers", a.brokers, "N", "How many there are (default: 3, or as described).");
-    options.value("--racks", a.racks, "N|NAME,NAME,...", "Over how many racks they are spread.");
+    options.value("--from", a.from, "FILE",
+                  "Import a server.properties file, or the output of kafka-topics --describe or "
+                  "kafka-configs --describe. Use - for stdin. May be repeated.");
+    options.value("--brokers", a.brokers, "N",
+                  "Set the number of brokers (default: taken from --from, or 3).");
+    options.value("--racks", a.racks, "N|NAME,NAME,...",
+                  "Spread the brokers over N racks, or over the named racks.");
     options.value("--topics", a.topics, "40x12|NAME:12,...",
-                  "Forty topics of twelve partitions, or topics by their names.");
-    options.value("--rf", a.replication_factor, "N",
-                  "How many replicas each partition has (default: 3).");
-    options.value("--min-isr", a.min_isr, "N",
-                  "min.insync.replicas of the topics (default: one less than replicas).");
-    options.value("--controllers", a.controllers, "N", "How many there are (default: 3).");
-    options.value("--kafka", a.kafka, "VERSION", "Such as 3.9 (default: the latest).");
-    options.value("--name", a.name, "NAME", "What the scenario is called (default: my-cluster).");
+                  "Define the topics: 40x12 creates 40 topics with 12 partitions each, and "
+                  "orders:12 creates one named topic.");
+    options.value("--rf", a.replication_factor, "N", "Set the replication factor (default: 3).");
+    options.value(
+        "--min-isr", a.min_isr, "N",
+        "Set min.insync.replicas for the topics (default: the replication factor minus 1).");
+    options.value("--controllers", a.controllers, "N",
+                  "Set the number of KRaft controllers (default: 3).");
+    options.value("--kafka", a.kafka, "VERSION",
+                  "Simulate this Kafka version, such as 3.9 (default: the latest).");
+    options.value("--name", a.name, "NAME", "Set the scenario name (default: my-cluster).");
     options.quiet(a, "warnings or hints");
     options.color(a);
 }
 
 Verb new_verb()
 {
-    return {"new", "Write a first scenario: of the cluster that you have, or think of.",
-            new_options, write_new};
+    return {"new", "Generate a starter scenario for your cluster.", new_options, write_new};
 }
 
 }  // namespace odradek::cli

@@ -73,13 +73,13 @@ private:
             wishes_.kafka.substr(0, wishes_.kafka.find('.', wishes_.kafka.find('.') + 1)));
         if (!wanted || std::find(known.begin(), known.end(), *wanted) == known.end())
             throw usage_error(fmt::format("--kafka: \"{}\" is not simulated", wishes_.kafka),
-                              fmt::format("versions are {} to {}", to_string(known.front()),
+                              fmt::format("use a version from {} to {}", to_string(known.front()),
                                           to_string(known.back())));
         plan_.kafka = *wanted;
         if (plan_.zookeeper && plan_.kafka >= kafka::KafkaVersion{4, 0})
-            throw usage_error("--kafka: Kafka 4.0 removed ZooKeeper mode, and the cluster has "
-                              "zookeeper.connect",
-                              "take 3.9");
+            throw usage_error(
+                "--kafka: the cluster sets zookeeper.connect, but Kafka 4.0 removed ZooKeeper mode",
+                "use --kafka 3.9");
     }
 
     // Ids are counted on from the first one here. Where there are gaps they are closed.
@@ -93,27 +93,27 @@ private:
                 ids.insert(replicas.begin(), replicas.end());
         auto const seen = static_cast<std::int32_t>(ids.size());
         if (wishes_.brokers != 0 && wishes_.brokers < seen)
-            throw usage_error(fmt::format("--brokers {}: {} are described", wishes_.brokers,
-                                          counted(ids.size(), "broker")),
-                              "say how many there are in all");
+            throw usage_error(fmt::format("--brokers {}: the input already describes {}",
+                                          wishes_.brokers, counted(ids.size(), "broker")),
+                              "specify the total number of brokers");
         bool const is_one_file = described_.topics.empty() && seen == 1;
         plan_.brokers = wishes_.brokers != 0         ? wishes_.brokers
                         : ids.empty() || is_one_file ? 3
                                                      : seen;
         if (is_one_file && wishes_.brokers == 0)
-            plan_.remarks.emplace_back("only one broker was described, and three have its settings "
-                                       "here (--brokers says how many)");
+            plan_.remarks.emplace_back("the input describes only one broker, so its settings are "
+                                       "used for three brokers (change the number with --brokers)");
         if (!ids.empty() && !is_one_file)
             plan_.first_id = *ids.begin();
         std::int32_t next = plan_.first_id;
         std::string moved;
         for (std::int32_t const id : ids) {
             if (id != next && !is_one_file)
-                moved += fmt::format("{}{} is {}", moved.empty() ? "" : ", ", id, next);
+                moved += fmt::format("{}{} becomes {}", moved.empty() ? "" : ", ", id, next);
             ids_[id] = next++;
         }
         if (!moved.empty())
-            plan_.remarks.push_back("brokers have ids in a row here: " + moved);
+            plan_.remarks.push_back("broker IDs are renumbered consecutively: " + moved);
         choose_racks();
     }
 
@@ -122,9 +122,9 @@ private:
         plan_.racks = wishes_.racks;
         if (static_cast<std::int32_t>(plan_.racks.size()) > plan_.brokers)
             throw usage_error(
-                fmt::format("--racks: {} racks for {}", plan_.racks.size(),
+                fmt::format("--racks: there are {} racks but only {}", plan_.racks.size(),
                             counted(static_cast<std::uint64_t>(plan_.brokers), "broker")),
-                "each has one broker at least");
+                "each rack needs at least one broker");
         std::vector<std::string> described;
         for (auto const& [id, config] : described_.brokers)
             if (auto const rack = config.find("broker.rack"); rack != config.end())
@@ -146,7 +146,7 @@ private:
                                                      : 3;
         constexpr std::int32_t most = 9;
         if (plan_.controllers > most)
-            throw usage_error("--controllers: more than nine", "three or five are usual");
+            throw usage_error("--controllers: the maximum is 9", "3 or 5 is typical");
         if (plan_.combined && plan_.controllers > plan_.brokers)
             plan_.brokers = plan_.controllers;
     }
@@ -267,9 +267,9 @@ private:
             if (topic.replication_factor == 0)
                 topic.replication_factor = static_cast<std::int32_t>(*factors.begin());
             plan_.remarks.push_back(
-                fmt::format("{}: {}, so Kafka places its replicas anew", name,
+                fmt::format("{}: {}, so its replica assignment is not preserved", name,
                             factors.size() > 1 ? "its partitions have different numbers of replicas"
-                                               : "not all of its partitions are described"));
+                                               : "the input does not list all of its partitions"));
         }
         return {};
     }
@@ -280,9 +280,9 @@ private:
                                                                     : std::min(plan_.brokers, 3);
         if (factor > plan_.brokers)
             throw usage_error(
-                fmt::format("--rf {}: there are {}", factor,
+                fmt::format("--rf {}: the cluster has only {}", factor,
                             counted(static_cast<std::uint64_t>(plan_.brokers), "broker")),
-                "a replica needs a broker of its own");
+                "lower --rf or raise --brokers");
         return factor;
     }
 
@@ -291,9 +291,9 @@ private:
         std::int32_t const min_isr =
             wishes_.min_isr != 0 ? wishes_.min_isr : std::max(factor - 1, 1);
         if (min_isr > factor)
-            throw usage_error(fmt::format("--min-isr {}: a partition has {}", min_isr,
+            throw usage_error(fmt::format("--min-isr {}: each partition has only {}", min_isr,
                                           counted(static_cast<std::uint64_t>(factor), "replica")),
-                              "one less lets a broker die");
+                              "use the replication factor minus 1 to tolerate one broker failure");
         return {{"min.insync.replicas", std::to_string(min_isr)}};
     }
 
@@ -314,9 +314,9 @@ private:
                                   *count > 0 && *each > 0 && *count <= most_partitions &&
                                   *each <= most_partitions;
             if (!is_right)
-                throw usage_error(fmt::format("--topics: cannot read \"{}\"", part),
-                                  "40x12 is 40 topics of 12 partitions, orders:12,payments:6 two "
-                                  "by their names");
+                throw usage_error(fmt::format("--topics: cannot parse \"{}\"", part),
+                                  "use 40x12 for 40 topics with 12 partitions each, or "
+                                  "orders:12,payments:6 for named topics");
             partitions += *count * *each;
             PlannedTopic topic;
             topic.count = static_cast<std::int32_t>(*count);
@@ -331,8 +331,8 @@ private:
             plan_.topics.push_back(std::move(topic));
         }
         if (partitions > most_partitions)
-            throw usage_error(fmt::format("--topics: {} partitions", partitions),
-                              fmt::format("{} are the most", most_partitions));
+            throw usage_error(fmt::format("--topics: too many partitions ({})", partitions),
+                              fmt::format("the maximum is {}", most_partitions));
     }
 
     Wishes const& wishes_;

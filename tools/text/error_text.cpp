@@ -29,7 +29,7 @@ void report(UserError const& error, bool json)
     if (!error.suggestion.empty())
         line += "; " + sim::one_line(error.suggestion);
     if (error.code == ExitCode::usage)
-        line += "\n`odradek help` lists the verbs, `odradek help VERB` their options.";
+        line += "\nRun `odradek help` to list the commands, or `odradek help COMMAND` for options.";
     std::fputs((line + "\n").c_str(), stderr);  // Unlike fmt::print, it never throws.
 }
 

@@ -10,7 +10,7 @@
 namespace odradek::cli {
 
 inline constexpr char const* bug_hint =
-    "this is a bug of odradek; please report it with the command line";
+    "this is a bug in odradek; please report it and include the command line";
 
 void report(UserError const& error, bool json);
 

@@ -278,9 +278,9 @@ std::string table_text(Table const& table)
         text += "\n";
     }
     if (!same.empty())
-        text += paragraph("  the same in all:", 4, same);
+        text += paragraph("  same in all rows:", 4, same);
     if (has_marks)
-        text += "  + the best of its column, - the worst\n";
+        text += "  + marks the best value in a column, - the worst\n";
     return text + "\n";
 }
 

@@ -47,6 +47,6 @@ inline bool is_too_little_memory(std::exception const& error)
             (of_system->code() == std::errc::not_enough_memory ||
              of_system->code() == std::errc::resource_unavailable_try_again));
 }
-inline constexpr char const* too_little_memory = "there was too little memory for it";
+inline constexpr char const* too_little_memory = "out of memory";
 
 }  // namespace odradek::cli

@@ -40,8 +40,9 @@ std::string_view choose(std::string_view option, std::string_view value,
         return *found;
     std::string suggestion = kafka::did_you_mean(kafka::nearest_names(value, words));
     if (suggestion.empty())
-        suggestion = "it is " + kafka::quoted_list(words);
-    throw usage_error(fmt::format("{}: there is no \"{}\"", option, value), std::move(suggestion));
+        suggestion = "use " + kafka::quoted_list(words);
+    throw usage_error(fmt::format("{}: invalid value \"{}\"", option, value),
+                      std::move(suggestion));
 }
 
 bool is_json(std::string_view format)
@@ -67,8 +68,8 @@ std::uint64_t read_seed(std::string_view option, std::string_view value)
 {
     if (std::optional<std::uint64_t> const seed = whole_number(value))
         return *seed;
-    throw usage_error(fmt::format("{}: \"{}\" is not a seed", option, value),
-                      "seeds are whole numbers from 0 to 2^64-1, decimal or 0x...");
+    throw usage_error(fmt::format("{}: invalid seed \"{}\"", option, value),
+                      "use an integer from 0 to 2^64-1, in decimal or 0x hexadecimal");
 }
 
 namespace {
@@ -85,15 +86,14 @@ SeedRange read_some_seeds(std::string_view value)
         part = part.substr(0, part.find_last_not_of(' ') + 1);
         begin = end + 1;
         if (part.empty())
-            throw usage_error(
-                fmt::format("--seeds: between the commas of \"{}\" a seed is missing", value),
-                "seeds are chosen as in 2,5,9..12; one alone as in 7..7");
+            throw usage_error(fmt::format("--seeds: the list \"{}\" has an empty entry", value),
+                              "use a list such as 2,5,9..12, or 7..7 for a single seed");
         SeedRange const range = part.find("..") == std::string_view::npos
                                     ? SeedRange{true, read_seed("--seeds", part), 1}
                                     : read_seeds(part);
         if (range.count > most - std::min<std::uint64_t>(some.chosen.size(), most))
-            throw usage_error(fmt::format("--seeds: more than {} seeds at a time", most),
-                              "split them, as in --seeds 1..1000000");
+            throw usage_error(fmt::format("--seeds: cannot run more than {} seeds at once", most),
+                              "split them into ranges, such as --seeds 1..1000000");
         for (std::uint64_t i = 0; i < range.count; ++i)
             some.chosen.push_back(range.first + i);
     }
@@ -118,14 +118,15 @@ SeedRange read_seeds(std::string_view value)
     if (dots == std::string_view::npos) {
         range.count = read_seed("--seeds", value);
         if (range.count == 0)
-            throw usage_error("--seeds: 0 seeds are no run", "give a number of seeds, or A..B");
+            throw usage_error("--seeds: the number of seeds must be at least 1",
+                              "give a number of seeds, or a range A..B");
         return range;
     }
     range.has_first = true;
     range.first = read_seed("--seeds", value.substr(0, dots));
     std::uint64_t const last = read_seed("--seeds", value.substr(dots + 2));
     if (last < range.first)
-        throw usage_error(fmt::format("--seeds: {} has its end before its beginning", value),
+        throw usage_error(fmt::format("--seeds: the range {} ends before it starts", value),
                           fmt::format("did you mean {}..{}?", last, range.first));
     range.count = last - range.first + 1;
     return range;
@@ -135,8 +136,8 @@ SeedRange read_seeds_in_a_row(std::string_view value)
 {
     SeedRange range = read_seeds(value);
     if (!range.chosen.empty())
-        throw usage_error(fmt::format("--seeds: {} are not in a row", value),
-                          "here it is a number of seeds, or A..B");
+        throw usage_error(fmt::format("--seeds: the seeds {} are not consecutive", value),
+                          "this command accepts only a number of seeds or a range A..B");
     return range;
 }
 

@@ -46,7 +46,7 @@ std::string read_file(std::string const& path)
         throw io_error(path, "cannot be read: " + reason());
     struct stat status {};
     if (fstat(fileno(file.get()), &status) == 0 && S_ISDIR(status.st_mode))
-        throw io_error(path, "cannot be read: it is a folder");
+        throw io_error(path, "cannot be read: it is a directory");
     return read_to_end(file.get(), path);
 }
 
