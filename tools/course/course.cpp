@@ -88,7 +88,7 @@ ChosenLesson choose_lesson(CourseArguments const& arguments)
             chosen.course = lessons::course_in(first.string(), arguments.language);
         }
     } else {
-        chosen.course = lessons::carried_course(arguments.language);
+        chosen.course = lessons::built_in_course(arguments.language);
     }
     if (words.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", words[1]),

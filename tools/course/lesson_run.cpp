@@ -45,7 +45,7 @@ private:
 };
 
 std::vector<std::string> changes_by(LessonScenario const& scenario, Values const& values,
-                                    std::vector<Mistake>& mistakes)
+                                    std::vector<SettingError>& mistakes)
 {
     std::vector<std::string> set;
     std::vector<std::string_view> known;
@@ -66,7 +66,7 @@ std::vector<std::string> changes_by(LessonScenario const& scenario, Values const
 }
 
 // The setting that it is about: the place in the scenario is within its value, or around it.
-Mistake mistake_of(kafka::Diagnostic const& wrong, LessonScenario const& scenario)
+SettingError mistake_of(kafka::Diagnostic const& wrong, LessonScenario const& scenario)
 {
     std::string const text =
         wrong.message + (wrong.suggestion.empty() ? "" : "; " + wrong.suggestion);

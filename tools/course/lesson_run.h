@@ -12,14 +12,14 @@ namespace odradek::lessons {
 
 using Values = std::map<std::string, std::string>;  // By the setting's name.
 
-struct Mistake {
+struct SettingError {
     std::string setting;  // Whose value is wrong; empty: none alone.
     std::string text;
 };
 
 struct LessonRun {
     report::ReportData data;
-    std::vector<Mistake> mistakes;  // Then nothing was run.
+    std::vector<SettingError> mistakes;  // Then nothing was run.
 };
 
 // All its variants, as `odradek run` has them, for so many seconds at most. A value that is empty,

@@ -43,15 +43,15 @@ std::string help_for(Setting const& setting)
     return fmt::format("{}; the lesson uses {}", setting.name, kafka::quoted_list(tried, "and"));
 }
 
-WebAnswer in_words(unsigned status, std::string text)
+WebResponse in_words(unsigned status, std::string text)
 {
     return {status, "text/plain; charset=utf-8", std::move(text) + "\n", {}};
 }
 
-WebAnswer mistakes_as_json(std::vector<Mistake> const& mistakes)
+WebResponse mistakes_as_json(std::vector<SettingError> const& mistakes)
 {
     Json errors = Json::array();
-    for (Mistake const& mistake : mistakes)
+    for (SettingError const& mistake : mistakes)
         errors.push_back({{"setting", mistake.setting}, {"text", mistake.text}});
     constexpr unsigned unprocessable = 422;
     return {
@@ -76,7 +76,7 @@ Values values_in(std::string const& body)
 
 }  // namespace
 
-WebAnswer LessonSite::answer(WebRequest const& request)
+WebResponse LessonSite::answer(WebRequest const& request)
 {
     constexpr unsigned found_elsewhere = 302;
     constexpr unsigned not_found = 404;
@@ -128,7 +128,7 @@ report::LessonBeside LessonSite::beside(Lesson const& lesson, LessonScenario con
     return beside;
 }
 
-WebAnswer LessonSite::page_of(Lesson const& lesson, LessonScenario const* shown)
+WebResponse LessonSite::page_of(Lesson const& lesson, LessonScenario const* shown)
 {
     std::string const address =
         shown == nullptr ? lesson.page->name : address_of(*lesson.page, *shown);
@@ -142,7 +142,7 @@ WebAnswer LessonSite::page_of(Lesson const& lesson, LessonScenario const* shown)
         std::scoped_lock const lock(run_mutex_);
         run = run_lesson(*shown, {}, seconds_);
     }
-    for (Mistake const& mistake : run.mistakes)
+    for (SettingError const& mistake : run.mistakes)
         run.data.text += mistake.text + "\n";
     if (!run.mistakes.empty())
         run.data.runs.clear();
@@ -156,8 +156,8 @@ WebAnswer LessonSite::page_of(Lesson const& lesson, LessonScenario const* shown)
     return {200, "text/html; charset=utf-8", std::move(page), {}};
 }
 
-WebAnswer LessonSite::run_again(Lesson const& lesson, LessonScenario const& shown,
-                                std::string const& body) const
+WebResponse LessonSite::run_again(Lesson const& lesson, LessonScenario const& shown,
+                                  std::string const& body) const
 {
     Values const values = values_in(body);
     std::scoped_lock const lock(run_mutex_);

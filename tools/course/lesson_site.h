@@ -20,14 +20,14 @@ public:
 
     // "/03-acks?scenario=acks"; a POST has the settings with which it is run again.
     // Thread-safe. Runs take turns; a page that needs no run does not wait for one.
-    WebAnswer answer(WebRequest const& request);
+    WebResponse answer(WebRequest const& request);
 
 private:
     report::LessonBeside beside(Lesson const& lesson, LessonScenario const* shown,
                                 Values const& values) const;
-    WebAnswer page_of(Lesson const& lesson, LessonScenario const* shown);
-    WebAnswer run_again(Lesson const& lesson, LessonScenario const& shown,
-                        std::string const& body) const;
+    WebResponse page_of(Lesson const& lesson, LessonScenario const* shown);
+    WebResponse run_again(Lesson const& lesson, LessonScenario const& shown,
+                          std::string const& body) const;
 
     Course const& course_;
     unsigned seconds_;

@@ -33,11 +33,11 @@ constexpr std::uint32_t most_header_bytes = 60 * 1024;
 // More than the six connections that a browser opens, so that waiting runs leave a thread free.
 constexpr std::size_t handler_threads = 8;
 
-using Answer = std::function<WebAnswer(WebRequest const&)>;
+using Answer = std::function<WebResponse(WebRequest const&)>;
 
 std::string_view view_of(beast::string_view text) { return {text.data(), text.size()}; }
 
-WebAnswer refusal(http::status status, std::string text)
+WebResponse refusal(http::status status, std::string text)
 {
     return {static_cast<unsigned>(status), "text/plain; charset=utf-8", std::move(text) + "\n", {}};
 }
@@ -80,7 +80,7 @@ private:
     {
         asio::post(handlers_, [self = shared_from_this(),
                                server = stream_.get_executor()]() mutable {
-            WebAnswer response = self->answer_to(self->parser_.get());
+            WebResponse response = self->answer_to(self->parser_.get());
             asio::post(server, [visit = std::move(self), ready = std::move(response)]() mutable {
                 visit->reply(std::move(ready));
             });
@@ -94,7 +94,7 @@ private:
     }
 
     // A page from elsewhere may know this address, or have its own name lead here.
-    WebAnswer answer_to(Asked const& asked) const
+    WebResponse answer_to(Asked const& asked) const
     {
         std::string_view const host = view_of(asked[http::field::host]);
         if (!is_ours(host))
@@ -128,7 +128,7 @@ private:
         }
     }
 
-    void reply(WebAnswer answer)
+    void reply(WebResponse answer)
     {
         response_.result(answer.status);
         response_.set(http::field::content_type, answer.type);

@@ -16,7 +16,7 @@ struct WebRequest {
     std::string body;   // Of a POST: JSON.
 };
 
-struct WebAnswer {
+struct WebResponse {
     unsigned status{200};
     std::string type{"text/html; charset=utf-8"};
     std::string body{};
@@ -26,7 +26,7 @@ struct WebAnswer {
 // Until `stop` is set; `answer` is called on several threads. `port`: 0 is any that is free;
 // `ready` is told which. UserError (74) when it is taken.
 void serve_locally(std::uint16_t port, std::function<void(std::uint16_t)> const& ready,
-                   std::function<WebAnswer(WebRequest const&)> const& answer,
+                   std::function<WebResponse(WebRequest const&)> const& answer,
                    std::atomic<bool> const& stop);
 
 }  // namespace odradek::lessons

@@ -101,7 +101,7 @@ Page const* Course::find(std::string_view name) const
     return found == pages.end() ? nullptr : &*found;
 }
 
-Course carried_course(std::string const& language)
+Course built_in_course(std::string const& language)
 {
     Folders folders;
     for (CarriedPage const& page : carried_pages()) {

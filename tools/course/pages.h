@@ -31,7 +31,7 @@ struct Course {
 
 // `language`: "fr"; empty: as the environment says. A page that is not translated is there as it
 // is. UserError (64) for a language that somebody asked for and no page is in.
-Course carried_course(std::string const& language);
+Course built_in_course(std::string const& language);
 // The Markdown pages of a folder whose names begin with a number, and `also`, a page of any name;
 // UserError (74) if there are none.
 Course course_in(std::string const& folder, std::string const& language,

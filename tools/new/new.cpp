@@ -65,16 +65,16 @@ static ExitCode write_new(NewArguments const& arguments)
     Described described;
     for (std::string const& file : arguments.from)
         read_described(described, file == "-" ? read_stdin() : read_file(file), file);
-    Wishes wishes;
-    wishes.name = arguments.name;
-    wishes.kafka = arguments.kafka;
-    wishes.topics = arguments.topics;
-    wishes.racks = read_racks(arguments.racks);
-    wishes.brokers = read_small("--brokers", arguments.brokers);
-    wishes.controllers = read_small("--controllers", arguments.controllers);
-    wishes.replication_factor = read_small("--rf", arguments.replication_factor);
-    wishes.min_isr = read_small("--min-isr", arguments.min_isr);
-    std::string const text = first_scenario(plan_cluster(wishes, described),
+    ClusterOptions options;
+    options.name = arguments.name;
+    options.kafka = arguments.kafka;
+    options.topics = arguments.topics;
+    options.racks = read_racks(arguments.racks);
+    options.brokers = read_small("--brokers", arguments.brokers);
+    options.controllers = read_small("--controllers", arguments.controllers);
+    options.replication_factor = read_small("--rf", arguments.replication_factor);
+    options.min_isr = read_small("--min-isr", arguments.min_isr);
+    std::string const text = first_scenario(plan_cluster(options, described),
                                             fmt::format("odradek new {}", arguments.typed));
     fmt::print("{}", text);
     std::fflush(stdout);

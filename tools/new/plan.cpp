@@ -23,20 +23,20 @@ constexpr std::int32_t most_partitions = 100'000;
 
 class ClusterPlanner {
 public:
-    ClusterPlanner(Wishes const& wishes, Described const& described)
-        : wishes_(wishes), described_(described)
+    ClusterPlanner(ClusterOptions const& options, Described const& described)
+        : options_(options), described_(described)
     {
     }
 
     ClusterPlan plan()
     {
-        plan_.name = wishes_.name.empty() ? "my-cluster" : wishes_.name;
+        plan_.name = options_.name.empty() ? "my-cluster" : options_.name;
         choose_mode();
         choose_version();
         choose_brokers();
         choose_controllers();
         take_broker_configs();
-        if (wishes_.topics.empty())
+        if (options_.topics.empty())
             take_topics();
         else
             make_topics();
@@ -66,13 +66,13 @@ private:
     {
         std::vector<kafka::KafkaVersion> const& known = kafka::simulated_versions();
         plan_.kafka = plan_.zookeeper ? kafka::KafkaVersion{3, 9} : known.back();
-        if (wishes_.kafka.empty())
+        if (options_.kafka.empty())
             return;
         std::optional<kafka::KafkaVersion> const wanted = kafka::parse_kafka_version(
             // "4.1.2" is a release of 4.1.
-            wishes_.kafka.substr(0, wishes_.kafka.find('.', wishes_.kafka.find('.') + 1)));
+            options_.kafka.substr(0, options_.kafka.find('.', options_.kafka.find('.') + 1)));
         if (!wanted || std::find(known.begin(), known.end(), *wanted) == known.end())
-            throw usage_error(fmt::format("--kafka: \"{}\" is not simulated", wishes_.kafka),
+            throw usage_error(fmt::format("--kafka: \"{}\" is not simulated", options_.kafka),
                               fmt::format("use a version from {} to {}", to_string(known.front()),
                                           to_string(known.back())));
         plan_.kafka = *wanted;
@@ -92,15 +92,15 @@ private:
             for (auto const& [partition, replicas] : topic.replicas)
                 ids.insert(replicas.begin(), replicas.end());
         auto const seen = static_cast<std::int32_t>(ids.size());
-        if (wishes_.brokers != 0 && wishes_.brokers < seen)
+        if (options_.brokers != 0 && options_.brokers < seen)
             throw usage_error(fmt::format("--brokers {}: the input already describes {}",
-                                          wishes_.brokers, counted(ids.size(), "broker")),
+                                          options_.brokers, counted(ids.size(), "broker")),
                               "specify the total number of brokers");
         bool const is_one_file = described_.topics.empty() && seen == 1;
-        plan_.brokers = wishes_.brokers != 0         ? wishes_.brokers
+        plan_.brokers = options_.brokers != 0        ? options_.brokers
                         : ids.empty() || is_one_file ? 3
                                                      : seen;
-        if (is_one_file && wishes_.brokers == 0)
+        if (is_one_file && options_.brokers == 0)
             plan_.remarks.emplace_back("the input describes only one broker, so its settings are "
                                        "used for three brokers (change the number with --brokers)");
         if (!ids.empty() && !is_one_file)
@@ -119,7 +119,7 @@ private:
 
     void choose_racks()
     {
-        plan_.racks = wishes_.racks;
+        plan_.racks = options_.racks;
         if (static_cast<std::int32_t>(plan_.racks.size()) > plan_.brokers)
             throw usage_error(
                 fmt::format("--racks: there are {} racks but only {}", plan_.racks.size(),
@@ -140,10 +140,10 @@ private:
                 .value_or(said("controller.quorum.bootstrap.servers").value_or(""));
         auto const described =
             voters.empty() ? 0 : static_cast<std::int32_t>(kafka::split(voters, ',').size());
-        plan_.controllers = wishes_.controllers != 0 ? wishes_.controllers
-                            : described != 0         ? described
-                            : plan_.brokers < 3      ? 1
-                                                     : 3;
+        plan_.controllers = options_.controllers != 0 ? options_.controllers
+                            : described != 0          ? described
+                            : plan_.brokers < 3       ? 1
+                                                      : 3;
         constexpr std::int32_t most = 9;
         if (plan_.controllers > most)
             throw usage_error("--controllers: the maximum is 9", "3 or 5 is typical");
@@ -276,8 +276,8 @@ private:
 
     std::int32_t usual_factor() const
     {
-        std::int32_t const factor = wishes_.replication_factor != 0 ? wishes_.replication_factor
-                                                                    : std::min(plan_.brokers, 3);
+        std::int32_t const factor = options_.replication_factor != 0 ? options_.replication_factor
+                                                                     : std::min(plan_.brokers, 3);
         if (factor > plan_.brokers)
             throw usage_error(
                 fmt::format("--rf {}: the cluster has only {}", factor,
@@ -289,7 +289,7 @@ private:
     ConfigMap usual_config(std::int32_t factor) const
     {
         std::int32_t const min_isr =
-            wishes_.min_isr != 0 ? wishes_.min_isr : std::max(factor - 1, 1);
+            options_.min_isr != 0 ? options_.min_isr : std::max(factor - 1, 1);
         if (min_isr > factor)
             throw usage_error(fmt::format("--min-isr {}: each partition has only {}", min_isr,
                                           counted(static_cast<std::uint64_t>(factor), "replica")),
@@ -302,7 +302,7 @@ private:
     {
         std::int32_t const factor = usual_factor();
         std::int64_t partitions = 0;
-        for (std::string_view const part : kafka::split(wishes_.topics, ',')) {
+        for (std::string_view const part : kafka::split(options_.topics, ',')) {
             std::size_t const by = part.find('x');
             std::size_t const colon = part.find(':');
             bool const is_named = colon != std::string_view::npos;
@@ -335,7 +335,7 @@ private:
                               fmt::format("the maximum is {}", most_partitions));
     }
 
-    Wishes const& wishes_;
+    ClusterOptions const& options_;
     Described const& described_;
     std::map<std::int32_t, std::int32_t> ids_;  // There, and here.
     ClusterPlan plan_;
@@ -343,9 +343,9 @@ private:
 
 }  // namespace
 
-ClusterPlan plan_cluster(Wishes const& wishes, Described const& described)
+ClusterPlan plan_cluster(ClusterOptions const& options, Described const& described)
 {
-    return ClusterPlanner(wishes, described).plan();
+    return ClusterPlanner(options, described).plan();
 }
 
 }  // namespace odradek::cli

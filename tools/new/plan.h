@@ -13,7 +13,7 @@
 namespace odradek::cli {
 
 // As typed; empty or 0: nothing was said.
-struct Wishes {
+struct ClusterOptions {
     std::string name;
     std::string kafka;
     std::int32_t brokers{0};
@@ -58,7 +58,7 @@ struct ClusterPlan {
 };
 
 // UserError (64) for what cannot be.
-ClusterPlan plan_cluster(Wishes const& wishes, Described const& described);
+ClusterPlan plan_cluster(ClusterOptions const& options, Described const& described);
 
 // A scenario with comments, for whom it is the first one. `command` is what has made it.
 std::string first_scenario(ClusterPlan const& plan, std::string const& command);
