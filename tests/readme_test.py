@@ -14,10 +14,14 @@ what an earlier one wrote with --out.
 
 A block with other commands only, or without a `$`, is not run. ODRADEK_UPDATE=1 writes what the
 program prints into the page; a line with <...> that still fits stays as it is.
+
+A block that opens with ```json file=NAME is written to that file before the commands below it run.
+A block that opens with ```diff file=NAME is a single hunk, without a header, that edits the file.
 """
 
 import difflib
 import os
+import pathlib
 import re
 import shlex
 import subprocess
@@ -27,6 +31,7 @@ import unittest
 
 COMMAND = re.compile(r"\$ (?:\./tools/)?odradek\b(.*)")
 EXIT = re.compile(r"\s+# exit (\d+)\s*$")
+FILE = re.compile(r"```(\w+) file=([\w.-]+)")
 ANYTHING = "<...>"
 LEFT_OUT = "..."
 
@@ -111,6 +116,26 @@ def commands(lines):
         at += 1
 
 
+def file_blocks(lines: list[str]) -> list[tuple[int, str, str, list[str]]]:
+    """(line index, language, file name, contents) of each block that creates or edits a file."""
+    return [(at, mark[1], mark[2], lines[at + 1:lines.index("```", at)])
+            for at, line in enumerate(lines) if (mark := FILE.fullmatch(line))]
+
+
+def write_block(path: pathlib.Path, language: str, block: list[str]) -> bool:
+    """Creates or edits the file. Returns False if a diff does not match exactly once."""
+    text = "\n".join(block) + "\n"
+    if language == "diff":
+        old, new = ("".join(line[1:] + "\n" for line in block if not line.startswith(sign))
+                    for sign in "+-")
+        text = path.read_text(encoding="utf-8") if path.exists() else ""
+        if text.count(old) != 1:
+            return False
+        text = text.replace(old, new)
+    path.write_text(text, encoding="utf-8")
+    return True
+
+
 def run(program, text, folder):
     """(output lines, complaint or None) of one `$ odradek` line."""
     words = COMMAND.match(text)[1]
@@ -158,7 +183,12 @@ def check_page(program, page, root, update):
         for data in ("scenarios", "tests"):
             if os.path.isdir(os.path.join(root, data)):
                 os.symlink(os.path.join(root, data), os.path.join(folder, data))
+        files = file_blocks(lines)
         for first, text, start, end in commands(lines):
+            while files and files[0][0] < first:
+                at, language, target, block = files.pop(0)
+                if not write_block(pathlib.Path(folder, target), language, block):
+                    complaints.append(f"{name}:{at + 1}: the diff must match {target} exactly once")
             count += 1
             actual, complaint = run(program, text, folder)
             expected = lines[start:end]
@@ -226,6 +256,16 @@ class Comparing(unittest.TestCase):
             with open(page, encoding="utf-8") as file:
                 self.assertEqual(file.read(), "```\n$ odradek one two\none two\n```\nend\n")
             self.assertEqual(check_page("/bin/echo", page, folder, False), (1, []))
+
+    def test_a_page_creates_and_edits_a_file_in_order(self):
+        text = ("```text file=a\none\ntwo\n```\n```\n$ odradek a\none\ntwo\n```\n"
+                "```diff file=a\n one\n-two\n+three\n```\n```\n$ odradek a\none\nthree\n```\n")
+        with tempfile.TemporaryDirectory() as folder:
+            page = pathlib.Path(folder, "page.md")
+            page.write_text(text, encoding="utf-8")
+            self.assertEqual(check_page("/bin/cat", page, folder, False), (2, []))
+            page.write_text(text.replace("-two", "-four"), encoding="utf-8")
+            self.assertIn("the diff must match", check_page("/bin/cat", page, folder, False)[1][0])
 
 
 def main(program, pages):
