@@ -1,11 +1,11 @@
 #!/bin/sh
-# Builds odradek once, for many machines: the program with the libraries it needs, in one file that
-# runs on every machine with the same system or a later one.
+# Builds odradek and packs it with its shared libraries. The bundle runs on the same operating
+# system release or a later one.
 #
 #   tools/recipes/bundle.sh odradek.tar.gz
 #   tar -xzf odradek.tar.gz && odradek-bundle/odradek --version
 #
-# ODRADEK=PROGRAM packs that one instead of building.
+# ODRADEK=PROGRAM packs an existing binary instead of building.
 set -eu
 
 here=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd -P)
@@ -17,7 +17,7 @@ trap 'rm -rf "$work"' EXIT
 bundle=$work/odradek-bundle
 mkdir -p "$bundle/lib"
 cp -L "$program" "$bundle/lib/odradek"
-# The C library stays the machine's own: it belongs to its kernel and its loader.
+# The C library is left out, because it must match the target's kernel and loader.
 ldd "$program" | awk '$2 == "=>" && $3 ~ /^\// { print $3 }' |
   grep -vE '/lib(c|m|dl|rt|pthread|resolv)\.so' |
   while read -r library; do

@@ -1,8 +1,8 @@
-# .github/workflows/sweep.yml: one job builds odradek, or takes it from the cache; four run a shard
-# each, and a last one puts them together. What fails is annotated, and the table is in the summary
-# of the run.
+# .github/workflows/sweep.yml: one job builds odradek or restores it from the cache, four jobs run
+# one shard each, and a final job merges the results.
+# Failures become annotations, and a table is added to the run summary.
 #
-# In a repository of your own three lines change: those under `env`.
+# To use this in your repository, change the three values under `env`.
 name: sweep
 on:
   pull_request:
@@ -12,7 +12,7 @@ on:
 env:
   ODRADEK_REPOSITORY: ${{ github.repository }} # OWNER/odradek
   ODRADEK_VERSION: ${{ github.sha }} # A tag or a commit.
-  SCENARIOS: scenarios/chaos # A folder of yours.
+  SCENARIOS: scenarios/chaos # The folder with your scenarios.
 
 jobs:
   build:
@@ -49,7 +49,7 @@ jobs:
         with:
           name: odradek
       - run: tar -xzf odradek.tar.gz
-      # What it finds, 1 or 2, is judged by the whole.
+      # Exit codes 1 and 2 are results; the merge job reports them.
       - run: odradek-bundle/odradek sweep "$SCENARIOS" --seeds 1..100 --shard ${{ matrix.shard }}/4 --out shard-${{ matrix.shard }} || [ $? -le 2 ]
       - uses: actions/upload-artifact@v4
         if: always()

@@ -1,13 +1,14 @@
-# .gitlab-ci.yml: one job builds odradek, or takes it from the cache; four run a shard each, and a
-# last one puts them together and hands its test cases to the merge request.
+# .gitlab-ci.yml: one job builds odradek or restores it from the cache, four jobs run
+# one shard each, and a final job merges the results.
+# The test cases appear in the merge request.
 #
-# In a repository of your own three lines change: those under `variables`.
+# To use this in your repository, change the three values under `variables`.
 stages: [build, sweep, result]
 
 variables:
   ODRADEK_REPOSITORY: $CI_REPOSITORY_URL # https://.../odradek.git
   ODRADEK_VERSION: $CI_COMMIT_SHA # A tag or a commit.
-  SCENARIOS: scenarios/chaos # A folder of yours.
+  SCENARIOS: scenarios/chaos # The folder with your scenarios.
 
 default:
   image: debian:bookworm
@@ -35,7 +36,7 @@ shard:
   parallel: 4
   script:
     - tar -xzf odradek.tar.gz
-    # What it finds, 1 or 2, is judged by the whole.
+    # Exit codes 1 and 2 are results; the merge job reports them.
     - odradek-bundle/odradek sweep "$SCENARIOS" --seeds 1..100 --replace --shard $CI_NODE_INDEX/$CI_NODE_TOTAL --out shard-$CI_NODE_INDEX || [ $? -le 2 ]
   artifacts:
     when: always

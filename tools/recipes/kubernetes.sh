@@ -1,13 +1,13 @@
 #!/bin/sh
-# A sweep in shards on Kubernetes, and their results put together:
+# Runs a sharded sweep on Kubernetes and merges the results:
 #
 #   tools/recipes/kubernetes.sh 8 nightly three-brokers --seeds 1..10000
 #
-# 8 pods; "nightly" is the folder on the volume; what stands behind it is for `odradek sweep`, and
-# files that it names are in the image. Prints the result and exits as `odradek sweep` would on one
-# machine. The same command again goes on where the last one was stopped; another one replaces what
-# the folder holds. ODRADEK_IMAGE is the image (odradek:0.1, made by the Dockerfile beside this).
-# kubectl's own settings say which cluster and namespace.
+# This starts 8 pods and writes to the folder "nightly" on the volume. The remaining arguments go to
+# `odradek sweep`; scenario files must be in the image. Output and exit code match a local sweep.
+# Repeating the command resumes the sweep; a different command replaces the folder's contents.
+# ODRADEK_IMAGE selects the image (default: odradek:0.1, built by the Dockerfile in this folder).
+# The current kubectl context selects the cluster and namespace.
 set -eu
 
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P)
@@ -17,20 +17,20 @@ sweep=$2
 shift 2
 case $sweep in
   '' | *[!a-z0-9-]* | -* | *-)
-    echo "kubernetes.sh: a sweep is named in a-z, 0-9 and -, not \"$sweep\"" >&2
+    echo "kubernetes.sh: invalid sweep name \"$sweep\"; use a-z, 0-9 and inner hyphens" >&2
     exit 64
     ;;
 esac
 
 job=odradek-$sweep
 
-# As YAML has it, for the right side of sed's s|||.
+# Quote the arguments for YAML and for the replacement in sed's s|||.
 args=
 for argument in "$@"; do
   quoted=$(printf '%s' "$argument" | sed 's/[\\"]/\\&/g; s/[\\&|]/\\&/g')
   args="$args${args:+, }\"$quoted\""
 done
-# What stands in a job cannot be changed afterwards, and one that is done does not run again.
+# Jobs are immutable and run only once, so delete the previous ones.
 kubectl delete jobs "$job" "$job-result" --ignore-not-found --cascade=foreground >&2
 sed -e "s|odradek-example|$job|; s|value: example|value: $sweep|" \
   -e "s|image: odradek:0.1|image: $image|; s|args: \[.*|args: [$args]|" \

@@ -1,26 +1,24 @@
-# A sweep as an Indexed Job of Kubernetes: each pod runs one shard, and one that is evicted goes on
-# where it was, because its results lie on a volume that all pods see. A second job puts the shards
-# together. The image is made by Dockerfile, beside this file.
+# Runs a sweep as a Kubernetes Indexed Job, with one shard per pod. Results are on a shared volume,
+# so an evicted pod resumes its shard. A second job merges the shards. The Dockerfile in this folder
+# builds the image.
 #
 #   tools/recipes/kubernetes.sh 8 nightly three-brokers --seeds 1..10000
 #
-# fills in what is to be run, waits, and exits as `odradek sweep` would on one machine. By hand, as
-# it stands here:
+# fills in the arguments, waits, and exits with the sweep's exit code. To run this file manually:
 #
 #   kubectl apply -f kubernetes.yaml
 #   kubectl wait --for=condition=complete --timeout=24h job/odradek-example
 #   kubectl patch job odradek-example-result --patch '{"spec":{"suspend":false}}'
 #   kubectl logs --follow job/odradek-example-result
 #
-# What stands in a job cannot be changed: before another sweep, `kubectl delete jobs -l app=odradek`.
+# Jobs are immutable. Before another sweep, run `kubectl delete jobs -l app=odradek`.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: odradek-results
 spec:
-  # All pods are then on one node, as `podAffinity` below says. Where a class of storage can be
-  # written to by many (NFS, CephFS, EFS), say ReadWriteMany and its storageClassName, and leave
-  # out both `affinity`.
+  # ReadWriteOnce needs all pods on one node; `podAffinity` below ensures that. With shared storage
+  # (NFS, CephFS, EFS), set ReadWriteMany and storageClassName, and remove both `affinity` blocks.
   accessModes: [ReadWriteOnce]
   resources:
     requests: { storage: 1Gi }
@@ -34,7 +32,7 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  backoffLimit: 100 # Of evictions and lost nodes; what a sweep finds is no failure.
+  backoffLimit: 100 # For evictions and lost nodes. A violation does not fail the pod.
   template:
     metadata:
       labels: { app: odradek }
@@ -96,7 +94,7 @@ spec:
           command:
             - sh
             - -c
-            # What was to be run is written down first: results of another sweep are refused.
+            # Write the plan first, so that merge rejects results of another sweep.
             - >-
               odradek sweep "$@" --replace --plan --out "/results/$SWEEP/all" >/dev/null || exit;
               set --; for shard in $(seq "$SHARDS"); do set -- "$@" "/results/$SWEEP/$shard"; done;

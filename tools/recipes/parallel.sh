@@ -1,12 +1,11 @@
 #!/bin/sh
-# A sweep in shards under GNU parallel, and their results put together:
+# Runs a sharded sweep with GNU parallel and merges the results:
 #
 #   tools/recipes/parallel.sh 8 out three-brokers --seeds 1..10000
 #
-# 8 shards, one at a time on each machine, on all its cores; what stands behind the folder is for
-# `odradek sweep`. The same command again goes on where the last one was stopped; another one
-# replaces what the folder holds. PARALLEL="--sshlogin a,b --workdir ." spreads the shards over
-# machines that share the folder.
+# This runs 8 shards, one at a time per machine, on all cores. The arguments after the folder go to
+# `odradek sweep`. Repeating the command resumes the sweep; a different command replaces the
+# folder's contents. PARALLEL="--sshlogin a,b --workdir ." uses machines that share the folder.
 set -eu
 
 odradek=${ODRADEK:-odradek}

@@ -1,12 +1,12 @@
 #!/bin/sh
-# A sweep as a job array of Slurm, one shard a task, and a job behind it that puts them together:
+# Runs a sweep as a Slurm job array, with one shard per task, and merges the results:
 #
 #   tools/recipes/slurm.sh 64 /shared/out three-brokers --seeds 1..10000
 #
-# 64 shards; the folder is one that all nodes see; what stands behind it is for `odradek sweep`.
-# Prints the result and exits as `odradek sweep` would on one machine. A task that is preempted or
-# killed goes on where it was, and so does the same command again; another one replaces what the
-# folder holds. More options for sbatch go into SBATCH_* variables, as in SBATCH_PARTITION=short.
+# This runs 64 shards in a folder that all nodes share. The remaining arguments go to `odradek
+# sweep`. Output and exit code match a local sweep. A preempted or killed task resumes its shard.
+# Repeating the command resumes the sweep; a different command replaces the folder's contents.
+# Pass sbatch options in SBATCH_* variables, such as SBATCH_PARTITION=short.
 #SBATCH --requeue
 #SBATCH --open-mode=append
 set -eu
