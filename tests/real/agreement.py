@@ -31,7 +31,7 @@ from agreement_record import Attempt, Record
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 RESULTS = ROOT / "build" / "agreement"
 RECORD = ROOT / "tests" / "real" / "attempts.ndjson"
-PAGES = [ROOT / "README.md", ROOT / "tools" / "real" / "README.md"]
+PAGES = [ROOT / "README.md", ROOT / "tests" / "real" / "README.md"]
 RELEASES = ["4.4.0", "4.1.2"]
 SEEDS = 20  # Beside each real run: a hundred would take longer than some of these do.
 TIMEOUT = 900  # Seconds for one run, including the download of Kafka.
@@ -187,7 +187,7 @@ def write_pages() -> int:
 
 def at_least_one(text: str) -> int:
     if not text.isdecimal() or int(text) == 0:
-        raise argparse.ArgumentTypeError(f"{text} is no number from 1 on")
+        raise argparse.ArgumentTypeError(f"{text} is not a positive integer")
     return int(text)
 
 
@@ -195,16 +195,16 @@ def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(prog="tools/test real", description=__doc__,
                                      epilog="scenarios:\n  " + "\n  ".join(SCENARIOS),
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("scenarios", nargs="*", metavar="SCENARIO", help="one of those below")
+    parser.add_argument("scenarios", nargs="*", metavar="SCENARIO", help="run only these scenarios")
     parser.add_argument("--program", default=str(ROOT / "tools" / "odradek"),
-                        help="odradek, if it is not this checkout's")
-    parser.add_argument("--release", action="append", help="of Kafka; several times for several")
-    parser.add_argument("--short", action="store_true", help="three small ones")
+                        help="use this odradek binary instead of the checkout's")
+    parser.add_argument("--release", action="append", help="use this Kafka release; repeatable")
+    parser.add_argument("--short", action="store_true", help="run three small scenarios")
     parser.add_argument("--again", action="store_true", help="add an attempt even if there is one")
     parser.add_argument("--retry", action="store_true",
                         help="try once more after a different verdict, but not after an error")
     parser.add_argument("--at-once", type=at_least_one, default=room(), metavar="N",
-                        help="clusters that live at a time (here: %(default)s)")
+                        help="run N clusters in parallel (default: %(default)s)")
     parser.add_argument("--pages", action="store_true", help="only write the table into the pages")
     given = parser.parse_args(arguments)
     if given.pages:
@@ -212,7 +212,7 @@ def main(arguments: list[str]) -> int:
     chosen = [pathlib.Path(name).name.removesuffix(".json") for name in given.scenarios]
     for name in chosen:
         if name not in SCENARIOS:
-            parser.error(f"{name} is no scenario of the suite; --help names them")
+            parser.error(f"{name} is not in the suite; --help lists the scenarios")
     chosen = list(dict.fromkeys(chosen or (SHORT if given.short else SCENARIOS)))
     releases = given.release or (RELEASES[:1] if given.short else RELEASES)
     wanted = [(scenario, release) for scenario in chosen for release in releases]
@@ -227,7 +227,7 @@ def main(arguments: list[str]) -> int:
         print(f"FAIL  {error}")
         results = [False]
     except KeyboardInterrupt:
-        print("interrupted; the same command goes on from here", file=sys.stderr)
+        print("interrupted; repeat the command to resume", file=sys.stderr)
         return INTERRUPTED
     print(f"{results.count(True)} passed, {results.count(False)} failed")
     return 0 if all(results) else 1

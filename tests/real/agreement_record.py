@@ -13,9 +13,9 @@ from typing import Any
 
 SECOND = 1_000_000_000
 # As implemented in tools/real/comparison/compared_figures.cpp.
-TOLERANCE = ("within the range of the seeds, widened by half; times may be off by another 1 s plus "
-             "server restart times (so 2 ms equals 500 ms), and record counts by 1 % plus the "
-             "records sent in that time")
+TOLERANCE = ("A metric matches if it is within the range of the simulated seeds, widened by half. "
+             "Times may differ by another 1 s plus server restart times (so 2 ms matches 500 ms), "
+             "and record counts by 1 % plus the records sent in that time.")
 
 
 @dataclasses.dataclass
@@ -119,16 +119,16 @@ class Record:
         older = sum(one.build != attempts[-1].build for one in attempts)
         retired = sum(one.scenario not in suite for one in attempts)
         return textwrap.fill(
-            f"Of the {len(suite)} scenarios that are compared, {len(violating)} end in a violation "
-            f"in the simulator; real Kafka did so in {sum(one.passed for one in of_violating)} of "
-            f"their {len(of_violating)} attempts. Of all {len(attempts)} recorded attempts on "
-            f"Kafka {' and '.join(self.releases())}, {same} reached the simulator's verdict, "
-            f"{len(attempts) - same - without} another one, and {without} have no recorded "
-            f"verdict. In {equal} of the {len(attempts)} every other figure was equal too, which "
-            f"means {TOLERANCE}. Times were at most {max(one.apart for one in attempts):.1f} s "
-            f"apart. The totals include {older} attempts with earlier builds and {retired} with "
-            "retired scenarios.", 120)
+            f"Kafka {' and '.join(self.releases())} reached the simulator's verdict in {same} of "
+            f"{len(attempts)} recorded attempts; {len(attempts) - same - without} disagreed, and "
+            f"{without} have no recorded verdict. The simulator finds a violation in "
+            f"{len(violating)} of the {len(suite)} scenarios, and real Kafka confirmed it in "
+            f"{sum(one.passed for one in of_violating)} of {len(of_violating)} attempts. All "
+            f"metrics also matched in {equal} of the {len(attempts)} attempts. {TOLERANCE} Times "
+            f"were at most {max(one.apart for one in attempts):.1f} s apart. The totals include "
+            f"{older} attempts with earlier builds and {retired} with retired scenarios.", 120)
 
 
 def cell(attempt: Attempt) -> str:
-    return str(attempt.verdict) if attempt.passed else f"**{attempt.verdict or 'no verdict'}**"
+    verdict = "passed" if attempt.verdict == "held" else attempt.verdict or "no verdict"
+    return verdict if attempt.passed else f"**{verdict}**"

@@ -119,7 +119,7 @@ class Agreement(unittest.TestCase):
         self.assertEqual(self.pages(page), (0, ""))
         text = page.read_text()
         self.assertIn("[leader-crash](../../scenarios/replication/leader-crash.json) | "
-                      "**violated** | held |  | shop: latency | 2.5 s | aaaaaaaa |", text)
+                      "**violated** | passed |  | shop: latency | 2.5 s | aaaaaaaa |", text)
         self.assertNotIn("old", text)
 
     def test_the_summary_counts_errors_repeats_and_retired_scenarios(self):
@@ -131,9 +131,9 @@ class Agreement(unittest.TestCase):
             self.program.write_text(PRETENDS + ending)
             self.run_suite("leader-crash", "--release", "4.4.0", "--again")
         self.assertEqual(self.pages(page), (0, ""))
-        for part in ("1 end in a violation", "in 1 of their 3 attempts", "all 4 recorded attempts",
-                     "2 reached the simulator's verdict, 1 another one, and 1 have no",
-                     "In 1 of the 4 every other figure", "another 1 s", "1 with retired"):
+        for part in ("a violation in 1 of the 1 scenarios", "confirmed it in 1 of 3 attempts",
+                     "verdict in 2 of 4 recorded attempts; 1 disagreed, and 1 have no",
+                     "matched in 1 of the 4 attempts", "another 1 s", "1 with retired"):
             self.assertIn(part, page.read_text().replace("\n", " "))
 
     def test_a_page_keeps_its_table_until_every_scenario_was_run(self):
@@ -170,7 +170,7 @@ time.sleep(60)
             suite.send_signal(signal.SIGINT)
             said, told = suite.communicate(timeout=50)
         self.assertEqual(suite.returncode, 130, told)
-        self.assertIn("interrupted; the same command goes on from here", told)
+        self.assertIn("interrupted; repeat the command to resume", told)
         self.assertIn("leader-crash  on 4.4.0  held", said)
         self.assertTrue((self.folder / "ended").exists())
         self.assertEqual(self.recorded(), ["held", None])
