@@ -12,7 +12,8 @@ namespace odradek::kafka::explain {
 void CausalGraph::add_cause(Step effect, Step cause)
 {
     ENSURE(cause < effect && effect < steps_, "a cause happens before its effect");
-    ENSURE(edges_.empty() || edges_.back().effect <= effect, "causes are told effect by effect");
+    ENSURE(edges_.empty() || edges_.back().effect <= effect,
+           "causes are added in the order of their effects");
     for (auto edge = edges_.rbegin(); edge != edges_.rend() && edge->effect == effect; ++edge)
         if (edge->cause == cause)
             return;

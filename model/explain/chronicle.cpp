@@ -294,7 +294,7 @@ void Chronicle::end_deeds()
     if (ended.empty())
         return;
     Step step;
-    step.what = ended.size() > 1 ? "everything is mended"
+    step.what = ended.size() > 1 ? "all faults are healed"
                                  : end_of(cluster_.deeds()[ended.front()->deed], cluster_);
     if (ended.size() == 1)
         step.ended_step = steps_[ended.front()->step].timeline_step;

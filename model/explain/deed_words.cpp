@@ -66,9 +66,9 @@ std::string length(DurationSpec const& spec)
     case DurationSpec::Kind::normal:
         return fmt::format("{} on average", to_string(spec.mean));
     case DurationSpec::Kind::lognormal:
-        return fmt::format("mostly {}", to_string(spec.median));
+        return fmt::format("{} (median)", to_string(spec.median));
     default:
-        return "drawn each time";
+        return "a random time";
     }
 }
 
@@ -77,13 +77,13 @@ std::string_view loss(PowerLoss model)
 {
     switch (model) {
     case PowerLoss::keep_all:
-        return "its disk keeps everything";
+        return "no data is lost";
     case PowerLoss::lose_unsynced:
-        return "its disk loses what was not flushed";
+        return "unflushed data is lost";
     case PowerLoss::lose_random_unsynced:
-        return "its disk loses some of what was not flushed";
+        return "some unflushed data is lost";
     case PowerLoss::torn_tail:
-        return "its disk keeps half of the last write";
+        return "the last write is only partly saved";
     }
     return {};
 }
@@ -97,7 +97,7 @@ public:
         if (is.is.latency)
             add("a message takes " + length(*is.is.latency));
         if (is.is.bandwidth)
-            add("little bandwidth");
+            add("bandwidth is limited");
         if (is.is.loss)
             add("packets are lost");
         if (is.is.reset)
@@ -112,7 +112,7 @@ public:
         if (is.is.read)
             add("a read takes " + length(*is.is.read));
         if (is.stall)
-            add("nothing completes");
+            add("all I/O stalls");
         if (is.fsync_errors != Probability{})
             add("flushes fail");
         if (is.write_errors != Probability{})
@@ -120,21 +120,24 @@ public:
         if (is.read_errors != Probability{})
             add("reads fail");
         if (is.fsync_lies != Probability{})
-            add("flushes say that they are done, and nothing is durable");
+            add("fsync reports success without persisting the data");
     }
     void operator()(DiskFullDetails const& is)
     {
         add(fmt::format("{} bytes are left", is.free_bytes));
     }
-    void operator()(DiskCorruptDetails const& is) { add(fmt::format("{} bits turn", is.bits)); }
+    void operator()(DiskCorruptDetails const& is)
+    {
+        add(fmt::format("{} bits are flipped", is.bits));
+    }
     void operator()(ClockDetails const& is)
     {
         if (is.step != sim::Duration{})
-            add("set by " + to_string(is.step));
+            add("jumps by " + to_string(is.step));
         if (is.drift_ppm != 0)
             add(fmt::format("drifts by {} ppm", is.drift_ppm));
         if (is.freeze)
-            add("stands still");
+            add("is frozen");
     }
     void operator()(PowerLossDetails const& is)
     {
@@ -145,9 +148,10 @@ public:
     // -- What operators do
     void operator()(ElectLeadersDetails const& is)
     {
-        operator_does(fmt::format("asks for {} of {}",
-                                  is.unclean ? "an unclean election" : "the preferred leaders",
-                                  is.topic.empty() ? "all partitions" : is.topic));
+        operator_does(
+            fmt::format("requests {} for {}",
+                        is.unclean ? "an unclean election" : "a preferred leader election",
+                        is.topic.empty() ? "all partitions" : is.topic));
     }
     void operator()(CreateTopicDetails const& is) { operator_does("creates " + is.topic.name); }
     void operator()(DeleteTopicDetails const& is) { operator_does("deletes " + is.topic); }
@@ -157,7 +161,7 @@ public:
     }
     void operator()(AddPartitionsDetails const& is)
     {
-        operator_does(fmt::format("adds partitions to {}: {} in all", is.topic, is.partitions));
+        operator_does(fmt::format("expands {} to {} partitions", is.topic, is.partitions));
     }
     void operator()(ConfigDetails const& is)
     {
@@ -172,12 +176,12 @@ public:
             for (auto const& [key, value] : *set)
                 add(fmt::format("{}={}", key, value));
         for (std::string const& key : is.remove)
-            add("without " + key);
+            add("removes " + key);
     }
     void operator()(ReassignDetails const& is)
     {
         operator_does(fmt::format("{}{}",
-                                  is.cancel ? "calls off moves of replicas" : "moves replicas",
+                                  is.cancel ? "cancels reassignments" : "reassigns replicas",
                                   is.topic.empty() ? "" : " of " + is.topic));
         for (ReassignDetails::Partition const& one : is.partitions)
             add(fmt::format("{}-{} to [{}]", one.topic, one.partition,
@@ -185,7 +189,7 @@ public:
     }
     void operator()(UpdateFeaturesDetails const& is)
     {
-        operator_does("changes features");
+        operator_does("updates feature versions");
         for (auto const& [feature, level] : is.levels)
             add(fmt::format("{}={}", feature, level));
     }
@@ -207,15 +211,15 @@ public:
     // -- What applications do
     void operator()(SetWorkloadDetails const& is)
     {
-        sentence_ =
-            (is.member ? fmt::format("{}[{}]", is.workload, *is.member) : is.workload) + " changes";
+        sentence_ = (is.member ? fmt::format("{}[{}]", is.workload, *is.member) : is.workload) +
+                    " is reconfigured";
         if (is.members)
             add(fmt::format("it has {} members", *is.members));
         if (is.processing)
-            add(fmt::format("it works on a {} for {}", is.per_record ? "record" : "poll",
+            add(fmt::format("each {} takes {} to process", is.per_record ? "record" : "poll",
                             length(*is.processing)));
         if (is.paused)
-            add(*is.paused ? "it pauses" : "it goes on");
+            add(*is.paused ? "it pauses" : "it resumes");
         if (is.rate)
             add(fmt::format("it sends {} records every {}", is.rate->events,
                             to_string(is.rate->per)));
@@ -241,7 +245,7 @@ private:
 std::string way(Action const& action, Cluster const& cluster)
 {
     if (action.between.empty())
-        return fmt::format("between {} and everybody else",
+        return fmt::format("between {} and all other nodes",
                            words::listed(names_of(action.target, cluster)));
     std::vector<std::string> sides;
     bool is_plain = true;  // "a and b and c" would not say who is on which side.
@@ -268,7 +272,7 @@ std::string with_version(Action const& action)
 {
     auto const* const restart = std::get_if<CleanRestartDetails>(&action.with);
     return restart != nullptr && restart->kafka
-               ? fmt::format(", as Kafka {} from then on", to_string(*restart->kafka))
+               ? fmt::format(", now running Kafka {}", to_string(*restart->kafka))
                : "";
 }
 
@@ -285,64 +289,63 @@ std::string sentence(Action const& action, Cluster const& cluster)
     case Verb::kill_client:
         return do_it("is killed", "are killed");
     case Verb::restart:
-        return do_it("is started again", "are started again");
+        return do_it("is restarted", "are restarted");
     case Verb::clean_restart:
-        return do_it("is restarted in good order", "are restarted in good order") +
-               with_version(action);
+        return do_it("is restarted gracefully", "are restarted gracefully") + with_version(action);
     case Verb::rolling_restart:
-        return do_it("is restarted in good order", "are restarted in good order, one by one") +
+        return do_it("is restarted gracefully", "are restarted gracefully, one by one") +
                with_version(action);
     case Verb::migrate:
         switch (std::get<MigrateDetails>(action.with).step) {
         case MigrationStep::controllers:
-            return "KRaft controllers are started beside the cluster with ZooKeeper";
+            return "KRaft controllers are started alongside the ZooKeeper-based cluster";
         case MigrationStep::brokers:
-            return "the brokers are restarted one by one, and know of the KRaft controllers";
+            return "the brokers are restarted one by one, in migration mode";
         case MigrationStep::kraft:
             return "the brokers are restarted one by one, in KRaft mode";
         case MigrationStep::finalize:
             return "the controllers are restarted one by one, without ZooKeeper";
         case MigrationStep::back:
-            return "the KRaft controllers are given up, and the cluster goes back to ZooKeeper";
+            return "the KRaft controllers are removed, and the cluster rolls back to ZooKeeper";
         case MigrationStep::all:
             break;
         }
-        return "the cluster is led from ZooKeeper to KRaft";
+        return "the cluster is migrated from ZooKeeper to KRaft";
     case Verb::shutdown:
-        return do_it("is shut down in good order", "are shut down in good order");
+        return do_it("is shut down gracefully", "are shut down gracefully");
     case Verb::pause:
-        return do_it("stands still", "stand still");
+        return do_it("is paused", "are paused");
     case Verb::resume:
-        return do_it("goes on", "go on");
+        return do_it("resumes", "resume");
     case Verb::power_loss:
         return do_it("loses power", "lose power");
     case Verb::partition:
     case Verb::isolate:
-        return "the network is cut " + way(action, cluster);
+        return "the network is partitioned " + way(action, cluster);
     case Verb::hold:
         return "messages are held back " + way(action, cluster);
     case Verb::link:
-        return "the network is bad " + way(action, cluster);
+        return "the network is degraded " + way(action, cluster);
     case Verb::disk:
-        return "the disk of " + who + " is bad";
+        return "the disk of " + who + " is degraded";
     case Verb::disk_full:
         return "the disk of " + who + " is full";
     case Verb::disk_corrupt:
-        return "the disk of " + who + " rots";
+        return "the disk of " + who + " is corrupted";
     case Verb::disk_fail:
         return "the disk of " + who + " fails";
     case Verb::disk_wipe:
         return "the disk of " + who + " is wiped";
     case Verb::clock:
-        return "the clock of " + who + " is wrong";
+        return "the clock of " + who + " is skewed";
     case Verb::heal:
-        return "the network is mended";
+        return "the network is healed";
     case Verb::add_controller:
         return "an operator makes " + who + " a voter";
     case Verb::remove_controller:
         return "an operator removes " + who + " from the voters";
     case Verb::seek:
-        return do_it("is made to read from elsewhere on", "are made to read from elsewhere on");
+        return do_it("seeks to another offset", "seek to another offset");
     case Verb::bounce:
         return do_it("is restarted", "are restarted, one by one");
     default:
@@ -376,15 +379,15 @@ std::string end_of(Deed const& deed, Cluster const& cluster)
     case Verb::power_loss:
     case Verb::disk_wipe:
     case Verb::kill_client:
-        return words::listed(targets) + (are_several ? " start again" : " starts again");
+        return words::listed(targets) + (are_several ? " restart" : " restarts");
     case Verb::pause:
-        return words::listed(targets) + (are_several ? " go on" : " goes on");
+        return words::listed(targets) + (are_several ? " resume" : " resumes");
     default:
         break;
     }
     Details details;
     std::visit(details, deed.action.with);
-    return "over: " +
+    return "no longer in effect: " +
            (details.sentence().empty() ? sentence(deed.action, cluster) : details.sentence());
 }
 

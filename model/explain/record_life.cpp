@@ -53,8 +53,8 @@ public:
         std::string where;
         for (auto const& [broker, offset] : holders_)
             where += (where.empty() ? "" : ", ") + broker_name(broker);
-        life_.end = !partition_     ? "nobody ever wrote it"
-                    : where.empty() ? "it is on no replica any more"
+        life_.end = !partition_     ? "it was never written"
+                    : where.empty() ? "it is no longer on any replica"
                                     : fmt::format("it is in {} at offset {}, on {}", name(),
                                                   holders_.begin()->second.value, where);
         return std::move(life_);
@@ -93,13 +93,13 @@ public:
             life_.committed.reset();
         }
         if (is.as_leader)
-            add("leads {} and writes {it} at offset {}, in epoch {}{}", name(), offset.value,
+            add("as leader of {}, appends {it} at offset {} in epoch {}{}", name(), offset.value,
                 is.batch->leader_epoch.value,
-                is_again ? fmt::format("; {} was not told that it is written, and sent it again",
+                is_again ? fmt::format("; {} received no acknowledgement and retried",
                                        life_.name.substr(0, life_.name.rfind('#')))
                          : "");
         else
-            add_routine("copies {it} from the leader, to offset {}", offset.value);
+            add_routine("replicates {it} from the leader at offset {}", offset.value);
     }
     void operator()(HighWatermarkAdvanced const& is)
     {
@@ -109,7 +109,7 @@ public:
             return;
         if (!life_.acknowledged && !life_.committed)
             life_.committed = cluster_.now();
-        add_routine("moves the high watermark from {} to {}: {it} is committed, and may be read",
+        add_routine("advances the high watermark from {} to {}: {it} is committed and can be read",
                     is.from.value, is.to.value);
     }
     void operator()(RecordsAcknowledged const& is)
@@ -118,14 +118,14 @@ public:
             return;
         if (!life_.acknowledged)
             life_.acknowledged = cluster_.now();
-        add("is told that {it} is written (acks={})",
+        add("receives the acknowledgement for {record} (acks={})",
             is.acks == -1 ? "all" : std::to_string(is.acks));
     }
     void operator()(RecordsFailed const& is)
     {
         if (place_in(*is.batch, life_.record))
-            add("is told that {it} failed: {}{}", to_string(is.error),
-                is.definite ? "" : "; nobody knows whether it is written");
+            add("fails to send {it}: {}{}", to_string(is.error),
+                is.definite ? "" : "; it may still have been written");
     }
     void operator()(RecordsConsumed const& is)
     {
@@ -140,16 +140,16 @@ public:
     {
         // Forward: all that was there is gone.
         if (holds(is.broker, is.partition) && (holders_[is.broker] >= is.to || is.to > is.from))
-            lose(is.broker, "cuts its log from {} to {}: {record} is gone there", is.from.value,
-                 is.to.value);
+            lose(is.broker, "truncates its log from offset {} to {}, which removes {record}",
+                 is.from.value, is.to.value);
     }
     void operator()(LogRecovered const& is)
     {
         bool const is_there = is_in(is.batches);
         if (holds(is.broker, is.partition) && !is_there)
-            lose(is.broker, "comes back from its disk without {it}");
+            lose(is.broker, "recovers its log from disk without {record}");
         else if (is_there && !holds(is.broker, is.partition)) {
-            add("comes back from its disk, and has {it} again");
+            add("recovers its log from disk and has {record} again");
             for (BatchRef const& batch : is.batches)
                 if (auto const place = place_in(*batch, life_.record))
                     holders_[is.broker] = batch->offset(*place);
@@ -158,24 +158,25 @@ public:
     void operator()(ReplicaDeleted const& is)
     {
         if (holds(is.broker, is.partition))
-            lose(is.broker, "hosts the partition no more, and deletes its log");
+            lose(is.broker, "no longer hosts the partition and deletes its log");
     }
     void operator()(LogDirectoryFailed const& is)
     {
         if (partition_ && holds(is.broker, *partition_) &&
             std::find(is.replicas.begin(), is.replicas.end(), *partition_) != is.replicas.end())
-            lose(is.broker, "serves {it} no more: {} has failed", is.directory);
+            lose(is.broker, "can no longer serve {it}: {} has failed", is.directory);
     }
     void operator()(SegmentDeleted const& is)
     {
         if (holds(is.broker, is.partition) && holders_[is.broker] < is.to)
-            lose(is.broker, "deletes the segment of {record}, {} to {}: {}", is.from.value,
-                 is.to.value, to_string(is.reason));
+            lose(is.broker,
+                 "deletes the segment that contains {record} (offsets {} to {}); reason: {}",
+                 is.from.value, is.to.value, to_string(is.reason));
     }
     void operator()(LogStartRaised const& is)
     {
         if (holds(is.broker, is.partition) && holders_[is.broker] < is.to)
-            lose(is.broker, "starts its log at {} from here on, behind {record}: {}", is.to.value,
+            lose(is.broker, "advances its log start offset to {}, past {record}: {}", is.to.value,
                  to_string(is.reason));
     }
     void operator()(LogCompacted const& is)
@@ -184,7 +185,8 @@ public:
             return;
         Offset const offset = holders_[is.broker];
         if (is.from <= offset && offset < is.to && !is_in(is.batches))
-            lose(is.broker, "compacts its log: a later record has the same key, or it was aborted");
+            lose(is.broker, "removes the record during compaction: a later record has the same "
+                            "key, or its transaction was aborted");
     }
 
 private:
@@ -236,7 +238,7 @@ private:
         if (marker.partition != partition_ || marker.batch->producer_id != producer_)
             return;
         if (EndTransactionMarker const* const end = end_marker_of(*marker.batch))
-            add("writes at offset {} that the transaction of {record} is {}",
+            add("writes a marker at offset {}: the transaction of {record} is {}",
                 marker.batch->base_offset.value, end->committed() ? "committed" : "aborted");
         producer_ = no_producer;
     }

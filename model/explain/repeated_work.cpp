@@ -46,20 +46,20 @@ public:
         } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact)) {
             for (TopicPartition const id : assigned->added)
                 of(assigned->group, id).assigned =
-                    now("{} gets {} in generation {}", client(assigned->client), partition(id),
-                        assigned->generation);
+                    now("{} is assigned {} in generation {}", client(assigned->client),
+                        partition(id), assigned->generation);
         } else if (auto const* revoked = get_if<PartitionsRevoked>(&fact)) {
             for (TopicPartition const id : revoked->partitions)
                 of(revoked->group, id).given_up =
-                    now("{} gives {} back", client(revoked->client), partition(id));
+                    now("{} revokes {}", client(revoked->client), partition(id));
         } else if (auto const* lost = get_if<PartitionsLost>(&fact)) {
             for (TopicPartition const id : lost->partitions)
                 of(lost->group, id).given_up =
                     now("{} has lost {}", client(lost->client), partition(id));
         } else if (auto const* begins = get_if<PositionFromCommitted>(&fact)) {
             of(begins->group, begins->partition).begins =
-                now("{} goes on in {} where the group has committed, at offset {}",
-                    client(begins->client), partition(begins->partition), begins->offset.value);
+                now("{} resumes {} at the group's committed offset, {}", client(begins->client),
+                    partition(begins->partition), begins->offset.value);
         } else if (auto const* done = get_if<RecordsProcessed>(&fact)) {
             processed(*done);
         }
@@ -99,7 +99,7 @@ private:
         Partition& known = of(now_done.group, now_done.partition);
         std::string const where = partition(now_done.partition);
         std::string const offsets = check::offsets_text(now_done.from.value, now_done.to.value);
-        Fact const fact = now("{} has worked on {} of {}", client(now_done.client), offsets, where);
+        Fact const fact = now("{} has processed {} of {}", client(now_done.client), offsets, where);
         auto const before =
             std::find_if(known.works.rbegin(), known.works.rend(), [&](Work const& work) {
                 return work.from < now_done.to.value && now_done.from.value < work.to;
@@ -124,7 +124,7 @@ private:
         add(known.assigned);
         add(known.begins);
         found_.facts.push_back({fact.event,
-                                fact.words + ": again, as no offset behind them was committed",
+                                fact.words + " again, because no later offset was committed",
                                 fact.when, false, fact.time});
         std::stable_sort(found_.facts.begin(), found_.facts.end(),
                          [](Fact const& a, Fact const& b) { return a.when < b.when; });

@@ -61,9 +61,9 @@ private:
             RaftClient const& raft = *cluster_.engine().process(node).as<RaftClient>();
             add("the controller", name,
                 cluster_.engine().running(node)
-                    ? "nobody leads the metadata quorum; it " +
+                    ? "the metadata quorum has no leader; this node " +
                           words::text_of(role_of(raft.state(), raft.epoch()), who_)
-                    : "nobody leads the metadata quorum; it is down");
+                    : "the metadata quorum has no leader; this node is down");
         }
     }
 
@@ -71,10 +71,11 @@ private:
     {
         std::string const& name = cluster_.engine().name_of_node(node);
         if (!cluster_.engine().running(node))
-            add("the controller", name, "no broker is the controller; this server is down");
+            add("the controller", name,
+                "no broker is the controller; this ZooKeeper server is down");
         else if (!cluster_.engine().process(node).as<zookeeper::Server>()->serves())
             add("the controller", name,
-                "no broker is the controller; this server looks for a leader of the ensemble");
+                "no broker is the controller; this ZooKeeper server is looking for a leader");
     }
 
     void brokers()
@@ -100,7 +101,8 @@ private:
             may_lead.insert(may_lead.end(), partition.elr.begin(), partition.elr.end());
             for (BrokerId const id : may_lead)
                 add(name, broker_name(id),
-                    fmt::format("it has no leader, and only who is in sync may lead; {} is {}",
+                    fmt::format("the partition has no leader, and only an ISR or ELR member can be "
+                                "elected; {} is {}",
                                 broker_name(id), running(id) ? "running" : "down"));
             return;
         }
@@ -109,18 +111,18 @@ private:
             if (std::find(partition.isr.begin(), partition.isr.end(), id) != partition.isr.end())
                 continue;
             check::ReplicaEnd const* const replica = end_.replica(partition.partition, id);
-            std::string why = fmt::format("it is not in sync on {}", broker_name(id));
+            std::string why = fmt::format("the replica is out of sync on {}", broker_name(id));
             if (!running(id))
                 why += ", which is down";
             else if (replica == nullptr)
-                why += ", which has no log of it";
+                why += ", which has no log for the partition";
             else if (leader != nullptr && replica->leader_epoch < leader->leader_epoch)
-                why += fmt::format(", which is in epoch {} and not in {}",
+                why += fmt::format(", which is in epoch {} instead of {}",
                                    replica->leader_epoch.value, leader->leader_epoch.value);
             else if (leader != nullptr)
-                why += fmt::format(": its log ends at {}, that of the leader, {}, at {}",
-                                   replica->log_end.value, broker_name(partition.leader),
-                                   leader->log_end.value);
+                why += fmt::format(
+                    ": its log ends at offset {}, while the log of leader {} ends at {}",
+                    replica->log_end.value, broker_name(partition.leader), leader->log_end.value);
             add(name, broker_name(id), std::move(why));
         }
     }
@@ -147,10 +149,10 @@ private:
                                            partition.partition) != known->is.partitions.end();
             add("readers of " + name,
                 is_open ? "the transaction of " + known->transactional_id : std::string{},
-                fmt::format("a transaction of {} is open from offset {} on, and the high watermark "
-                            "is {}{}",
+                fmt::format("a transaction of {} has been open since offset {}, and the high "
+                            "watermark is {}{}",
                             producer, batch->base_offset.value, leader->high_watermark.value,
-                            is_open ? "" : "; no coordinator knows of it, so nobody will end it"));
+                            is_open ? "" : "; no coordinator tracks it, so it will never end"));
             return;
         }
     }
@@ -166,16 +168,17 @@ private:
             std::string const name = "the transaction of " + transaction.transactional_id;
             std::string const coordinator = broker_name(transaction.broker);
             if (transaction.pending)
-                add(name, coordinator, "its next step is being written there");
+                add(name, coordinator, "the coordinator is writing its next state");
             else if (!is_ending)
                 add(name, "",
-                    fmt::format("its producer has not ended it, and its timeout of {} is not over",
-                                words::brief(transaction.is.timeout)));
+                    fmt::format(
+                        "its producer has not ended it, and its timeout of {} has not expired",
+                        words::brief(transaction.is.timeout)));
             for (TopicPartition const partition : transaction.is.partitions)
                 if (is_ending && !transaction.pending)
                     add(name, "the marker in " + cluster_.names().partition(partition),
-                        fmt::format("it is to be {}: {}, its coordinator, waits until the leader "
-                                    "there has taken the marker",
+                        fmt::format("it is being {}: its coordinator, {}, is waiting for the "
+                                    "partition leader to write the marker",
                                     state == TransactionState::prepare_commit ? "committed"
                                                                               : "aborted",
                                     coordinator));
@@ -203,23 +206,23 @@ private:
         for (auto const& [id, member] : group.members())
             if (joins ? !member.awaiting_join : !member.awaiting_sync)
                 add("group " + name, member.client_id,
-                    fmt::format("a rebalance is under way, says its coordinator, {}; member {} has "
-                                "yet to {}",
-                                by, id,
-                                joins                 ? "join again"
-                                : group.is_leader(id) ? "say who reads what"
-                                                      : "ask for its part"));
+                    fmt::format(
+                        "a rebalance is in progress on coordinator {}; member {} has yet to {}", by,
+                        id,
+                        joins                 ? "rejoin"
+                        : group.is_leader(id) ? "send the assignment"
+                                              : "request its assignment"));
     }
     void members_of(std::string const& name, ConsumerGroup const& group, std::string const& by)
     {
         for (auto const& [id, member] : group.members())
             if (!member.has.reached(group.epoch()))
                 add("group " + name, member.wants.client_id,
-                    fmt::format(
-                        "it is in epoch {}, says its coordinator, {}, and that member still "
-                        "in epoch {}{}",
-                        group.epoch(), by, member.has.epoch,
-                        member.has.revoking.empty() ? "" : " and has partitions to give back"));
+                    fmt::format("the group is in epoch {} on coordinator {}, but this member is "
+                                "still in epoch {}{}",
+                                group.epoch(), by, member.has.epoch,
+                                member.has.revoking.empty() ? ""
+                                                            : " and has partitions to revoke"));
     }
 
     void clients()
@@ -235,14 +238,15 @@ private:
                     has.records_acknowledged + has.records_failed + has.records_unknown;
                 if (has.records_accepted > settled)
                     add(name, "",
-                        fmt::format("{} of its records have no outcome yet",
+                        fmt::format("{} of its records are still pending",
                                     has.records_accepted - settled));
             }
             Reader const* const reader = process.as<Reader>();
             if (reader == nullptr || reader->finished())
                 continue;
             if (reader->group() != nullptr && !reader->group()->stable())
-                add(name, "group " + reader->group()->group(), "it is no settled member");
+                add(name, "group " + reader->group()->group(),
+                    "its group membership is not stable yet");
             read(name, *reader);
         }
     }
@@ -257,9 +261,8 @@ private:
             std::string const read = cluster_.names().partition(partition.partition);
             bool const is_held = leader->last_stable_offset < leader->high_watermark;
             add(name, is_held ? "readers of " + read : "",
-                fmt::format("it is at offset {} of {}, of which {} are below the high "
-                            "watermark",
-                            position->value, read, leader->high_watermark.value));
+                fmt::format("it is at offset {} of {}, whose high watermark is {}", position->value,
+                            read, leader->high_watermark.value));
         }
     }
 

@@ -123,8 +123,9 @@ std::uint64_t read_event(std::string_view option, std::string_view text)
     std::uint64_t number = 0;
     auto const [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
     if (error != std::errc{} || end != digits.data() + digits.size())
-        throw usage_error(fmt::format("{}: \"{}\" is not the number of an event", option, text),
-                          "such as #31415; `odradek debug` and violations in JSON tell them");
+        throw usage_error(
+            fmt::format("{}: \"{}\" is not an event number", option, text),
+            "use a number such as #31415, as shown by `odradek debug` and in JSON violations");
     return number;
 }
 

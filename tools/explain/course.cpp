@@ -133,7 +133,7 @@ std::optional<SlowestRecord> find_slowest(RunThatWentWell const& run, RecordedRu
     sim::Instant const told = in_us(*life.acknowledged);
     std::string const client = slow->name.substr(0, slow->name.rfind('#'));
     SlowestRecord slowest{slow->name, {slow->latency.ns / 1000 * 1000}, {}};
-    SlowestRecord::Part leaderless{{}, "nobody led " + slow->partition};
+    SlowestRecord::Part leaderless{{}, "there was no leader for " + slow->partition};
     if (slow->blocked * 2 > slow->latency)
         leaderless.where += ", while send() was blocked for metadata or buffer memory";
     struct Stage {
@@ -147,13 +147,12 @@ std::optional<SlowestRecord> find_slowest(RunThatWentWell const& run, RecordedRu
          {Stage{std::min(from + slow->blocked, life.sent.value_or(told)),
                 "send() was blocked, waiting for metadata, buffer memory or earlier calls"},
           Stage{life.sent, "it waited in the accumulator of " + client},
-          Stage{life.arrived, "it was on its way to " + life.leader,
-                "it was sent again, or had to wait, until it reached " + life.leader +
+          Stage{life.arrived, "it was in flight to " + life.leader,
+                "it was retried or delayed until it reached " + life.leader +
                     " and could be written"},
-          Stage{life.written,
-                fmt::format("it waited in the queues of {}, and was worked on", life.leader)},
-          Stage{life.committed, "the replicas in sync had yet to copy it"},
-          Stage{told, fmt::format("the answer of {} waited for its disk, or was under way",
+          Stage{life.written, fmt::format("it was queued and processed on {}", life.leader)},
+          Stage{life.committed, "it waited for replication to the ISR"},
+          Stage{told, fmt::format("the response from {} waited for the disk or was in flight",
                                   life.leader)}}) {
         if (!stage.until || in_us(*stage.until) <= from)
             continue;

@@ -85,7 +85,7 @@ ExplainedRun read_start(ExplainArguments const& arguments)
     if (arguments.with_fix && arguments.exhibit.empty())
         throw usage_error("--with-fix needs --exhibit", "`odradek museum list` lists exhibits");
     if (arguments.files.empty() && arguments.exhibit.empty())
-        throw usage_error("explain needs a run: a scenario, or the folder of one",
+        throw usage_error("explain needs a scenario or a run folder",
                           "try odradek explain --exhibit truncation-high-watermark");
     if (arguments.files.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
@@ -121,8 +121,8 @@ UserError nothing_of_the_kind(std::string const& wanted, std::vector<Complaint> 
     std::string names;
     for (std::size_t i = 0; i < all.size(); ++i)
         names += fmt::format("{}{} {}", names.empty() ? "" : ", ", i + 1, all[i].name);
-    return usage_error(fmt::format("--violation: nothing of the kind \"{}\" went wrong", wanted),
-                       all.empty() ? "every law held" : "there is: " + names);
+    return usage_error(fmt::format("--violation: this run has no violation \"{}\"", wanted),
+                       all.empty() ? "all invariants hold" : "choose from: " + names);
 }
 
 // Runs its seeds until something went wrong that is worth an explanation; of an exhibit what its
@@ -160,7 +160,7 @@ void find_complaint(ExplainedRun& start, ExplainArguments const& arguments, Expl
             start.known = record;
             start.run.seed = request.seed;
             if (i > 0 && !arguments.quiet)
-                fmt::print(stderr, "seed {} is the first of {} in which it went wrong\n",
+                fmt::print(stderr, "seed {} is the first of {} seeds with a violation\n",
                            request.seed, start.seeds);
             return true;
         }
@@ -280,8 +280,8 @@ std::vector<kafka::RecordId> read_records(std::string const& text, ExplainedRun 
         auto const [end, error] =
             std::from_chars(text.data() + at + 1, text.data() + text.size(), number);
         if (error != std::errc{} || end != text.data() + text.size())
-            throw usage_error(fmt::format("--record: \"{}\" has no number at its end", text),
-                              "as in orders-0@9812 or payments[0]#41");
+            throw usage_error(fmt::format("--record: \"{}\" does not end in a number", text),
+                              "use a form such as orders-0@9812 or payments[0]#41");
         return number;
     };
     Cluster cluster(start.run.scenario, start.run.seed);
@@ -291,21 +291,22 @@ std::vector<kafka::RecordId> read_records(std::string const& text, ExplainedRun 
         std::vector<kafka::RecordId> records =
             kafka::explain::records_at(cluster, partition, offset);
         if (records.empty())
-            throw usage_error(fmt::format("--record: no client's record ever stood at {}", text),
-                              "partitions are called as in orders-0");
+            throw usage_error(
+                fmt::format("--record: no client record was ever written at {}", text),
+                "check the offset and the partition name, which has the form orders-0");
         return records;
     }
     std::size_t const hash = text.find_last_of("#/");
     if (hash == std::string::npos)
-        throw usage_error(fmt::format("--record: \"{}\" is no record", text),
-                          "as in orders-0@9812 or payments[0]#41");
+        throw usage_error(fmt::format("--record: \"{}\" does not identify a record", text),
+                          "use a form such as orders-0@9812 or payments[0]#41");
     std::uint64_t const number = number_behind(hash);
     std::string const client = text.substr(0, hash);
     for (std::uint32_t i = 0; i < cluster.clients().size(); ++i)
         if (cluster.names().client(i) == client)
             return {{i, number}};
     throw usage_error(fmt::format("--record: there is no client \"{}\"", client),
-                      "clients are called as in payments[0]");
+                      "client names have the form payments[0]");
 }
 
 // `explain --likelihood x.json`: the option may have a value, but this is none of it.
@@ -351,8 +352,9 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
                                                : explain_text(report, arguments.full, paint));
     std::fflush(stdout);
     for (std::string const& omission : budget.omissions)
-        fmt::print(stderr, "odradek: left out: {}; {} searches further\n", omission,
-                   budget.most_ms ? "a larger --budget" : "--budget 60s");
+        fmt::print(stderr,
+                   "odradek: the search ended without determining {}; use {} to search longer\n",
+                   omission, budget.most_ms ? "a larger --budget" : "--budget 60s");
     fmt::print(stderr, "repeat: {}\n", report.repeat);
     if (!options.reports.empty())
         report::write_reports(options.reports,
@@ -375,38 +377,39 @@ static ExitCode explain(ExplainArguments const& arguments)
 
 static void explain_options(Options& options, ExplainArguments& a)
 {
-    options.value(
-        "FILE", a.files, "FILE",
-        "A scenario, a name of the gallery, a folder that `run --out` has written, or the line "
-        "that repeats a run, as one word.");
+    options.value("FILE", a.files, "FILE",
+                  "A scenario file, a built-in example, a run folder written by `run --out`, or a "
+                  "run's repeat command in quotes.");
     options.value(
         "--exhibit", a.exhibit, "NAME",
-        "Explain what the flaw of an exhibit of the museum does; FILE may then be left out.");
-    options.flag("--with-fix", a.with_fix, "With --exhibit: without the flaw.");
+        "Enable a known bug and explain its effect (see `museum list`). FILE is then optional.");
+    options.flag("--with-fix", a.with_fix,
+                 "Run the exhibit with its bug fixed. Requires --exhibit.");
     options.value(
         "--seed", a.seed, "N",
-        "The run to explain (default: the first that went wrong of those the file asks for).");
+        "Explain this seed (default: the first of the scenario's seeds that has a violation).");
     options.value("--variant", a.variant, "N|NAME",
-                  "Of a scenario with a sweep: which variant, by number from 0 or name.");
+                  "Select a variant of the scenario's sweep, by name or by index (from 0).");
     options.set(a);
     options.value("--violation", a.violation, "N|NAME",
-                  "What to explain, where several things went wrong: a number from 1, or a name.");
-    options.value("--record", a.record, "TOPIC-PARTITION@OFFSET|CLIENT#NUMBER",
-                  "Tell the life of a record instead, as in orders-0@9812 or payments[0]#41.");
-    options.flag("--full", a.full, "Everything that led to it, not a screen of it.");
-    options.optional_value(
-        "--likelihood", a.likelihood, "[K]",
-        "Say how probable it was at K moments of the run (default: 10), by letting "
-        "chance begin anew there, and which step made it so.");
+                  "Select the violation to explain, by name or by number (from 1).");
+    options.value(
+        "--record", a.record, "TOPIC-PARTITION@OFFSET|CLIENT#NUMBER",
+        "Trace one record instead of a violation, for example orders-0@9812 or payments[0]#41.");
+    options.flag("--full", a.full, "Show the full causal history instead of one screen.");
+    options.optional_value("--likelihood", a.likelihood, "[K]",
+                           "Estimate the probability of the violation at K points in the run "
+                           "(default: 10) by reseeding there, and show which step raised it most.");
     options.value("--branches", a.branches, "N",
-                  "With --likelihood: how often the future is tried at each moment (default: 10).");
+                  "Try N random continuations at each point of --likelihood (default: 10).");
     options.value("--budget", a.budget, "TIME",
-                  "Stop searching for causes after this time, as in 60s (default: after 30 to 200 "
-                  "reruns, fewer for longer runs).");
-    options.value("--jobs", a.jobs, "N",
-                  "Run N at a time (default: one for each core). Changes no output.");
+                  "Stop searching for causes after this time, for example 60s (default: after 30 "
+                  "to 200 reruns, fewer for longer runs).");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The output is the same for any N.");
     options.value("--format", a.format, "text|json|dot",
-                  "Form of the result on stdout (default: text); dot is for Graphviz.");
+                  "Select the output format (default: text); dot is for Graphviz.");
     add_reports(options, a.reports);
     options.quiet(a);
     options.color(a);
@@ -414,9 +417,7 @@ static void explain_options(Options& options, ExplainArguments& a)
 
 Verb explain_verb()
 {
-    return {"explain",
-            "Tell why something went wrong in a run, step by step, or what "
-            "became of a record.",
+    return {"explain", "Explain the cause of a violation step by step, or trace one record.",
             explain_options, explain};
 }
 

@@ -111,7 +111,7 @@ public:
     {
         for (std::size_t i = 0; i < told_.size(); ++i)
             if (step_of(i).event == parting.flawed && step_of(i).in_judges_words)
-                return OtherWithFix{i, {{"it is given something else"}}, {}};
+                return OtherWithFix{i, {{"it receives a different input"}}, {}};
         return std::nullopt;
     }
 

@@ -157,15 +157,16 @@ Needed find_needed(Prospect const& prospect, Steps const& likely, unsigned jobs,
                     chosen.insert(steps[place]);
             }
             SearchRound const round = first_that_does_it(prospect, subsets, jobs, budget, [&] {
-                progress.say(fmt::format("looking for what it took: {} runs", budget.runs));
+                progress.say(
+                    fmt::format("searching for the necessary steps: {} runs", budget.runs));
             });
             complete = complete && (round.first || round.runs == tries.size());
             return round.first;
         });
     if (!complete)
-        budget.omissions.push_back(fmt::format(
-            "the needed steps and the point of no return ({} reruns narrowed {} steps down to {})",
-            budget.runs, all.size(), needed.size()));
+        budget.omissions.push_back(fmt::format("the necessary steps and the point of no return ({} "
+                                               "reruns narrowed {} steps down to {})",
+                                               budget.runs, all.size(), needed.size()));
     Needed found{{}, complete};
     for (std::uint32_t const step : all)
         found.tried[step] = false;
@@ -209,7 +210,7 @@ void find_odds(Prospect const& prospect, std::uint32_t moments, unsigned jobs,
     for (std::size_t i = 0; i < odds.size(); ++i)
         report.moments.push_back({when[i], odds[i]});
     if (odds.size() < when.size()) {
-        budget.omissions.push_back(fmt::format("the likelihood at {} of {} moments",
+        budget.omissions.push_back(fmt::format("the likelihood at {} of {} points",
                                                when.size() - odds.size(), when.size()));
         return;
     }

@@ -47,7 +47,7 @@ void name_what_it_is_about(Complaint const& complaint, kafka::explain::Prospect 
         if (auto const slow = kafka::explain::slowest_record(cluster)) {
             question.about.insert(subject(MatterKind::partition, slow->partition));
             question.proof = {
-                {slow->event, fmt::format("{} is acknowledged, {} after it was made", slow->name,
+                {slow->event, fmt::format("{} is acknowledged {} after it was created", slow->name,
                                           kafka::words::brief(slow->latency))}};
             return;
         }

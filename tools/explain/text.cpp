@@ -60,16 +60,16 @@ std::string to_a_thousandth(sim::Duration time)
 std::string slowest_in_short(SlowestRecord const& slowest)
 {
     SlowestRecord::Part const& most = slowest.parts.front();
-    return fmt::format("The slowest record took {}, and for {} of that {}.",
+    return fmt::format("The slowest record took {}; for {} of that time, {}.",
                        to_a_thousandth(slowest.latency), to_a_thousandth(most.took), most.where);
 }
 
 // Where its time went, the longest first.
 std::string slowest_text(SlowestRecord const& slowest)
 {
-    std::string text =
-        paragraph("  " + slowest.name, 4,
-                  fmt::format("took longest to be acknowledged, {}:", to_string(slowest.latency)));
+    std::string text = paragraph(
+        "  " + slowest.name, 4,
+        fmt::format("had the highest acknowledgement latency, {}:", to_string(slowest.latency)));
     for (SlowestRecord::Part const& part : slowest.parts)
         text +=
             paragraph(fmt::format("{:>15}", to_string(sim::Instant{} + part.took)), 17, part.where);
@@ -137,11 +137,11 @@ private:
 
     static std::string flaw(FlawWords const& is)
     {
-        std::string text = paragraph("  the flaw:", 4, is.name);
+        std::string text = paragraph("  bug:", 4, is.name);
         if (!is.subject.empty())
             text += paragraph("   ", 4, is.subject);
         if (!is.flawed.empty())
-            text += paragraph("    with the flaw:", 6, is.flawed);
+            text += paragraph("    with the bug:", 6, is.flawed);
         if (!is.fixed.empty())
             text += paragraph("    with the fix:", 6, is.fixed);
         return text;
@@ -159,8 +159,8 @@ private:
         if (other.later)
             return fmt::format("with the fix: later, at {}", to_string(*other.later));
         if (other.instead.empty())
-            return is_deed(other) ? "with the fix this does not come of it"
-                                  : "with the fix this does not happen";
+            return is_deed(other) ? "with the fix, this step does not have this effect"
+                                  : "with the fix, this does not happen";
         constexpr std::size_t most = 2;
         std::string text = "with the fix" + (other.step ? "" : ", " + other.process) + ":";
         std::size_t const count = std::min(other.instead.size(), most);
@@ -194,7 +194,7 @@ private:
         std::size_t const first = is_deed ? 0 : told.notes.size() - count;
         std::vector<std::string> sentences;
         if (is_deed || count == 0 || full_)
-            sentences.push_back(count == 0 && step.is_message ? "takes the " + step.what
+            sentences.push_back(count == 0 && step.is_message ? "receives the " + step.what
                                                               : step.what);
         for (std::size_t i = first; i < first + count; ++i)
             sentences.push_back(words_of(told.notes[i]));
@@ -237,20 +237,20 @@ private:
         if (!text.empty())
             text += "\n";
         if (any_needed)
-            text += "* needed: without any one of these it would not have happened\n";
+            text +=
+                "* necessary: the violation does not occur if any one of these steps is removed\n";
         if (report_.undecided)
-            text += "what of this was needed would take too many runs to find out\n";
+            text += "the search budget was too small to determine which steps are necessary\n";
         std::string const incidents = server_incidents();
         text += incidents;
         if (report_.by_itself && incidents.empty())
-            text += "it happens without anything being done to the cluster\n";
+            text += "the violation occurs without any fault or timeline step\n";
         if (report_.other)
-            text += "! the flaw at work: with the fix it goes another way here\n";
+            text += "! the bug takes effect: the run with the fix diverges here\n";
         if (report_.turn)
             text += report_.moments.empty()
-                        ? "> point of no return: repairing everything after this no longer "
-                          "prevents it\n"
-                        : "> nothing made it more probable than this step\n";
+                        ? "> point of no return: healing all faults after this step is too late\n"
+                        : "> this step raised the probability of the violation most\n";
         return text;
     }
 
@@ -258,7 +258,7 @@ private:
     {
         if (report_.waits.empty())
             return {};
-        std::string text = "\nwho waits for whom in the end:\n";
+        std::string text = "\nblocked at the end of the run (A -> B: A waits for B):\n";
         std::size_t const shown =
             full_ ? report_.waits.size() : std::min(report_.waits.size(), most);
         for (std::size_t i = 0; i < shown; ++i) {
@@ -277,11 +277,10 @@ private:
         if (report_.moments.empty())
             return {};
         std::string text =
-            "\n" +
-            paragraph("how probable it was:", 2,
-                      fmt::format("of {} other futures from each moment, had the cluster been left "
-                                  "alone there and everything been mended",
-                                  report_.futures));
+            "\n" + paragraph("probability of the violation:", 2,
+                             fmt::format("out of {} random continuations from each point, with all "
+                                         "faults healed and no further steps",
+                                         report_.futures));
         for (ProbableMoment const& moment : report_.moments) {
             std::size_t const bar =
                 moment.odds.tried == 0 ? 0 : 20 * std::size_t{moment.odds.came} / moment.odds.tried;
@@ -300,7 +299,7 @@ private:
                 names.push_back(complaint.name);
         if (names.empty())
             return {};
-        return "\n" + paragraph("also wrong (--violation NAME explains it):", 4,
+        return "\n" + paragraph("other violations (select with --violation NAME):", 4,
                                 fmt::format("{}", fmt::join(names, ", ")));
     }
 
@@ -326,7 +325,7 @@ std::string life_text(RecordLife const& life, bool full, Paint const& paint)
         sentences.insert(sentences.end(), event.reasons.begin(), event.reasons.end());
         text += step_lines(event.time, " ", event.process, sentences);
     }
-    return text + paragraph("  in the end:", 4, life.end);
+    return text + paragraph("  final state:", 4, life.end);
 }
 
 // What it came to, and the steps that matter most.
@@ -347,12 +346,12 @@ std::string course_text(Course const& course, std::size_t most)
         else
             ++untold;
     if (untold != 0)
-        text += fmt::format("{:>17}{} more of less weight (--full)\n", "", untold);
+        text += fmt::format("{:>17}{} more minor steps (--full)\n", "", untold);
     if (!course.steps.empty())
         text += "\n";
     for (RepeatedInGroup const& group : course.repeated) {
         text += paragraph("  " + sim::one_line(group.group), 4,
-                          fmt::format("has worked on {} again; how it came to the first:",
+                          fmt::format("reprocessed {}; these events led to the first one:",
                                       counted(group.records, "record")));
         for (kafka::explain::RepeatedWork::Fact const& fact : group.first.facts)
             text += step_lines(fact.time, " ", "", {fact.words});
@@ -376,17 +375,16 @@ std::string well_text(ExplainReport const& report, std::size_t most, Paint const
         });
     std::string text = fmt::format(
         "{}\n\n  {}\n", paint.strong(report.title),
-        untried ? "No law, bound or end state was broken, but not all that was set up has happened:"
-        : has_incidents ? "No checked invariant was violated, but there were incidents:"
-                        : "Nothing went wrong: every law, bound and end state held.");
+        untried ? "No violations, but part of the scenario was not tested:"
+        : has_incidents
+            ? "No checked invariant was violated, but there were incidents:"
+            : "No violations: all invariants, metric bounds and end-state expectations hold.");
     if (report.course)
         text += course_text(*report.course, most);
-    return text +
-           fmt::format("  --record orders-0@100    what became of a record\n"
-                       "  odradek sweep FILE       looks for a seed in which something does\n"
-                       "  {} --story\n"
-                       "                           what happened, event by event\n",
-                       report.repeat);
+    return text + fmt::format("  --record orders-0@100    trace one record\n  odradek sweep FILE   "
+                              "    search for a seed with a violation\n  {} --story\n              "
+                              "             show the run event by event\n",
+                              report.repeat);
 }
 
 // As many steps as a screen has room for, ten at most.
