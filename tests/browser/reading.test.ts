@@ -23,7 +23,7 @@ describe('a report of lost records', () => {
     const moment = page.getByRole('complementary', { name: 'State at the cursor' });
     await expect.poll(() => moment.locator('h2').first().innerText()).toBe('37.150 s');
     const replicas = await moment.locator('.replica').allInnerTexts();
-    expect(replicas[0]).toMatch(/broker-1\s+leads[^]*0 to 50, high watermark 50/);
+    expect(replicas[0]).toMatch(/broker-1\s+leader[^]*0 to 50, high watermark 50/);
     expect(replicas[2]).toMatch(/broker-3\s+down[^]*0 to 240, high watermark 201/);
   });
 
@@ -76,7 +76,7 @@ describe('a report of lost records', () => {
     await expect.poll(() => title.innerText()).toContain('truncates its log to offset 50');
     await page.keyboard.press('ArrowLeft');
     await expect.poll(() => title.innerText()).toBe('broker-3 crashes, for 30 s');
-    await expect.poll(() => slides.innerText()).toContain('mending everything no longer helps');
+    await expect.poll(() => slides.innerText()).toContain('healing all faults no longer prevents');
     await page.keyboard.press('Escape');
     await expect.poll(() => slides.count()).toBe(0);
     await expect.poll(() => page.locator('.clock h2').innerText()).toBe('29.000 s');
@@ -96,7 +96,7 @@ test('many faults are counted, and lead to what they did for longest', async () 
   const { page } = await open(chaos(), { isBusy: true });
   const deeds = page.locator('.deeds');
   await expect.poll(() => deeds.innerText()).toMatch(/crash\s+\d+ times, the longest for \d+ s/);
-  const longest = deeds.getByRole('button', { name: /could not be written for/ }).last();
+  const longest = deeds.getByRole('button', { name: /was unavailable for writes for/ }).last();
   await longest.click();
   const chosen = await page.locator('.moment select').inputValue();
   await expect.poll(() => longest.locator('b').innerText()).toBe(`orders-${chosen}`);

@@ -40,19 +40,18 @@ constexpr Harm harms[] = {
      "records were committed without being processed first"},
     {"G1a", "record of an aborted transaction was read",
      "records of aborted transactions were read"},
-    {"precommitted-read", "record was read before its transaction was to be committed",
-     "records were read before their transactions were to be committed"},
-    {"phantom-read", "record was read that nobody has sent",
-     "records were read that nobody has sent"},
-    {"txn-atomic", "record of a transaction is visible without the others",
+    {"precommitted-read", "record was read before its transaction started to commit",
+     "records were read before their transactions started to commit"},
+    {"phantom-read", "record was read that no producer sent",
+     "records were read that no producer sent"},
+    {"txn-atomic", "record is visible without the rest of its transaction",
      "records are visible without the rest of their transactions"},
-    {"duplicate", "record is in the log more than once", "records are in the log more than once"},
+    {"duplicate", "record is duplicated in the log", "records are duplicated in the log"},
     {"double-processing", "record was processed twice", "records were processed twice"},
     {"poll-skip", "record was skipped by a consumer", "records were skipped by consumers"},
-    {"inconsistent-offsets", "offset has held different records",
-     "offsets have held different records"},
-    {"nonmonotonic-send", "record is stored in another order than sent",
-     "records are stored in another order than they were sent"},
+    {"inconsistent-offsets", "offset has contained different records",
+     "offsets have contained different records"},
+    {"nonmonotonic-send", "record is stored out of order", "records are stored out of order"},
 };
 
 std::string sentence(std::string text)
@@ -80,7 +79,7 @@ std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> 
     bool const reported = std::any_of(complaints.begin(), complaints.end(), [](auto const& one) {
         return one.name == "lost-write" || one.name == "unseen";
     });
-    return reported ? text : text + " The scenario's invariants leave this out.";
+    return reported ? text : text + " The scenario's invariants do not cover this.";
 }
 
 std::string harm_done(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
@@ -107,10 +106,10 @@ std::string harm_done(kafka::RunResult const& result, std::vector<cli::Complaint
 std::string broken_promise(cli::RunRecord const& record, cli::Complaint const& complaint)
 {
     if (complaint.asked_for)
-        return fmt::format("What was expected does not hold: {}.", complaint.name);
+        return fmt::format("An expectation is not met: {}.", complaint.name);
     for (sim::Property const& property : record.result.properties)
         if (property.name == complaint.name)
-            return fmt::format("This does not hold: {}.", property.law);
+            return fmt::format("An invariant is violated: {}.", property.law);
     return sentence(complaint.what);
 }
 
@@ -128,9 +127,9 @@ std::string longest_outage(cli::RunRecord const& record)
         return {};
     sim::Duration const time = longest->outages.unwritable.longest;
     return time < noticed
-               ? fmt::format("every partition could be written to again within {}",
+               ? fmt::format("every partition accepted writes again within {}",
                              about(std::max(time, millisecond)))
-               : fmt::format("{} could not be written for {}", longest->name, about(time));
+               : fmt::format("{} was unavailable for writes for {}", longest->name, about(time));
 }
 
 // No law is broken by it: they were set up so.
@@ -138,7 +137,7 @@ std::string lost_by_readers(kafka::RunResult const& result)
 {
     for (kafka::GroupResult const& group : result.groups)
         if (group.delivery.lost != 0)
-            return fmt::format("Group {} has lost {} on the way; Kafka has lost none.", group.name,
+            return fmt::format("Group {} failed to process {}; Kafka itself lost none.", group.name,
                                cli::counted(group.delivery.lost, "record"));
     for (kafka::ReceiptResult const& receipt : result.receipts)
         if (auto const deleted = receipt.missed.find(kafka::ReceiptResult::Why::deleted);
@@ -172,7 +171,7 @@ std::string how_it_went(cli::RunRecord const& record)
         return lost;
     if (!record.result.records)
         return "Records were not checked for loss.";
-    std::string text = "Nothing was lost";
+    std::string text = "No records were lost";
     for (std::string const& more : {longest_outage(record), longer_wait(record.result)})
         text += more.empty() ? "" : "; " + more;
     return text + ".";
@@ -232,8 +231,8 @@ std::vector<std::string> summary_of(cli::RunRecord const& record,
                             : fmt::format(", {} of them unclean", result.unclean_elections)));
     for (kafka::GroupResult const& group : result.groups)
         if (group.rebalances != 0)
-            lines.push_back(fmt::format("{} rebalanced {}, the longest took {}.", group.name,
-                                        cli::counted(group.rebalances, "time"),
+            lines.push_back(fmt::format("{} rebalanced {}; the longest rebalance took {}.",
+                                        group.name, cli::counted(group.rebalances, "time"),
                                         about(group.longest_rebalance)));
     return lines;
 }

@@ -15,7 +15,7 @@ static void put(std::string& page, std::string_view opening, std::string_view ol
 {
     std::string const place = std::string(opening) + std::string(old) + std::string(closing);
     std::size_t const at = page.find(place);
-    ENSURE(at != std::string::npos, "the page has a place for what is put in");
+    ENSURE(at != std::string::npos, "the page template contains every placeholder");
     page.replace(at + opening.size(), old.size(), text);
 }
 

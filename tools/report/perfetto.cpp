@@ -21,7 +21,7 @@ public:
     std::string write() &&
     {
         // The world is a process, too: what is done to the cluster.
-        describe_process(world(), "the world");
+        describe_process(world(), "faults and actions");
         for (Place place = 0; place < run_.processes.size(); ++place)
             describe_process(track_of(place), run_.processes[place].name);
         add_down_times();

@@ -22,9 +22,8 @@ bool ReportFile::shows_runs() const
 void add_reports(Options& options, std::vector<std::string>& reports)
 {
     options.value("--report", reports, "FORMAT=FILE",
-                  "Write what happened into a file, too: html=report.html is a page for the "
-                  "browser, perfetto=run.pftrace for ui.perfetto.dev, shiviz=run.log for ShiViz. "
-                  "May be repeated.");
+                  "Also write a report file: html=report.html for a browser, perfetto=run.pftrace "
+                  "for ui.perfetto.dev, or shiviz=run.log for ShiViz. May be repeated.");
 }
 
 std::vector<ReportFile> read_reports(std::vector<std::string> const& typed,
@@ -36,8 +35,8 @@ std::vector<ReportFile> read_reports(std::vector<std::string> const& typed,
     for (std::string const& report : typed) {
         std::size_t const equals = report.find('=');
         if (equals == std::string::npos || equals + 1 == report.size())
-            throw usage_error(fmt::format("--report: \"{}\" names no file", report),
-                              fmt::format("write it as --report {}",
+            throw usage_error(fmt::format("--report: \"{}\" has no file name", report),
+                              fmt::format("use the form --report {}",
                                           more.empty() ? "html=report.html" : "junit=sweep.xml"));
         files.push_back({report.substr(0, equals), report.substr(equals + 1)});
         choose("--report", files.back().format, formats);

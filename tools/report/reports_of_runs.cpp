@@ -45,8 +45,8 @@ Table table_of_runs(std::vector<Candidate> const& all, std::vector<std::size_t> 
     Table table;
     table.title = shown.size() == all.size()
                       ? fmt::format("{} runs", all.size())
-                      : fmt::format("{} runs; {} of them are here in full, first those that failed",
-                                    all.size(), shown.size());
+                      : fmt::format("{} runs; {} shown in detail, failed runs first", all.size(),
+                                    shown.size());
     table.columns = {{"variant", "variant", Is::text},
                      {"seed", "seed", Is::text},
                      {"outcome", "outcome", Is::text},
@@ -103,10 +103,10 @@ std::vector<std::string> summary_of_all(std::vector<Candidate> const& all)
             groups += (groups.empty() ? "" : ", ") + candidate.group;
     }
     if (failed == 0)
-        return {all.size() == 2 ? "Both runs went as they should."
-                                : fmt::format("All {} runs went as they should.", all.size())};
+        return {all.size() == 2 ? "Neither run failed."
+                                : fmt::format("None of the {} runs failed.", all.size())};
     std::string const more = named.size() > 5 ? " and others" : "";
-    return {fmt::format("{} of {} runs went wrong{}{}.", failed, all.size(),
+    return {fmt::format("{} of {} runs failed{}{}.", failed, all.size(),
                         groups.empty() ? "" : ": " + groups, more)};
 }
 

@@ -72,8 +72,8 @@ void keep_partitions(RecordedRun& run, std::size_t most)
                 commits.emplace(place->second, std::move(of_partition));
         group.commits = std::move(commits);
     }
-    run.summary.push_back(
-        fmt::format("Of {} partitions {} are shown: those to which most happened.", all, most));
+    run.summary.push_back(fmt::format(
+        "The run has {} partitions; the report shows the {} with the most changes.", all, most));
 }
 
 void thin_out_owners(RecordedGroup& group, std::size_t most)

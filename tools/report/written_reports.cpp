@@ -49,7 +49,7 @@ void write_reports(std::vector<cli::ReportFile> const& files, ReportData data,
         data, std::move(runs), [] {}, cli::interrupted_flag());
     if (cli::interrupted_flag())
         throw cli::UserError{cli::ExitCode::interrupted, files.front().path,
-                             "is not written: the run was interrupted"};
+                             "not written, because the run was interrupted"};
     for (cli::ReportFile const& file : files)
         cli::write_file(file.path, in_format(file.format, data));
 }

@@ -47,13 +47,13 @@ export function Events({ viewer }: { viewer: Viewer }) {
               setWeight(Number(currentTarget.value));
             }}
           >
-            <option value="3">what changed most</option>
-            <option value="2">what mattered</option>
-            <option value="1">more</option>
-            <option value="0">everything</option>
+            <option value="3">major events</option>
+            <option value="2">important events</option>
+            <option value="1">all state changes</option>
+            <option value="0">all events</option>
           </select>
         </label>
-        <output>{`${String(places.length)} in the time that is shown`}</output>
+        <output>{`${String(places.length)} in the visible time range`}</output>
       </div>
       <ol>
         {places.slice(0, count).map((place) => {
@@ -86,7 +86,7 @@ export function Events({ viewer }: { viewer: Viewer }) {
             setCount(count + 4 * pageLength);
           }}
         >
-          {`Show more of ${String(places.length)}`}
+          {`Show more (${String(places.length)} in total)`}
         </button>
       )}
     </section>

@@ -4,23 +4,23 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 type Keys = readonly (readonly [key: string, what: string])[];
 
 export const slideKeys: Keys = [
-  ['Space →', 'the next step'],
-  ['← ⌫', 'the step before'],
-  ['Home', 'the first step'],
-  ['End', 'the last step'],
-  ['Esc', 'back to the report'],
+  ['Space →', 'Go to the next step'],
+  ['← ⌫', 'Go to the previous step'],
+  ['Home', 'Go to the first step'],
+  ['End', 'Go to the last step'],
+  ['Esc', 'Return to the report'],
 ];
 
 export const pageKeys: Keys = [
-  ['← →', 'the step before, the next step'],
-  ['Shift ← →', 'move the timeline'],
-  ['+ −', 'zoom; with the mouse: Ctrl and the wheel, or pull across the strip above the lanes'],
-  ['0', 'the whole run'],
-  ['m', 'the messages of this moment'],
-  ['/', 'filter'],
-  ['Space', 'step by step, for a projector'],
-  ['?', 'this help'],
-  ['Esc', 'close'],
+  ['← →', 'Go to the previous or next step'],
+  ['Shift ← →', 'Pan the timeline'],
+  ['+ −', 'Zoom (or hold Ctrl and scroll, or drag across the overview above the lanes)'],
+  ['0', 'Show the whole run'],
+  ['m', 'Show the messages around the cursor'],
+  ['/', 'Filter lanes and events'],
+  ['Space', 'Present the run step by step'],
+  ['?', 'Show this help'],
+  ['Esc', 'Close the dialog'],
 ];
 
 export function Help({ keys, close }: { keys: Keys; close: () => void }) {
@@ -32,7 +32,7 @@ export function Help({ keys, close }: { keys: Keys; close: () => void }) {
   const licences = document.querySelector<HTMLTemplateElement>('#licences')?.content.textContent;
   return (
     <dialog ref={dialog} class="help" tabIndex={-1} aria-label="Help" onClose={close}>
-      <h2>Keys</h2>
+      <h2>Keyboard shortcuts</h2>
       <dl>
         {keys.map(([key, what]) => (
           <div key={key}>
@@ -45,13 +45,13 @@ export function Help({ keys, close }: { keys: Keys; close: () => void }) {
       </dl>
       <h2>How to read the lanes</h2>
       <p>
-        The colour is the epoch of a partition's leader, in the lanes as in the logs. The form is
-        what a replica is: a bar leads, a band is in sync, a dotted line is not. Hatched is what is
-        missing: a process that is down, a partition without a leader.
+        Colour shows the leader epoch, in both the lanes and the logs. Shape shows a replica's role:
+        a thick bar for the leader, a thin band for an in-sync follower and a dotted line for an
+        out-of-sync follower. Hatching marks a process that is down or a partition without a leader.
       </p>
       {licences && (
         <details>
-          <summary>Licences of what is built in</summary>
+          <summary>Third-party licences</summary>
           <pre>{licences}</pre>
         </details>
       )}

@@ -94,7 +94,7 @@ function Scenarios({ lesson: { scenarios = [] } }: { lesson: Lesson }) {
   if (scenarios.length < 2) return null;
   return (
     <nav class="scenarios" aria-label="Scenarios">
-      <h3>What is run</h3>
+      <h3>Scenarios</h3>
       <ul>
         {scenarios.map(({ name, address, isShown }) => (
           <li key={name}>

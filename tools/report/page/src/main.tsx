@@ -14,9 +14,10 @@ function fail(why: string): void {
 }
 
 if (!place || !data) {
-  fail('This page is empty: odradek run SCENARIO --report html=FILE fills it.');
+  fail('This page contains no report. Create one with: odradek run SCENARIO --report html=FILE');
 } else {
   const report = JSON.parse(data) as Report;
-  if (report.schema !== 'odradek/report/1') fail(`This page cannot show ${report.schema}.`);
+  if (report.schema !== 'odradek/report/1')
+    fail(`This page does not support the report schema ${report.schema}.`);
   else render(<Page report={report} />, place);
 }

@@ -169,7 +169,7 @@ function AsText({ report, isOpen }: { report: Report; isOpen: boolean }) {
       )}
       {text && (
         <details open={isOpen}>
-          <summary>As text</summary>
+          <summary>Terminal output</summary>
           <pre tabIndex={0}>{text}</pre>
         </details>
       )}

@@ -7,9 +7,9 @@ import { useView, type Viewer } from './view';
 import { Words } from './words';
 
 const verdicts: Record<string, { sign: string; word: string }> = {
-  held: { sign: '✓', word: 'Held' },
+  held: { sign: '✓', word: 'Passed' },
   violated: { sign: '✕', word: 'Violated' },
-  expected: { sign: '✓', word: 'Went wrong, as expected' },
+  expected: { sign: '✓', word: 'Violated, as expected' },
   inconclusive: { sign: '?', word: 'Inconclusive' },
 };
 
@@ -79,7 +79,7 @@ function Story({ viewer, run }: { viewer: Viewer; run: Run }) {
   if (story.length === 0) return <Deeds viewer={viewer} run={run} />;
   return (
     <div class="story">
-      <h2>{finding === null ? 'What happened' : 'How it came to this'}</h2>
+      <h2>{finding === null ? 'Key events' : 'Events that led to this'}</h2>
       <ol>
         {story.map((told, i) => (
           <li key={i}>
@@ -94,7 +94,7 @@ function Story({ viewer, run }: { viewer: Viewer; run: Run }) {
               <time>{moment(told.t, 1e5)}</time>
               <span>
                 <Said run={run} process={actorIn(run, told)} text={told.text} />
-                {told.isNeeded && <em> Needed for it.</em>}
+                {told.isNeeded && <em> Necessary for the violation.</em>}
                 {told.isTurn && <em> Point of no return.</em>}
               </span>
             </button>
@@ -107,8 +107,8 @@ function Story({ viewer, run }: { viewer: Viewer; run: Run }) {
 
 const outageWords: Record<string, string> = {
   leaderless: 'had no leader',
-  unwritable: 'could not be written',
-  'under-min-isr': 'had too few in sync for acks=all',
+  unwritable: 'was unavailable for writes',
+  'under-min-isr': 'was below min.insync.replicas',
 };
 
 /** Of many faults: how many of each kind, and what they did to partitions for longest. */
@@ -127,7 +127,7 @@ function Deeds({ viewer, run }: { viewer: Viewer; run: Run }) {
   if (kinds.size === 0) return null;
   return (
     <div class="story deeds">
-      <h2>What was done to it</h2>
+      <h2>Faults and actions</h2>
       <ul>
         {[...kinds].map(([kind, faults]) => {
           const worst = faults.reduce((a, b) => (lasted(b) > lasted(a) ? b : a));
@@ -149,7 +149,7 @@ function Deeds({ viewer, run }: { viewer: Viewer; run: Run }) {
           );
         })}
       </ul>
-      {outages.length > 0 && <h2>What it did to partitions</h2>}
+      {outages.length > 0 && <h2>Longest partition outages</h2>}
       <ul>
         {outages.map(({ partition, from, to, kind }) => (
           <li key={`${String(partition)} ${String(from)} ${kind}`}>

@@ -5,9 +5,9 @@ import { hueOf } from '../timeline/pen';
 import { minInSync, offsetsToShow, partitionAt, type Replica, type Role } from './replicas';
 
 const roleWords: Record<Role, string> = {
-  leader: 'leads',
+  leader: 'leader',
   'in sync': 'in sync',
-  'out of sync': 'not in sync',
+  'out of sync': 'out of sync',
   down: 'down',
 };
 
@@ -27,7 +27,7 @@ function place({ from, to }: Scale, start: number, end: number): { left: string;
 
 export function Logs({ run, partition, at }: { run: Run; partition: Partition; at: Time }) {
   const state = partitionAt(run, partition, at);
-  if (state.replicas.length === 0) return <p>It is not there yet.</p>;
+  if (state.replicas.length === 0) return <p>The partition does not exist yet.</p>;
   const scale = offsetsToShow(state.replicas);
   const min = minInSync(run, partition);
   const inSync = `${String(state.isr.length)} of ${String(state.replicas.length)} in sync`;
@@ -37,7 +37,7 @@ export function Logs({ run, partition, at }: { run: Run; partition: Partition; a
         {state.leader < 0 ? <strong class="bad">No leader</strong> : `Epoch ${String(state.epoch)}`}
         {', '}
         {state.isr.length < min ? (
-          <strong class="bad">{`${inSync}: too few for acks=all (${String(min)})`}</strong>
+          <strong class="bad">{`${inSync}: too few for acks=all (minimum ${String(min)})`}</strong>
         ) : (
           inSync
         )}
@@ -88,8 +88,8 @@ function ReplicaLog({ replica, scale }: { replica: Replica; scale: Scale }) {
       <span class="figures">
         {end > start ? (
           <>
-            {`${String(start)} to ${String(end)}, high watermark ${String(watermark)}`}
-            {durable < end && `, ${String(end - durable)} only in memory`}
+            {`offsets ${String(start)} to ${String(end)}, high watermark ${String(watermark)}`}
+            {durable < end && `, ${String(end - durable)} unflushed`}
             {segments.length > 1 && `, ${String(segments.length)} segments`}
           </>
         ) : (
@@ -105,13 +105,13 @@ export function LogsKey() {
   return (
     <ul class="key">
       <li>
-        <span class="sample records epoch-0">0</span> records by the epoch of their leader
+        <span class="sample records epoch-0">0</span> records, coloured by leader epoch
       </li>
       <li>
         <span class="sample watermark" /> high watermark: consumers read up to here
       </li>
       <li>
-        <span class="sample durable" /> on disk; the rest only in the page cache
+        <span class="sample durable" /> flushed to disk; the rest is only in the page cache
       </li>
     </ul>
   );

@@ -53,7 +53,7 @@ function Clock({ viewer, at }: { viewer: Viewer; at: Time }) {
       </span>
       <input
         type="range"
-        aria-label="Moment"
+        aria-label="Time"
         aria-valuetext={now}
         min={0}
         max={viewer.run.end}
@@ -96,7 +96,7 @@ function StepInWords({ viewer, step }: { viewer: Viewer; step: Step }) {
         </p>
       ))}
       {lines.length > mostLines && <p>{`and ${String(lines.length - mostLines)} more`}</p>}
-      {step.input && <p class="note">{`on ${step.input}`}</p>}
+      {step.input && <p class="note">{`Trigger: ${step.input}`}</p>}
       {causes.length > 0 && <Causes viewer={viewer} causes={causes.slice(-mostLines)} />}
     </>
   );
@@ -106,7 +106,7 @@ function Causes({ viewer, causes }: { viewer: Viewer; causes: readonly Place[] }
   const { run } = viewer;
   return (
     <details class="causes">
-      <summary>Because of</summary>
+      <summary>Caused by</summary>
       <ul>
         {causes.map((cause) => {
           const step = run.steps?.[cause];
@@ -160,7 +160,7 @@ function CloseUp({ viewer }: { viewer: Viewer }) {
         viewer.show(at - span / 2, at + span / 2);
       }}
     >
-      {`Show the messages of this moment (${duration(span)})`}
+      {`Show the messages around this time (${duration(span)})`}
     </button>
   );
 }
@@ -239,7 +239,7 @@ export function GroupState({ run, group, at }: { run: Run; group: Group; at: Tim
             Committed
           </th>
           <th scope="col" class="number">
-            Behind
+            Lag
           </th>
         </tr>
       </thead>
@@ -247,7 +247,9 @@ export function GroupState({ run, group, at }: { run: Run; group: Group; at: Tim
         {rows.slice(0, mostOwned).map(({ place, name, committed, watermark, reader }) => (
           <tr key={place}>
             <td>{name}</td>
-            <td>{reader === undefined ? <span class="bad">nobody</span> : nameOf(run, reader)}</td>
+            <td>
+              {reader === undefined ? <span class="bad">unassigned</span> : nameOf(run, reader)}
+            </td>
             <td class="number">{committed ?? '–'}</td>
             <td class="number">{Math.max(0, watermark - (committed ?? 0))}</td>
           </tr>
@@ -308,7 +310,7 @@ function Servers({ run, at }: { run: Run; at: Time }) {
         )}
         <li>
           {down.length === 0 ? (
-            'All processes run.'
+            'All processes are running.'
           ) : (
             <>
               <b>{down.map(({ name }) => name).join(', ')}</b> {down.length > 1 ? 'are' : 'is'} down

@@ -38,7 +38,7 @@ export function Scene({ viewer }: { viewer: Viewer }) {
     <div class="scene">
       <Lanes
         viewer={near}
-        title={`${duration(near.view.to - near.view.from)} around it`}
+        title={`Messages (${duration(near.view.to - near.view.from)})`}
         rows={rows}
         overlay={overlay}
       />

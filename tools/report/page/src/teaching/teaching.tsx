@@ -103,7 +103,7 @@ function Slides({ viewer }: { viewer: Viewer }) {
       <header>
         <span>{run.name}</span>
         <label>
-          Tell{' '}
+          Show{' '}
           <select
             value={detail}
             onChange={({ currentTarget }) => {
@@ -114,9 +114,9 @@ function Slides({ viewer }: { viewer: Viewer }) {
               setPlace(Math.max(0, at));
             }}
           >
-            <option value="short">the story</option>
-            <option value="full">what mattered</option>
-            <option value="all">everything</option>
+            <option value="short">key steps</option>
+            <option value="full">important events</option>
+            <option value="all">all state changes</option>
           </select>
         </label>
         <button
@@ -208,7 +208,7 @@ function TellSlide({ run, slide, step }: TellSlideSettings) {
       </h2>
       {slide.isTurn && (
         <p>
-          <strong>From here on, mending everything no longer helps.</strong>
+          <strong>After this step, healing all faults no longer prevents the violation.</strong>
         </p>
       )}
       {notes.slice(0, mostNotes).map((note) => (
@@ -217,7 +217,7 @@ function TellSlide({ run, slide, step }: TellSlideSettings) {
         </p>
       ))}
       {notes.length > mostNotes && <p>{`and ${String(notes.length - mostNotes)} more`}</p>}
-      {step?.input && <p class="note">{`on ${step.input}`}</p>}
+      {step?.input && <p class="note">{`Trigger: ${step.input}`}</p>}
     </>
   );
 }

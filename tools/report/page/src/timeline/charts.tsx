@@ -32,8 +32,8 @@ export function Charts({ viewer, charts }: { viewer: Viewer; charts: readonly Ch
   const shown = useMemo(() => charts.map(scaled), [charts]);
   if (charts.length === 0) return null;
   return (
-    <section class="lanes charts" aria-label="Figures">
-      <h3>Figures</h3>
+    <section class="lanes charts" aria-label="Metrics">
+      <h3>Metrics</h3>
       {shown.map((chart) => (
         <ChartLane key={chart.name} viewer={viewer} chart={chart} />
       ))}

@@ -27,9 +27,9 @@ export function groupRows(run: Run, isShown: (name: string) => boolean): Row[] {
         });
       },
       says(t) {
-        const [, state, generation] = holdsAt(group.state, t) ?? [0, 'not there yet', 0];
+        const [, state, generation] = holdsAt(group.state, t) ?? [0, 'not created yet', 0];
         const owners = holdsAt(group.owners, t)?.[1] ?? [];
-        return `${state}, generation ${String(generation)}\n${String(owners.length)} partitions owned`;
+        return `${state}, generation ${String(generation)}\n${String(owners.length)} partitions assigned`;
       },
     }));
 }

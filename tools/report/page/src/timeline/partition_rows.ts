@@ -21,7 +21,7 @@ function drawLeader(pen: Pen, run: Run, partition: Partition, top: number): void
     pen.bar(from, to, top, 16, fill);
     const name = brokerName(run, leader);
     pen.label(from, to, top + 8, text, [
-      `${name} leads, epoch ${String(epoch)}`,
+      `leader ${name}, epoch ${String(epoch)}`,
       `${name}, ${String(epoch)}`,
       name,
       String(leader),
@@ -118,9 +118,11 @@ function partitionInWords(run: Run, partition: Partition, t: Time, min: number):
   const { leader, epoch, isr } = partitionAt(run, partition, t);
   const names = isr.map((broker) => brokerName(run, broker)).join(', ');
   return [
-    leader < 0 ? 'no leader' : `${brokerName(run, leader)} leads in epoch ${String(epoch)}`,
-    `in sync: ${names || 'nobody'}`,
-    ...(isr.length < min ? [`not enough for acks=all: min.insync.replicas is ${String(min)}`] : []),
+    leader < 0 ? 'no leader' : `${brokerName(run, leader)} is the leader in epoch ${String(epoch)}`,
+    `ISR: ${names || 'empty'}`,
+    ...(isr.length < min
+      ? [`ISR too small for acks=all: min.insync.replicas is ${String(min)}`]
+      : []),
   ].join('\n');
 }
 
@@ -140,7 +142,7 @@ function replicaRows(run: Run, partition: Partition, place: Place): Row[] {
         const replica = partitionAt(run, partition, t).replicas.find(
           (one) => one.broker === broker,
         );
-        if (!replica) return 'no replica here';
+        if (!replica) return 'no replica on this broker';
         const process = run.processes.find(
           ({ id, kind }) => id === broker && kind !== 'controller',
         );
@@ -148,7 +150,7 @@ function replicaRows(run: Run, partition: Partition, place: Place): Row[] {
           ? `down, ${replica.inSync ? 'in the ISR' : 'not in the ISR'}`
           : replica.role;
         return (
-          `${role}\nlog ${String(replica.start)} to ${String(replica.end)}, ` +
+          `${role}\noffsets ${String(replica.start)} to ${String(replica.end)}, ` +
           `high watermark ${String(replica.watermark)}`
         );
       },

@@ -106,7 +106,7 @@ function processRow(run: Run, process: Process, place: Place, steps: readonly St
 }
 
 function controllerRow(run: Run): Row {
-  const name = (place: Place): string => run.processes[place]?.name ?? 'nobody';
+  const name = (place: Place): string => run.processes[place]?.name ?? 'none';
   return {
     key: 'controller',
     label: 'Controller',

@@ -152,7 +152,7 @@ function PartitionLanes({ viewer, run, isShown, filter }: PartitionLanesSettings
             setIsAll(!isAll);
           }}
         >
-          {isAll ? 'Show only those in which most happened' : `Show ${String(rest)} more`}
+          {isAll ? 'Show only the partitions with the most changes' : `Show ${String(rest)} more`}
         </button>
       ) : null}
     </Lanes>
