@@ -167,7 +167,7 @@ private:
                 turn = turn < under_.size() ? turn : 0;
                 member = under_[turn++];
             } else {
-                ENSURE(!exact_.empty(), "somebody has room for every partition");
+                ENSURE(!exact_.empty(), "every partition fits within some member's quota");
                 member = exact_.front();
                 exact_.pop_front();
             }

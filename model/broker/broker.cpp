@@ -118,7 +118,7 @@ void Broker::on_channel(Env const& env, ChannelEvent const& event, Out& out)
         on_transaction_channel(env, event, out);
         break;
     default:
-        ENSURE(false, "a broker is given what happens on its own channels");
+        ENSURE(false, "a broker receives events only from its own channels");
     }
     settle(env, out);
     if (is_timer)
@@ -163,7 +163,7 @@ void Broker::on_timer(Env const& env, Timer which, Out& out)
         replicas_.on_timer(env, which, out);
         break;
     default:
-        ENSURE(false, "a broker is given its own timers");
+        ENSURE(false, "a broker receives only its own timers");
     }
     settle(env, out);
     look_at_directories(out);

@@ -140,7 +140,7 @@ private:
     template <class Asked>
     std::uint64_t add(Asked asked)
     {
-        static_assert(!is_fixed<Asked>, "somebody else sends it");
+        static_assert(!is_fixed<Asked>, "another component sends this request");
         if (free_.empty()) {
             slots_.emplace_back(std::move(asked));
             return slots_.size() - 1;
@@ -169,7 +169,8 @@ private:
     {
         if ((take_fixed<Each>(cookie, f) || ...))
             return;
-        ENSURE(cookie < slots_.size() && slots_[cookie].index() != 0, "a request is over once");
+        ENSURE(cookie < slots_.size() && slots_[cookie].index() != 0,
+               "a request completes only once");
         // Whoever is told may ask for something else at once.
         Slot const asked = std::exchange(slots_[cookie], Slot{});
         free_.push_back(cookie);

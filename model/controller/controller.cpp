@@ -28,7 +28,7 @@ Controller::Controller(BrokerId id, ControllerConfig config, KafkaVersion versio
 // before its epoch. What the quorum appended behind that is told next.
 void Controller::on_claimed(Env const& env, Epoch epoch, MetadataImage const& committed, Out& out)
 {
-    ENSURE(!active_, "a controller claims what it does not have");
+    ENSURE(!active_, "only an inactive controller is activated");
     epoch_ = epoch;
     active_ = true;
     session_beat_ = env.now + session_check_interval();
@@ -54,7 +54,7 @@ void Controller::on_claimed(Env const& env, Epoch epoch, MetadataImage const& co
 // decided here; who asked for it has to ask again.
 void Controller::on_resigned(Env const&, Out& out)
 {
-    ENSURE(active_, "a controller gives up what it has");
+    ENSURE(active_, "only an active controller resigns");
     out.note(words::ControllerResigned{epoch_, committed_.end_offset(), image_.end_offset(),
                                        deferred_.size()});
     active_ = false;
@@ -98,13 +98,13 @@ void Controller::on_committed(Env const&, MetadataImage const& committed, Out& o
 
 Offset Controller::take_over(Env const& env, std::vector<MetadataRecord> copied, Out& out)
 {
-    ENSURE(active_ && is_pre_migration(), "metadata is copied once, before anything is decided");
+    ENSURE(active_ && is_pre_migration(), "metadata is copied once, before any other change");
     return append(env, std::move(copied), out);
 }
 
 void Controller::on_appended_by_quorum(BatchRef const& batch)
 {
-    ENSURE(active_, "the log of a leader grows by what it decides");
+    ENSURE(active_, "only the active controller appends records");
     apply_decided(batch);
 }
 

@@ -127,7 +127,7 @@ public:
                 fruitless = 0;
             } else
                 ENSURE(++fruitless <= racks_.size() + 1,
-                       "there are brokers enough for every replica");
+                       "there are enough brokers for all replicas");
         }
         ++turn_;
         ++since_mixed_;

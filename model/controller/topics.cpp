@@ -193,7 +193,7 @@ Decision<DeleteTopicsResponse> decide_delete_topics(ControllerView const& cluste
         decision.response = {Error::unknown_topic_or_partition,
                              "This server does not host this topic-partition."};
         out.note(words::TopicRefused{request.name, TopicWish::remove, decision.response.error,
-                                     "there is none"});
+                                     "the topic does not exist"});
         return decision;
     }
     out.note(words::TopicRemoved{request.name, topic->partition_count()});

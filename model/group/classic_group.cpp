@@ -17,7 +17,7 @@ ConsumerSubscription const* ClassicMember::metadata(std::string const& protocol)
 
 void ClassicGroup::transition_to(GroupState to, Instant wall)
 {
-    ENSURE(may_follow(state_, to), "a group goes from state to state as Kafka's table allows");
+    ENSURE(may_follow(state_, to), "a group's state transition is valid in Kafka");
     previous_ = std::exchange(state_, to);
     state_since_ = wall;
 }
@@ -69,7 +69,7 @@ ClassicMember& ClassicGroup::replace_static(std::string const& instance, std::st
 {
     std::string const old_id = static_member(instance);
     auto const at = members_.find(old_id);
-    ENSURE(at != members_.end(), "a static member that is replaced is a member");
+    ENSURE(at != members_.end(), "a replaced static member belongs to the group");
     ClassicMember mine = std::move(at->second);
     members_.erase(at);
     mine.id = new_id;

@@ -22,13 +22,13 @@ std::string first_difference(char const* what, Map const& here, Map const& there
     for (auto const& [key, value] : here) {
         auto const at = there.find(key);
         if (at == there.end())
-            return fmt::format("the log knows no {} of {}", what, key);
+            return fmt::format("the log has no {} entry for {}", what, key);
         if (!(at->second == value))
-            return fmt::format("the log has another {} of {}", what, key);
+            return fmt::format("the log has a different {} entry for {}", what, key);
     }
     for (auto const& [key, value] : there)
         if (here.count(key) == 0)
-            return fmt::format("only the log has a {} of {}", what, key);
+            return fmt::format("only the log has the {} entry for {}", what, key);
     return {};
 }
 
@@ -281,8 +281,9 @@ void ConsumerGroup::release(MemberProgress const& has)
 std::string ConsumerGroup::difference(ConsumerGroup const& from_log) const
 {
     if (epoch_ != from_log.epoch_ || assignment_epoch_ != from_log.assignment_epoch_)
-        return fmt::format("its epochs are {} and {}, those in the log {} and {}", epoch_,
-                           assignment_epoch_, from_log.epoch_, from_log.assignment_epoch_);
+        return fmt::format(
+            "its group and assignment epochs are {} and {}, but {} and {} in the log", epoch_,
+            assignment_epoch_, from_log.epoch_, from_log.assignment_epoch_);
     std::string what = first_difference("member", members_, from_log.members_);
     if (what.empty())
         what = first_difference("target", targets_, from_log.targets_);

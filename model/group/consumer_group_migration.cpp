@@ -18,11 +18,11 @@ Error ConsumerGroups::may_upgrade(ClassicGroup const& group, std::string const& 
 {
     char const* const why =
         !at_.config.group_consumer_upgrade
-            ? "the group stays a classic one, says group.consumer.migration.policy"
+            ? "group.consumer.migration.policy does not allow upgrading a classic group"
         : group.protocol_type() != consumer_protocol_type
-            ? "the group stays a classic one: it is not of consumers"
+            ? "the classic group cannot be upgraded, because its protocol type is not consumer"
         : group.members().size() > static_cast<std::size_t>(at_.config.group_consumer_max_size)
-            ? "the group stays a classic one: it has too many members"
+            ? "the classic group cannot be upgraded, because it has too many members"
             : nullptr;
     if (why == nullptr)
         return Error::none;

@@ -132,21 +132,21 @@ std::string GroupShard::difference(std::vector<BatchRef> const& log) const
             OffsetStore::Committed const* const mine = offsets.find(group, partition_of);
             if (mine == nullptr || mine->is.offset != committed.is.offset)
                 return fmt::format(
-                    "group {} has committed {} of {}-{}, and {} in its log", group,
+                    "group {} has committed {} for {}-{} in memory, but {} in the log", group,
                     mine == nullptr ? std::string("nothing")
                                     : fmt::format("offset {}", mine->is.offset.value),
                     partition_of.topic, partition_of.partition, committed.is.offset.value);
         }
     for (auto const& [group, known] : offsets.all())
         if (fold.offsets.of(group) == nullptr)
-            return fmt::format("group {} has committed offsets that are not in its log", group);
+            return fmt::format("group {} has committed offsets that are not in the log", group);
     for (auto const& [id, group] : fold.groups) {
         auto const mine = groups.find(id);
         if (mine == groups.end())
-            return fmt::format("group {} is in its log, and it has forgotten it", id);
+            return fmt::format("group {} is in the log but not in memory", id);
         if (mine->second.is(GroupState::stable) && group.generation() != mine->second.generation())
-            return fmt::format("group {} is stable in generation {}, and in {} in its log", id,
-                               mine->second.generation(), group.generation());
+            return fmt::format("group {} is stable in generation {}, but the log has generation {}",
+                               id, mine->second.generation(), group.generation());
     }
     for (auto const& [id, group] : consumer_groups) {
         auto const logged = fold.consumer_groups.find(id);
@@ -157,7 +157,7 @@ std::string GroupShard::difference(std::vector<BatchRef> const& log) const
     }
     for (auto const& [id, group] : fold.consumer_groups)
         if (!consumer_groups.contains(id))
-            return fmt::format("group {} is in its log, and it has forgotten it", id);
+            return fmt::format("group {} is in the log but not in memory", id);
     return {};
 }
 

@@ -152,7 +152,7 @@ void RaftClient::on_flushed(Env const& env, sim::FileId file, Out& out)
         on_snapshot_made(snapshot, out);  // Beside all that is done.
         return;
     }
-    ENSURE(waits(), "a flush that completes was asked for");
+    ENSURE(waits(), "a completed flush was requested");
     if (--writing_.flushes != 0)
         return;
     if (SnapshotRef const snapshot = std::exchange(writing_.snapshot, {}))

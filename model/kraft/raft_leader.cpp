@@ -21,7 +21,7 @@ bool RaftClient::append(Env const& env, BatchRef batch, Out& out)
 {
     if (halted_ || !is_leader() || batch->leader_epoch != quorum_.epoch())
         return false;
-    ENSURE(batch->base_offset == next_offset(), "a leader appends behind what it has appended");
+    ENSURE(batch->base_offset == next_offset(), "a leader appends at its next offset");
     accumulator_.append(std::move(batch), env.now + config_.append_linger);
     settle(env, out);
     return true;

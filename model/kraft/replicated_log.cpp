@@ -136,9 +136,9 @@ std::string ReplicatedLog::recover(Env const& env, Out& out)
         snapshots_.erase(snapshots_.begin());
     }
     if (start_ > Offset{0} && snapshots_.empty())
-        return fmt::format("the metadata log begins at {}, and there is no snapshot of what is "
-                           "before",
-                           start_.value);
+        return fmt::format(
+            "the metadata log starts at offset {}, and no snapshot covers the earlier records",
+            start_.value);
     recover_files(env, out);
     // It had come as a whole, but the log was not cut yet.
     truncate_to_latest_snapshot(env, out);
@@ -258,7 +258,7 @@ void ReplicatedLog::append(Env const& env, BatchRef batch, Out& out)
 {
     ENSURE(batch->base_offset == end_offset(), "the metadata log has no gaps");
     ENSURE(batches_.empty() || batch->leader_epoch >= batches_.back()->leader_epoch,
-           "epochs of the metadata log do not go back");
+           "epochs in the metadata log never decrease");
     if (batch->leader_epoch > epochs_.latest_epoch().value_or(no_epoch)) {
         epochs_.assign(batch->leader_epoch, batch->base_offset);
         write_epochs(env, out);

@@ -475,7 +475,7 @@ BatchRef const& Log::batch(std::size_t index) const
             return segment.batches()[index].batch;
         index -= segment.batches().size();
     }
-    ENSURE(false, "a batch is asked for that the log has");
+    ENSURE(false, "the log contains the requested batch");
 }
 
 }  // namespace odradek::kafka

@@ -37,12 +37,13 @@ struct OffsetWalk : IndexWalk<OffsetIndexEntry> {
         if (stored != nullptr && stored->position < entry.position)
             ++batch;
         else if (stored == nullptr || stored->position != entry.position)
-            found = fmt::format("{}.index has offset {} at byte {}, and no batch begins there",
+            found = fmt::format("{}.index maps offset {} to byte {}, but no batch starts there",
                                 offset_name(base), offset.value, entry.position);
         else if (stored->batch->last_offset() != offset)
-            found = fmt::format("{}.index has offset {} at byte {}, the batch there ends with {}",
-                                offset_name(base), offset.value, entry.position,
-                                stored->batch->last_offset().value);
+            found = fmt::format(
+                "{}.index maps offset {} to byte {}, but the batch there ends at offset {}",
+                offset_name(base), offset.value, entry.position,
+                stored->batch->last_offset().value);
         else if (++agreed < entries.size() && entries[agreed].position < entry.position)
             batch = 0;
     }
@@ -64,8 +65,8 @@ struct TimeWalk : IndexWalk<TimeIndexEntry> {
         if (latest == entry.timestamp_ms)
             ++agreed;
         else
-            found = fmt::format("{}.timeindex says that nothing up to offset {} is later than {} "
-                                "ms, but the latest there is {} ms",
+            found = fmt::format("{}.timeindex gives the largest timestamp up to offset {} as {} "
+                                "ms, but it is {} ms",
                                 offset_name(base), offset.value, entry.timestamp_ms, latest);
     }
 
@@ -126,14 +127,14 @@ std::string aborted_disagree(std::vector<LogSegment> const& segments, std::uint6
                 ++entry;
             ++compared;
             if (!indexed && !ended.empty() && !marker->committed())
-                return fmt::format("{}.txnindex says nothing of producer {}, whose records from "
-                                   "offset {} on are aborted by the marker at {}",
+                return fmt::format("{}.txnindex has no entry for producer {}, whose records from "
+                                   "offset {} are aborted by the marker at {}",
                                    offset_name(segment.base()), batch.producer_id.value,
                                    ended.mapped().value, stored.base.value);
         }
         if (entry != entries.end())
-            return fmt::format("{}.txnindex says that a transaction of producer {} was aborted at "
-                               "offset {}, and no marker is there",
+            return fmt::format("{}.txnindex lists a transaction of producer {} as aborted at "
+                               "offset {}, but there is no marker at that offset",
                                offset_name(segment.base()), entry->producer_id.value,
                                entry->last_offset.value);
     }

@@ -23,7 +23,7 @@ LogSegment Log::make_cleaned(Env const& env, Offset base, Out& out) const
 
 void Log::replace_segments(LogSegment cleaned, Offset end, Out& out)
 {
-    ENSURE(!swap_, "one segment at a time takes the place of others");
+    ENSURE(!swap_, "only one segment swap is in progress");
     auto const by_base = [](LogSegment const& segment, Offset base) {
         return segment.base() < base;
     };
@@ -31,7 +31,7 @@ void Log::replace_segments(LogSegment cleaned, Offset end, Out& out)
         std::lower_bound(segments_.begin(), segments_.end(), cleaned.base(), by_base);
     auto const last = std::lower_bound(first, segments_.end(), end, by_base);
     ENSURE(first != last && first->base() == cleaned.base() && last != segments_.end(),
-           "closed segments are replaced, from the first of them on");
+           "a swap replaces consecutive closed segments");
     cleaned.rename(SegmentSuffix::swap, out);
     swap_.emplace();
     swap_->base = cleaned.base();

@@ -334,7 +334,7 @@ void LogSegment::rebuild_indexes(Env const& env, TopicConfig const& topic, Out& 
         }
     }
     ENSURE(offset_of_largest_timestamp_ == at && (empty() || largest_timestamp_ == largest),
-           "the latest time of a segment is that of its batches");
+           "a segment's largest timestamp matches its batches");
     since_index_entry_ = 0;
     append_time(env, out);
     offsets_.write(env, path(".index"), out);

@@ -18,7 +18,7 @@ template <class One>
 static constexpr bool has_answer()
 {
     if constexpr (requires { typename One::Response; })
-        static_assert(is_answered<One>, "nobody answers this request: name it in a list in any.h");
+        static_assert(is_answered<One>, "this request has no handler: add it to a list in any.h");
     return true;
 }
 template <class... Each>

@@ -41,7 +41,7 @@ struct Requests {
     static void answer(Message const& message, Handlers const& handlers)
     {
         bool const answered = (give<Each>(message, handlers) || ...);
-        ENSURE(answered, "a request is given to whoever answers it");
+        ENSURE(answered, "a request is dispatched to its handler");
     }
 
     static constexpr bool has(std::uint32_t kind) { return (is_kind<Each>(kind) || ...); }
@@ -66,13 +66,13 @@ private:
     {
         if constexpr (is_list<One>) {
             static_assert(std::is_invocable_v<Handlers const&, One, Message const&>,
-                          "nobody answers the requests of this list: it needs a handler here");
+                          "the requests in this list need a handler here");
             if (!One::holds(message))
                 return false;
             handlers(One{}, message);
         } else {
             static_assert(std::is_invocable_v<Handlers const&, One const&>,
-                          "nobody answers this request: it needs a handler here");
+                          "this request needs a handler here");
             One const* const request = get_if<One>(&message);
             if (request == nullptr)
                 return false;

@@ -65,7 +65,7 @@ void MetadataImage::apply(RecordBatch const& batch, MetadataDelta* delta)
 
 void MetadataImage::remember_in(RecordBatch const& batch) const
 {
-    ENSURE(batch.end_offset() == end_offset(), "an image is remembered in the batch that made it");
+    ENSURE(batch.end_offset() == end_offset(), "an image is cached in the batch that produced it");
     metadata_contents_of(batch).applied = state_;
 }
 

@@ -144,7 +144,7 @@ struct Fold {
         // ZooKeeper has given some to topics that are gone.
         bool const is_copied = state.zk_migration == ZkMigrationState::pre_migration;
         ENSURE(record.topic == state.next_topic || (is_copied && record.topic > state.next_topic),
-               "topic ids follow each other");
+               "topic ids are consecutive");
         state.next_topic = record.topic.next();
         if (is_copied)
             own(state.topics).by_id.resize(record.topic.value - 1);
@@ -159,8 +159,7 @@ struct Fold {
     void operator()(PartitionRecord const& record)
     {
         TopicState& owner = topic(record.partition.topic);
-        ENSURE(record.partition.partition == owner.count,
-               "partitions of a topic follow each other");
+        ENSURE(record.partition.partition == owner.count, "a topic's partitions are consecutive");
         if (owner.count % static_cast<std::int32_t>(TopicState::chunk_size) == 0)
             owner.chunks.push_back(share<TopicState::Chunk>());
         ++owner.count;
@@ -231,7 +230,7 @@ struct Fold {
     }
     void operator()(ProducerIdsRecord const& record)
     {
-        ENSURE(record.next > state.next_producer, "blocks of producer ids follow each other");
+        ENSURE(record.next > state.next_producer, "producer id blocks are consecutive");
         state.next_producer = record.next;
     }
     void operator()(BrokerRegistrationChangeRecord const& record)
@@ -248,7 +247,7 @@ struct Fold {
     }
     void operator()(ZkMigrationStateRecord const& record)
     {
-        ENSURE(record.state >= state.zk_migration, "a migration goes forward");
+        ENSURE(record.state >= state.zk_migration, "the migration state only advances");
         state.zk_migration = record.state;
         if (record.next_topic > state.next_topic) {
             state.next_topic = record.next_topic;
@@ -258,8 +257,7 @@ struct Fold {
     // OffsetControlManager: what an aborted transaction has changed was never there.
     void operator()(BeginTransactionRecord const&)
     {
-        ENSURE(!state.before_transaction,
-               "one transaction of the metadata log ends before another");
+        ENSURE(!state.before_transaction, "metadata transactions do not overlap");
         state.before_transaction = share<MetadataState>(state);
     }
     void operator()(EndTransactionRecord const&)
@@ -318,7 +316,7 @@ void MetadataImage::put_topic(TopicId id, std::string const& name)
     Parts::Topics& topics = own(state.topics);
     if (topics.by_id.size() < id.value)
         topics.by_id.resize(id.value);
-    ENSURE(!topics.by_id[id.value - 1], "a topic's id is its own");
+    ENSURE(!topics.by_id[id.value - 1], "topic ids are unique");
     TopicState& topic = own(topics.by_id[id.value - 1]);
     topic.id = id;
     topic.name = name;

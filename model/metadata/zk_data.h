@@ -38,7 +38,7 @@ template <class Fields>
 Fields const& read(zookeeper::ContentsRef const& contents)
 {
     auto const* const known = dynamic_cast<ZnodeContents<Fields> const*>(contents.get());
-    ENSURE(known != nullptr, "a znode holds what its path says");
+    ENSURE(known != nullptr, "a znode's content type matches its path");
     return known->fields;
 }
 

@@ -121,7 +121,7 @@ void NetworkClient::await(Env const& env, Request const& request, Out& out)
 
 std::int32_t NetworkClient::send_and_forget(Env const& env, NodeId node, Message message, Out& out)
 {
-    ENSURE(ready(node), "a request is sent over an open connection with room for it");
+    ENSURE(ready(node), "a request is sent over an open connection below its in-flight limit");
     find(node)->last_used = env.now;
     std::int32_t const correlation = next_correlation_++;
     out.send({node, static_cast<std::uint8_t>(config_.channel)}, correlation, std::move(message));
@@ -284,7 +284,7 @@ void NetworkClient::request_under_way(Env const& env, NodeId node, Message messa
 {
     Connection* connection = find(node);
     ENSURE(connection != nullptr && !connection->requests.empty(),
-           "a request is under way after one that was parked");
+           "a request is in flight after a parked one");
     Request& request = connection->requests.front();
     request.correlation = next_correlation_++;
     request.sent = env.now - round.since_sent;

@@ -78,9 +78,9 @@ TimerRow row_of(Timer timer)
     case TimerKind::log_flush:
         return {Owner::replicas, "log flush"};
     case TimerKind::producer_wake:
-        return {Owner::producer, "records arrive"};
+        return {Owner::producer, "record arrivals"};
     case TimerKind::producer_record:
-        return {Owner::producer, "a record arrives"};
+        return {Owner::producer, "record arrival"};
     case TimerKind::producer_metadata:
         return {Owner::producer, "metadata refresh"};
     case TimerKind::reader_poll:
@@ -104,7 +104,7 @@ TimerRow row_of(Timer timer)
     case TimerKind::log_file_delete:
         return {Owner::replicas, "file deletion"};
     case TimerKind::log_leaves:
-        return {Owner::replicas, "deletion of a log"};
+        return {Owner::replicas, "log deletion"};
     case TimerKind::log_retention:
         return {Owner::replicas, "retention check"};
     case TimerKind::recovery_point_checkpoint:
@@ -114,11 +114,11 @@ TimerRow row_of(Timer timer)
     case TimerKind::log_cleaner:
         return {Owner::replicas, "log cleaner"};
     case TimerKind::failed_append:
-        return {Owner::replicas, "failed append told"};
+        return {Owner::replicas, "append failure handling"};
     case TimerKind::delayed_delete_records:
         return {Owner::replicas, "delete records timeout"};
     case TimerKind::coordinator_load:
-        return {Owner::transactions, "transactions are read"};
+        return {Owner::transactions, "transaction state loading"};
     case TimerKind::transaction_abort:
         return {Owner::transactions, "transaction timeouts"};
     case TimerKind::transaction_expiration:
@@ -126,9 +126,9 @@ TimerRow row_of(Timer timer)
     case TimerKind::transaction_markers:
         return {Owner::transactions, "transaction markers"};
     case TimerKind::add_partitions_retry:
-        return {Owner::replicas, "partitions are added again"};
+        return {Owner::replicas, "AddPartitionsToTxn retry"};
     case TimerKind::group_load:
-        return {Owner::groups, "groups are read"};
+        return {Owner::groups, "group loading"};
     case TimerKind::group_due:
         return {Owner::groups, "group timeouts"};
     case TimerKind::offset_expiration:
@@ -136,9 +136,9 @@ TimerRow row_of(Timer timer)
     case TimerKind::group_heartbeat:
         return {Owner::group_member, "group membership"};
     case TimerKind::application:
-        return {Owner::application, "application begins anew"};
+        return {Owner::application, "application restart"};
     case TimerKind::offsets_decided:
-        return {Owner::broker, "offsets of a transaction"};
+        return {Owner::broker, "transactional offset commit"};
     case TimerKind::zookeeper_session:
         return {Owner::zookeeper_client, "ZooKeeper session"};
     case TimerKind::zookeeper_server:
@@ -148,7 +148,7 @@ TimerRow row_of(Timer timer)
     case TimerKind::control_request:
         return {Owner::controller, "controller request retry"};
     case TimerKind::delayed_create:
-        return {Owner::admin_manager, "topics become known"};
+        return {Owner::admin_manager, "topic metadata wait"};
     case TimerKind::controlled_shutdown:
         return {Owner::lifecycle, "controlled shutdown retry"};
     case TimerKind::migration:

@@ -20,7 +20,7 @@ std::int64_t RecordTimes::at(std::int32_t offset_delta) const
     auto const after = std::upper_bound(
         runs.begin(), runs.end(), offset_delta,
         [](std::int32_t delta, TimeRun const& run) { return delta < run.offset_delta; });
-    ENSURE(after != runs.begin(), "the first time of a batch is that of its first record");
+    ENSURE(after != runs.begin(), "a batch's first timestamp is that of its first record");
     return (after - 1)->ms;
 }
 

@@ -263,7 +263,7 @@ bool FetchManager::maybe_park(ReplicaContext const& at, WaitId id)
 void FetchManager::unpark(ReplicaContext const& at, FetchSession& session)
 {
     std::optional<sim::ParkedRound> const round = at.env.parked(session.parked_request);
-    ENSURE(round, "what is parked has come somewhere");
+    ENSURE(round, "a parked fetch has a current round");
     at.out.unpark(session.parked_request);
     go_on(at, session, *round);
 }
@@ -318,16 +318,16 @@ std::vector<FetchManager::Untold> FetchManager::untold(PartitionTable const& par
                 untold.push_back({session.replica, part.asked.partition, std::move(what)});
             };
             if (partition == nullptr)
-                say("it is not here any more");
+                say("it is no longer hosted on this broker");
             else if (partition->log().high_watermark() != part.told_high_watermark)
-                say(fmt::format("its high watermark is {}, and {} was told",
+                say(fmt::format("its high watermark is {}, but the last response reported {}",
                                 partition->log().high_watermark().value,
                                 part.told_high_watermark.value));
             else if (partition->log().start() != part.told_log_start)
-                say(fmt::format("its log starts at {}, and {} was told",
+                say(fmt::format("its log start offset is {}, but the last response reported {}",
                                 partition->log().start().value, part.told_log_start.value));
             else if (session.of_follower() && partition->log().end() != part.asked.fetch_offset)
-                say(fmt::format("its log ends at {}, and {} is asked for",
+                say(fmt::format("its log end offset is {}, but the fetch offset is {}",
                                 partition->log().end().value, part.asked.fetch_offset.value));
         }
     }

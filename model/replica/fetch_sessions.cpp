@@ -254,9 +254,9 @@ void FetchSessions::rest(Index index, std::uint32_t part, PartitionTable& partit
     if (!session.of_follower())
         return;
     LeaderRole* const role = partitions.at(session.parts[part].slot)->leader_role();
-    ENSURE(role != nullptr, "a follower rests at its leader");
+    ENSURE(role != nullptr, "an idle follower is tracked by its leader");
     RemoteReplica* const remote = role->find(session.replica);
-    ENSURE(remote != nullptr, "a follower that rests is a replica");
+    ENSURE(remote != nullptr, "an idle follower is an assigned replica");
     remote->credited_by = index;
     sessions_[index].parts[part].credits = true;
 }

@@ -48,7 +48,7 @@ char const* to_string(Ineligible reason)
     case Ineligible::never_fetched:
         return "has not fetched in this epoch";
     case Ineligible::other_life:
-        return "fetched in another broker epoch than the registered one";
+        return "its fetch has a different broker epoch than its registration";
     }
     return "?";
 }

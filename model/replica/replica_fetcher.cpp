@@ -437,7 +437,7 @@ void ReplicaFetchers::on_list_offsets_response(ReplicaContext const& at, Partiti
         return;
     Fetcher::Turn const turn = std::exchange(fetcher->turn, Fetcher::Turn::idle);
     ENSURE(!fetcher->out_of_range.empty() && response.partitions.size() == 1,
-           "offsets are asked for one partition at a time");
+           "offsets are requested for one partition at a time");
     FetchPartition const asked = fetcher->out_of_range.front();
     ListOffsetsPartitionResponse const& answer = response.partitions.front();
     Partition* const partition = still_asked(partitions, *fetcher, asked);

@@ -268,7 +268,7 @@ void ReplicaManager::on_timer(Env const& env, Timer which, Out& out)
         return look_at_open_files(at);
     default:
         ENSURE(logs_.on_timer(at, partitions_, which),
-               "the replica manager is given its own timers only");
+               "the replica manager receives only its own timers");
         if (which.kind == timer(TimerKind::log_rolled).kind)
             look_at_open_files(at);
     }

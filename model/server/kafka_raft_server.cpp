@@ -37,7 +37,7 @@ KafkaRaftServer::KafkaRaftServer(RaftClient raft, std::optional<Controller> cont
       migration_(std::move(migration))
 {
     ENSURE(controller_ || broker_, "a server is a controller, a broker or both");
-    ENSURE(controller_ || !migration_, "a migration is led beside a controller");
+    ENSURE(controller_ || !migration_, "the migration driver runs on a controller");
     if (broker_)
         lifecycle_.emplace(lifecycle_config(broker_->config()));
 }

@@ -177,7 +177,8 @@ void TransactionCoordinator::on_written(CoordinatorContext const& at, Append con
     }
     auto* const entry = static_cast<Entry*>(in);
     auto const known = entry->shard.transactions.find(step.transactional_id);
-    ENSURE(known != entry->shard.transactions.end(), "a coordinator knows whom it writes about");
+    ENSURE(known != entry->shard.transactions.end(),
+           "a coordinator writes only known transactional ids");
     TransactionMetadata& transaction = known->second;
     if (error == Error::none && transaction.pending != step.next.state) {
         // What was thrown then helps nobody: it is in the log.

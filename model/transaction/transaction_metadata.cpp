@@ -13,9 +13,9 @@ bool TransactionMetadata::has(TopicPartition partition) const
 
 TransactionSnapshot TransactionMetadata::prepare(TransactionSnapshot next)
 {
-    ENSURE(!pending, "one step of a transaction at a time");
+    ENSURE(!pending, "a transaction has at most one pending transition");
     ENSURE(may_follow(is.state, next.state, bumps_epoch(next.client_version)),
-           "a transaction goes from state to state in Kafka's order");
+           "a transaction's state transition is valid in Kafka");
     next.previous_producer_id = is.producer_id;
     pending = next.state;
     return next;
@@ -118,7 +118,7 @@ TransactionSnapshot TransactionMetadata::prepare_dead()
 
 void TransactionMetadata::complete(TransactionSnapshot const& written)
 {
-    ENSURE(pending == written.state, "what is written is the step that was pending");
+    ENSURE(pending == written.state, "the written state matches the pending transition");
     is = written;
     pending.reset();
 }

@@ -13,16 +13,16 @@ sim::Note words_of(AdminAsksAgain const& is, sim::Who const& /*who*/)
     char const* how = "";
     switch (is.how) {
     case AdminAsksAgain::How::all_of_it:
-        how = "try again";
+        how = "retrying";
         break;
     case AdminAsksAgain::How::same_broker:
-        how = "ask again";
+        how = "retrying on the same broker";
         break;
     case AdminAsksAgain::How::look_up_broker:
-        how = "look up again whom to ask";
+        how = "looking up the broker again";
         break;
     case AdminAsksAgain::How::look_up_coordinator:
-        how = "look up its coordinator again";
+        how = "looking up the coordinator again";
         break;
     }
     return {fmt::format("{}: {}, {} in {}", is.what, to_string(is.error), how, brief(is.in))};

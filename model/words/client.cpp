@@ -9,7 +9,7 @@ sim::Note words_of(StartsOver const& is, sim::Who const& /*who*/)
     return {(is.without_metadata == sim::Duration{}
                  ? "no known broker can be reached"
                  : "no metadata for " + brief(is.without_metadata)) +
-            ", start over from the bootstrap addresses"};
+            "; reconnects to the bootstrap servers"};
 }
 
 }  // namespace odradek::kafka::words

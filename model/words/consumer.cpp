@@ -19,33 +19,33 @@ static char const* text_of(MembershipReason reason)
     using R = MembershipReason;
     switch (reason) {
     case R::is_new:
-        return "it is new";
+        return "it is a new member";
     case R::subscribes:
-        return "it subscribes";
+        return "its application called subscribe()";
     case R::other_topics_match:
-        return "other topics match what it subscribes to";
+        return "the topics that match its subscription have changed";
     case R::metadata_changed:
         return "the metadata has changed";
     case R::group_rebalances:
         return "the group is rebalancing";
     case R::commit_in_rebalance:
-        return "a commit came while the group is rebalancing";
+        return "it committed offsets during a rebalance";
     case R::commit_refused:
-        return "a commit was refused";
+        return "an offset commit was rejected";
     case R::gave_back:
-        return "it has given back what others are to have";
+        return "it has revoked partitions for other members";
     case R::fenced:
-        return "the coordinator does not count on it any more";
+        return "the coordinator has fenced it";
     case R::unknown:
-        return "the coordinator does not know it";
+        return "the coordinator does not know its member id";
     case R::generation_over:
-        return "its generation is over";
+        return "its generation is stale";
     case R::not_polled:
         return "its application has not polled for max.poll.interval.ms";
     case R::polls_again:
         return "its application polls again";
     case R::closed:
-        return "it is closed";
+        return "it is closing";
     }
     return "";
 }
@@ -73,15 +73,15 @@ static char const* text_of(StopReason reason)
 {
     switch (reason) {
     case StopReason::time_over:
-        return "its time is over";
+        return "its workload has ended";
     case StopReason::asked:
-        return "asked to close";
+        return "it was asked to close";
     case StopReason::no_member:
-        return "it is no member of its group any more";
+        return "it is no longer a member of its group";
     case StopReason::throws:
-        return "poll() throws";
+        return "poll() threw an exception";
     case StopReason::begins_anew:
-        return "the application begins anew";
+        return "the application is restarting";
     }
     return "";
 }
@@ -116,17 +116,17 @@ static sim::Note note_of(ConsumerRemark is)
 {
     switch (is) {
     case ConsumerRemark::asks_for_topics_of_others:
-        return {"it asks for metadata of what the others read"};
+        return {"requests metadata for the topics that other members subscribe to"};
     case ConsumerRemark::unexpected_sync_error:
         return {"poll() throws a KafkaException: unexpected error from SyncGroup"};
     case ConsumerRemark::commit_timed_out:
-        return {"a commit was not acknowledged for default.api.timeout.ms"};
+        return {"an offset commit was not acknowledged within default.api.timeout.ms"};
     case ConsumerRemark::uncommitted_is_skipped:
-        return {"what could not be committed is not worked on"};
+        return {"skips the records whose offsets could not be committed"};
     case ConsumerRemark::goes_back_to_committed:
-        return {"a send has failed: go back to what is committed"};
+        return {"a send failed: rewinds to the committed offsets"};
     case ConsumerRemark::begins_anew:
-        return {"the application closes its clients and begins anew"};
+        return {"the application closes its clients and restarts"};
     }
     return {};
 }
@@ -136,29 +136,30 @@ static sim::Note note_of(CoordinatorNews const& is, sim::Who const& who)
 {
     auto const again = [&](char const* why) {
         return of_group(is.group,
-                        fmt::format("look for the coordinator of {} again: {}", is.group, why));
+                        fmt::format("rediscovers the coordinator of {}: {}", is.group, why));
     };
     switch (is.kind) {
     case CoordinatorNews::Kind::found:
-        return of_group(is.group, fmt::format("{} coordinates {}", name(is.broker, who), is.group));
-    case CoordinatorNews::Kind::not_found:
         return of_group(is.group,
-                        fmt::format("no coordinator of {} yet: {}", is.group, to_string(is.error)));
+                        fmt::format("{} is the coordinator of {}", name(is.broker, who), is.group));
+    case CoordinatorNews::Kind::not_found:
+        return of_group(is.group, fmt::format("has not found the coordinator of {} yet: {}",
+                                              is.group, to_string(is.error)));
     case CoordinatorNews::Kind::disconnected:
         return of_group(is.group,
                         fmt::format("the connection to the coordinator of {} is lost", is.group));
     case CoordinatorNews::Kind::silent:
-        return again("it was not heard of for a session");
+        return again("no response within the session timeout");
     case CoordinatorNews::Kind::refuses_heartbeat:
-        return again("it does not take a heartbeat");
+        return again("it rejected a heartbeat");
     case CoordinatorNews::Kind::refuses_join:
-        return again("it does not take a JoinGroup");
+        return again("it rejected a JoinGroup request");
     case CoordinatorNews::Kind::refuses_sync:
-        return again("it does not take a SyncGroup");
+        return again("it rejected a SyncGroup request");
     case CoordinatorNews::Kind::refuses_commit:
-        return again("it does not take a commit");
+        return again("it rejected an offset commit");
     case CoordinatorNews::Kind::refuses_fetch:
-        return again("it does not know of committed offsets");
+        return again("it rejected an OffsetFetch request");
     }
     return {};
 }
@@ -184,7 +185,7 @@ static sim::Note note_of(MembershipStep const& is)
         break;
     }
     sim::Note note =
-        of_group(is.group, fmt::format("{} must join {} again: {}", is.client, is.group, why));
+        of_group(is.group, fmt::format("{} must rejoin {}: {}", is.client, is.group, why));
     note.decides = decided(Kind::member, std::string(is.client));
     return note;
 }
@@ -199,14 +200,13 @@ static sim::Note note_of(MembershipError const& is)
     std::string const reason = reason_of(is.error);
     switch (is.kind) {
     case MembershipError::Kind::refused:
-        return of_group(
-            is.group, fmt::format("{} cannot be a member of {}: {}", is.client, is.group, error),
-            fmt::format("{} cannot be a member of {}: {}", is.client, is.group, reason));
+        return of_group(is.group, fmt::format("{} cannot join {}: {}", is.client, is.group, error),
+                        fmt::format("{} cannot join {}: {}", is.client, is.group, reason));
     case MembershipError::Kind::over: {
         sim::Note note = of_group(
-            is.group, fmt::format("{} is no member of {} any more: {}", is.client, is.group, error),
-            fmt::format("{} is fenced by the coordinator of {}, as {}: it gives up all that it "
-                        "has, and joins again",
+            is.group, fmt::format("{} is no longer a member of {}: {}", is.client, is.group, error),
+            fmt::format("{} is fenced by the coordinator of {} ({}): it drops all its partitions "
+                        "and rejoins",
                         is.client, is.group, reason));
         note.decides = decided(Kind::member, std::string(is.client));
         return note;
@@ -215,15 +215,16 @@ static sim::Note note_of(MembershipError const& is)
         return of_group(is.group,
                         fmt::format("{} has no assignment in generation {}: {}", is.client,
                                     is.generation, error),
-                        fmt::format("{} is given nothing in generation {}, as {}: it joins again",
+                        fmt::format("{} receives no assignment in generation {} ({}) and rejoins",
                                     is.client, is.generation, reason));
     case MembershipError::Kind::of_the_past:
-        return of_group(is.group, fmt::format("an answer for generation {} comes late: {}",
+        return of_group(is.group, fmt::format("receives a stale response for generation {}: {}",
                                               is.generation, error));
     case MembershipError::Kind::instance_taken:
-        return of_group(is.group, fmt::format("another process is {} now", is.instance),
-                        fmt::format("another process is {} now: {} is fenced, and stops",
-                                    is.instance, is.client));
+        return of_group(
+            is.group, fmt::format("another process now uses group.instance.id {}", is.instance),
+            fmt::format("another process now uses group.instance.id {}: {} is fenced and stops",
+                        is.instance, is.client));
     }
     return {};
 }
@@ -235,26 +236,26 @@ sim::Note words_of(MembershipError const& is, sim::Who const& /*who*/)
 sim::Note words_of(InGeneration const& is, sim::Who const& /*who*/)
 {
     return of_group(is.group, fmt::format("{} is in {} of {}{}", is.client, text_of(is.generation),
-                                          is.group, is.leads ? " and leads it" : ""));
+                                          is.group, is.leads ? " as the group leader" : ""));
 }
 
 // -- Who has what -------------------------------------------------------------------------------
 sim::Note words_of(LeaderAssigns const& is, sim::Who const& /*who*/)
 {
-    return {fmt::format("{} gets {}", client_of(is.member), names(is.partitions))};
+    return {fmt::format("{} is assigned {}", client_of(is.member), names(is.partitions))};
 }
 
 sim::Note words_of(TargetGiven const& is, sim::Who const& /*who*/)
 {
-    return {
-        fmt::format("{} is to have {} partitions, and has {}", is.client, is.partitions, is.has)};
+    return {fmt::format("{} has a target assignment of {} partitions and currently owns {}",
+                        is.client, is.partitions, is.has)};
 }
 
 sim::Note words_of(AssignmentTaken const& is, sim::Who const& /*who*/)
 {
     std::string const generation = text_of(is.generation);
-    sim::Note note =
-        of_group(is.group, fmt::format("{} has in {}: {}", is.client, generation, names(is.owned)));
+    sim::Note note = of_group(is.group, fmt::format("assignment of {} in {}: {}", is.client,
+                                                    generation, names(is.owned)));
     std::vector<TopicPartition> kept;
     for (TopicPartition const id : is.owned.ids)
         if (std::find(is.added.begin(), is.added.end(), id) == is.added.end())
@@ -262,11 +263,11 @@ sim::Note words_of(AssignmentTaken const& is, sim::Who const& /*who*/)
     std::string const keeps = listed(Partitions{kept, is.owned.topics});
     std::string const when = fmt::format("in {} of {}", generation, is.group);
     if (is.owned.ids.empty())
-        note.plain = fmt::format("{} is given nothing {}", is.client, when);
+        note.plain = fmt::format("{} is assigned no partitions {}", is.client, when);
     else if (is.added.empty())
         note.plain = fmt::format("{} keeps {} {}", is.client, keeps, when);
     else
-        note.plain = fmt::format("{} is given {} {}{}{}", is.client,
+        note.plain = fmt::format("{} is assigned {} {}{}{}", is.client,
                                  listed(Partitions{is.added, is.owned.topics}), when,
                                  kept.empty() ? "" : ", and keeps ", keeps);
     return note;
@@ -274,12 +275,12 @@ sim::Note words_of(AssignmentTaken const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(PartitionsGivenUp const& is, sim::Who const& /*who*/)
 {
-    sim::Note note = of_group(is.group, fmt::format("{} {}: {}", is.client,
-                                                    is.revoked ? "gives back" : "has lost",
-                                                    names(is.partitions)));
+    sim::Note note =
+        of_group(is.group, fmt::format("{} {}: {}", is.client, is.revoked ? "revokes" : "has lost",
+                                       names(is.partitions)));
     std::string const which = listed(is.partitions, SIZE_MAX);
-    note.plain = is.revoked ? fmt::format("{} gives {} back", is.client, which)
-                            : fmt::format("{} loses {}: others may have had them for long",
+    note.plain = is.revoked ? fmt::format("{} revokes {}", is.client, which)
+                            : fmt::format("{} loses {}, which other members may already own",
                                           is.client, which);
     return note;
 }
@@ -287,11 +288,11 @@ sim::Note words_of(PartitionsGivenUp const& is, sim::Who const& /*who*/)
 // -- Commits ------------------------------------------------------------------------------------
 sim::Note words_of(CommitFailed const& is, sim::Who const& /*who*/)
 {
-    return of_group(
-        is.group,
-        fmt::format("a commit of {} partitions failed: {}", is.partitions, to_string(is.error)),
-        fmt::format("{} has not committed where it is in {} partitions: {}", is.client,
-                    is.partitions, reason_of(is.error)));
+    return of_group(is.group,
+                    fmt::format("the offset commit for {} partitions failed: {}", is.partitions,
+                                to_string(is.error)),
+                    fmt::format("{} fails to commit offsets for {} partitions: {}", is.client,
+                                is.partitions, reason_of(is.error)));
 }
 
 sim::Note words_of(NoCommittedOffsets const& is, sim::Who const& /*who*/)
@@ -299,11 +300,11 @@ sim::Note words_of(NoCommittedOffsets const& is, sim::Who const& /*who*/)
     if (is.error == Error::none)
         return of_group(
             is.group,
-            fmt::format("a transaction is about to commit offsets of {}: wait for it", is.group));
+            fmt::format("waits for a pending transactional offset commit of {}", is.group));
     return of_group(
         is.group,
-        fmt::format("committed offsets of {} are not to be had: {}", is.group, to_string(is.error)),
-        fmt::format("what {} has committed is not to be had: {}", is.group, reason_of(is.error)));
+        fmt::format("cannot fetch the committed offsets of {}: {}", is.group, to_string(is.error)),
+        fmt::format("cannot fetch the committed offsets of {}: {}", is.group, reason_of(is.error)));
 }
 
 // -- Where it reads -----------------------------------------------------------------------------
@@ -313,35 +314,37 @@ static std::string plain_words_of(PositionReset const& is)
     switch (is.reason) {
     case ResetReason::begins_there:
     case ResetReason::seeks_there:
-        return fmt::format("its application reads from {} on", is.offset.value);
+        return fmt::format("the application starts reading at offset {}", is.offset.value);
     case ResetReason::no_position:
-        why = "it has read nothing there yet";
+        why = "the consumer has no position yet";
         break;
     case ResetReason::out_of_range:
-        why = "where it was is not in the log any more";
+        why = "the consumer's position is out of range";
         break;
     case ResetReason::nothing_committed:
-        why = "its group has committed nothing there";
+        why = "the group has no committed offset";
         break;
     case ResetReason::log_truncated:
-        why = "what it has read last is not in the log any more";
+        why = "the last records consumed have been truncated";
         break;
     }
-    return fmt::format("{}, so auto.offset.reset decides: it reads from {} on", why,
+    return fmt::format("{}, so auto.offset.reset applies: reading starts at offset {}", why,
                        is.offset.value);
 }
 
 sim::Note words_of(PositionReset const& is, sim::Who const& /*who*/)
 {
-    return on(is.partition, fmt::format("begins at {}: {}", is.offset.value, to_string(is.reason)),
-              plain_words_of(is));
+    return on(
+        is.partition,
+        fmt::format("resets its position to offset {}: {}", is.offset.value, to_string(is.reason)),
+        plain_words_of(is));
 }
 
 sim::Note words_of(PositionCommitted const& is, sim::Who const& /*who*/)
 {
-    sim::Note note =
-        on(is.partition, fmt::format("goes on at {}, which is committed", is.offset.value),
-           fmt::format("{} has committed {}, so it goes on there", is.group, is.offset.value));
+    sim::Note note = on(
+        is.partition, fmt::format("resumes at committed offset {}", is.offset.value),
+        fmt::format("resumes at the offset that {} has committed, {}", is.group, is.offset.value));
     note.about.push_back(subject(Kind::group, std::string(is.group)));
     return note;
 }
@@ -349,13 +352,14 @@ sim::Note words_of(PositionCommitted const& is, sim::Who const& /*who*/)
 sim::Note words_of(ResetForbidden const& is, sim::Who const& /*who*/)
 {
     std::string const text = fmt::format("{}, and auto.offset.reset is none", to_string(is.reason));
-    return on(is.partition, text, text + ": its application is told, and stops");
+    return on(is.partition, text, text + ": the application receives an exception and stops");
 }
 
 sim::Note words_of(ResetFindsNothing const& is, sim::Who const& /*who*/)
 {
-    return on(is.partition, fmt::format("no record within auto.offset.reset's {}, ask again in {}",
-                                        brief(is.within), brief(is.retry)));
+    return on(is.partition,
+              fmt::format("no record within the auto.offset.reset duration of {}; retrying in {}",
+                          brief(is.within), brief(is.retry)));
 }
 
 static sim::Note note_of(PartitionError const& is)
@@ -363,12 +367,13 @@ static sim::Note note_of(PartitionError const& is)
     std::string const error = to_string(is.error);
     switch (is.kind) {
     case PartitionError::Kind::fetch:
-        return on(is.partition, fmt::format("fetch at {}: {}", is.offset.value, error),
-                  fmt::format("cannot read on at {} now: {}", is.offset.value, error));
+        return on(is.partition,
+                  fmt::format("fetch at offset {} failed: {}", is.offset.value, error),
+                  fmt::format("cannot fetch at offset {}: {}", is.offset.value, error));
     case PartitionError::Kind::list_offsets:
-        return on(is.partition, "not known yet where to begin: " + error);
+        return on(is.partition, "cannot look up the starting offset yet: " + error);
     case PartitionError::Kind::validation:
-        return on(is.partition, "cannot be validated yet: " + error);
+        return on(is.partition, "cannot validate its position yet: " + error);
     }
     return {};
 }
@@ -381,37 +386,36 @@ sim::Note words_of(LogParts const& is, sim::Who const& who)
 {
     std::string const leader = name(is.leader, who);
     if (is.leader_epoch == no_epoch)
-        return on(
-            is.partition,
-            fmt::format("it has read up to {} in epoch {}, which is not in the log of {}",
-                        is.read.value, is.epoch.value, leader),
-            fmt::format("what it has read last is not in the log of {}, which leads now", leader));
-    return on(is.partition,
-              fmt::format("it has read up to {} in epoch {}, but in the log of {} epoch {} ends at "
-                          "{}",
-                          is.read.value, is.epoch.value, leader, is.leader_epoch.value,
-                          is.end.value),
-              fmt::format("it has read up to {}, but what it has read from {} on is not in the log "
-                          "of {}, which leads now",
-                          is.read.value, is.end.value, leader));
+        return on(is.partition,
+                  fmt::format("has read up to offset {} in epoch {}, which is not in the log of {}",
+                              is.read.value, is.epoch.value, leader),
+                  fmt::format("the last records consumed are not in the log of the new leader, {}",
+                              leader));
+    return on(
+        is.partition,
+        fmt::format("has read up to offset {} in epoch {}, but on {} epoch {} ends at offset {}",
+                    is.read.value, is.epoch.value, leader, is.leader_epoch.value, is.end.value),
+        fmt::format("has read up to offset {}, but the records from offset {} are not in the log "
+                    "of the new leader, {}",
+                    is.read.value, is.end.value, leader));
 }
 
 sim::Note words_of(TopicReplaced const& is, sim::Who const& /*who*/)
 {
-    return {fmt::format("{} is another topic now: partition {} is the new one's",
+    return {fmt::format("{} was recreated: partition {} now belongs to the new topic",
                         is.partition.topic, is.partition.index)};
 }
 
 // -- Fetches ------------------------------------------------------------------------------------
 sim::Note words_of(FetchSessionOver const& is, sim::Who const& /*who*/)
 {
-    return {fmt::format("fetch: {}; begin another session", to_string(is.error))};
+    return {fmt::format("fetch failed with {}; starts a new fetch session", to_string(is.error))};
 }
 
 sim::Note words_of(BatchCorrupt const& is, sim::Who const& who)
 {
-    return on(is.partition, fmt::format("the batch at {} that {} sent is corrupt; poll() throws, "
-                                        "now and whenever it is called again",
+    return on(is.partition, fmt::format("the batch at offset {} from {} is corrupt; this and every "
+                                        "later poll() throws an exception",
                                         is.offset.value, name(is.from, who)));
 }
 
@@ -420,15 +424,15 @@ static sim::Note note_of(ReadReplica const& is, sim::Who const& who)
     std::string const replica = name(is.replica, who);
     switch (is.kind) {
     case ReadReplica::Kind::chosen:
-        return on(is.partition,
-                  fmt::format("read from {} in rack {} for {}", replica, is.rack, brief(is.lasts)));
+        return on(is.partition, fmt::format("fetches from {} in rack {} for the next {}", replica,
+                                            is.rack, brief(is.lasts)));
     case ReadReplica::Kind::lags:
-        return on(is.partition, replica + " may lag behind the leader, so ask the leader");
+        return on(is.partition, replica + " may be lagging; fetches from the leader instead");
     case ReadReplica::Kind::old:
         return on(is.partition,
-                  "ask the leader again who is the nearest replica, not only " + replica);
+                  "asks the leader for the preferred read replica again; it was " + replica);
     case ReadReplica::Kind::gone:
-        return on(is.partition, replica + " is not there any more, read from the leader");
+        return on(is.partition, replica + " is unavailable; fetches from the leader instead");
     }
     return {};
 }
@@ -452,7 +456,7 @@ sim::Note words_of(Seeks const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(ConsumerStops const& is, sim::Who const& /*who*/)
 {
-    return {fmt::format("the reader stops: {}; it has read {} records", text_of(is.reason),
+    return {fmt::format("the consumer stops: {}; it has read {} records", text_of(is.reason),
                         is.records)};
 }
 

@@ -9,7 +9,7 @@ namespace odradek::kafka::words {
 sim::Note words_of(CoordinatorReady const& is, sim::Who const& /*who*/)
 {
     return note_on(Matter::Kind::coordinator, fmt::format("{}-{}", is.topic, is.partition),
-                   fmt::format("its coordinator of epoch {} has read {} {}", is.epoch.value,
+                   fmt::format("the coordinator in epoch {} has loaded {} {}", is.epoch.value,
                                is.entries, is.what));
 }
 
@@ -17,28 +17,28 @@ std::string reason_of(Error error)
 {
     switch (error) {
     case Error::unknown_member_id:
-        return "it is no member any more";
+        return "it is no longer a member";
     case Error::illegal_generation:
     case Error::fenced_member_epoch:
     case Error::stale_member_epoch:
-        return "the group has gone on without it";
+        return "its generation or member epoch is stale";
     case Error::fenced_instance_id:
-        return "another has taken its place";
+        return "another instance has replaced it";
     case Error::rebalance_in_progress:
-        return "the group is in a rebalance";
+        return "the group is rebalancing";
     case Error::group_id_not_found:
-        return "there is no such group any more";
+        return "the group no longer exists";
     case Error::producer_fenced:
     case Error::invalid_producer_epoch:
-        return "its epoch is not the latest";
+        return "its producer epoch is stale";
     case Error::concurrent_transactions:
-        return "its last transaction has yet to end everywhere";
+        return "its previous transaction is still completing";
     case Error::invalid_txn_state:
-        return "it has no transaction that could";
+        return "the transaction state does not allow it";
     case Error::coordinator_load_in_progress:
-        return "its coordinator is new and still reads its log";
+        return "its coordinator is still loading";
     case Error::not_coordinator:
-        return "another broker is its coordinator by now";
+        return "its coordinator has moved to another broker";
     default:
         return to_string(error);
     }
@@ -47,7 +47,7 @@ std::string reason_of(Error error)
 sim::Note words_of(DecisionsNotWritten const& is, sim::Who const& /*who*/)
 {
     return note_on(Matter::Kind::coordinator, fmt::format("{}-{}", is.topic, is.partition),
-                   "what was decided could not be written: " + to_string(is.error));
+                   "the coordinator could not write its records: " + to_string(is.error));
 }
 
 }  // namespace odradek::kafka::words

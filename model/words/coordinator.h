@@ -22,7 +22,7 @@ struct CoordinatorReady {
 sim::Note words_of(CoordinatorReady const& is, sim::Who const& who);
 
 // Why a coordinator refuses a member of a group or a producer, for who does not know Kafka's
-// errors: "it is no member any more"; of the others the error's name.
+// errors: "it is no longer a member"; of the others the error's name.
 std::string reason_of(Error error);
 
 struct DecisionsNotWritten {

@@ -1,5 +1,8 @@
 #include "model/words/group.h"
 
+#include <array>
+#include <utility>
+
 #include <fmt/format.h>
 
 #include "model/words/coordinator.h"
@@ -51,34 +54,35 @@ std::string plain_words_of(GroupStateIs const& is)
     // "billing[0] joins, and "
     std::string const because = is.reason.empty() || is.reason.starts_with("it ")
                                     ? std::string{}
-                                    : std::string(is.reason) + ", and ";
+                                    : group_reason_text(is.reason) + ", and ";
     switch (is.to) {
     case GroupState::preparing_rebalance:
         return because + "a rebalance begins: " +
-               (is.from == GroupState::empty ? "others may join, too"
-                                             : "everybody must join again");
+               (is.from == GroupState::empty ? "other members can still join"
+                                             : "all members must rejoin");
     case GroupState::completing_rebalance:
         return fmt::format("generation {} begins with {}: {}", is.generation,
-                           counted(is.members, "member"), is.reason);
+                           counted(is.members, "member"), group_reason_text(is.reason));
     case GroupState::assigning:
         return because + epoch_begins(is);
     case GroupState::reconciling:
         return is.from == GroupState::assigning
                    ? ""
-                   : fmt::format("{}not every member has yet what epoch {} gives it", because,
-                                 is.generation);
+                   : fmt::format(
+                         "{}some members have not yet reached their assignment for epoch {}",
+                         because, is.generation);
     case GroupState::stable:
         if (is.from == GroupState::completing_rebalance)
-            return fmt::format("every member is given its partitions of generation {}",
+            return fmt::format("every member receives its assignment for generation {}",
                                is.generation);
         // A group that goes back to the classic protocol has said so.
         return is.from == GroupState::reconciling && is.counts_epochs
-                   ? "every member has its partitions now"
+                   ? "every member now owns its assigned partitions"
                    : "";
     case GroupState::empty:
-        return "it has no members any more";
+        return "the group is now empty";
     case GroupState::dead:
-        return "it is forgotten";
+        return "the group is deleted";
     }
     return {};
 }
@@ -86,11 +90,11 @@ std::string plain_words_of(GroupStateIs const& is)
 std::string plain_words_of(MemberReconciled const& is)
 {
     if (is.revoking != 0)
-        return fmt::format("{} must give back {} before others may have them", is.member,
+        return fmt::format("{} must revoke {} before the handover to other members", is.member,
                            counted(is.revoking, "partition"));
     if (is.waits)
-        return fmt::format("{} waits for partitions that others have yet to give back", is.member);
-    return fmt::format("{} has now what epoch {} gives it: {}", is.member, is.epoch,
+        return fmt::format("{} waits for other members to revoke partitions", is.member);
+    return fmt::format("{} has reached its assignment for epoch {}: {}", is.member, is.epoch,
                        counted(is.partitions, "partition"));
 }
 
@@ -98,26 +102,28 @@ sim::Note step_of(MemberSteps const& is)
 {
     switch (is.step) {
     case MemberStep::named:
-        return note_on_group(is.group, fmt::format("{} is given an id to join with", is.member));
+        return note_on_group(is.group,
+                             fmt::format("{} receives a member id to join with", is.member));
     case MemberStep::never_came:
         return note_on_group(is.group,
-                             fmt::format("{} was given its id, but has not joined", is.member));
+                             fmt::format("{} received a member id but never joined", is.member));
     case MemberStep::away:
-        return note_on_group(is.group,
-                             fmt::format("{} goes, and {} will be back", is.member, is.instance));
+        return note_on_group(
+            is.group, fmt::format("{} leaves temporarily; static member {} keeps its assignment",
+                                  is.member, is.instance));
     case MemberStep::back:
-        return note_on_group(is.group,
-                             fmt::format("static member {} is back as {}: who was it before is "
-                                         "fenced",
-                                         is.instance, is.member),
-                             fmt::format("{} takes the place of {}, and whoever had it before is "
-                                         "fenced",
-                                         is.member, is.instance));
+        return note_on_group(
+            is.group,
+            fmt::format("static member {} rejoins as {}: the previous instance is fenced",
+                        is.instance, is.member),
+            fmt::format("{} takes over as static member {}, and the previous instance is fenced",
+                        is.member, is.instance));
     case MemberStep::not_back:
-        return note_on_group(is.group,
-                             fmt::format("that {} is back could not be written: who was it before "
-                                         "is it again",
-                                         is.instance));
+        return note_on_group(
+            is.group,
+            fmt::format(
+                "could not write the rejoin of static member {}: the previous instance is restored",
+                is.instance));
     }
     return {};
 }
@@ -125,28 +131,62 @@ sim::Note step_of(MemberSteps const& is)
 }  // namespace
 
 // -- Groups -------------------------------------------------------------------------------------
+std::string group_reason_text(std::string_view reason)
+{
+    // Applied in order, so a phrase comes before any shorter phrase that it contains.
+    static constexpr auto phrases = std::to_array<std::pair<std::string_view, std::string_view>>({
+        {"wants something else", "rejoins with changed metadata"},
+        {"leads and joins", "rejoins as the group leader"},
+        {"is back and wants another assignor", "rejoins with a different assignor"},
+        {"is back and reads other topics", "rejoins with a different subscription"},
+        {"is back", "rejoins"},
+        {"somebody leaves", "a pending member leaves"},
+        {"not back in time for the rebalance", "did not rejoin within the rebalance timeout"},
+        {"nobody is left", "no members remain"},
+        {"everybody has come", "all members have joined"},
+        {" leads, assignor", " is the leader, assignor"},
+        {"it is read in the log", "it was loaded from the log"},
+        {"it was not heard of for its session", "its session expired"},
+        {"was not heard of for", "sent no heartbeat for"},
+        {"it was the last of KIP-848", "it was the last KIP-848 member"},
+        {"the last member of KIP-848 has gone", "the last KIP-848 member has left"},
+        {"it has not given back in time what others are to have",
+         "it did not revoke its partitions within the rebalance timeout"},
+        {"it has not joined again in time", "it did not rejoin in time"},
+        {"its expressions stand for other topics",
+         "its subscription patterns match different topics"},
+        {"it is to be assigned anew", "it needs a new assignment"},
+        {"a static member is away", "a static member has left temporarily"},
+    });
+    std::string text(reason);
+    for (auto const& [raw, shown] : phrases)
+        if (std::size_t const at = text.find(raw); at != std::string::npos)
+            text.replace(at, raw.size(), shown);
+    return text;
+}
+
 sim::Note words_of(GroupStateIs const& is, sim::Who const& /*who*/)
 {
     return in_sense(
-        is.to, note_on_group(is.group,
-                             fmt::format("{} -> {}, {} {}, {}: {}", name_of(is.from),
-                                         name_of(is.to), is.counts_epochs ? "epoch" : "generation",
-                                         is.generation, counted(is.members, "member"), is.reason),
-                             plain_words_of(is)));
+        is.to,
+        note_on_group(is.group,
+                      fmt::format("{} -> {}, {} {}, {}: {}", name_of(is.from), name_of(is.to),
+                                  is.counts_epochs ? "epoch" : "generation", is.generation,
+                                  counted(is.members, "member"), group_reason_text(is.reason)),
+                      plain_words_of(is)));
 }
 
 sim::Note words_of(PartitionsShared const& is, sim::Who const& /*who*/)
 {
     return note_on_group(
         is.group,
-        fmt::format("epoch {}, the {} assignor gives {} partitions to {}, {} of them to another "
-                    "than before",
+        fmt::format("epoch {}: the {} assignor assigns {} partitions to {} and moves {} of them",
                     is.epoch, is.assignor, is.shared.partitions, counted(is.members, "member"),
                     is.shared.moved),
-        is.begins_epoch ? ""
-                        : fmt::format("{} partitions are shared out among {} in epoch {}{}",
-                                      is.shared.partitions, counted(is.members, "member"), is.epoch,
-                                      how_many_move(is.shared)));
+        is.begins_epoch
+            ? ""
+            : fmt::format("{} partitions are assigned to {} in epoch {}{}", is.shared.partitions,
+                          counted(is.members, "member"), is.epoch, how_many_move(is.shared)));
 }
 
 sim::Note words_of(PartitionsSharedByLeader const& is, sim::Who const& /*who*/)
@@ -163,9 +203,9 @@ sim::Note words_of(AssignmentWaits const& is, sim::Who const& /*who*/)
     std::string const ago = brief(is.since_last);
     return note_on_group(
         is.group,
-        fmt::format("epoch {} is assigned later: the last assignment was made {} ago", is.epoch,
-                    ago),
-        fmt::format("its partitions are shared out later: the last time was only {} ago", ago));
+        fmt::format("the assignment for epoch {} is deferred: the last one was computed {} ago",
+                    is.epoch, ago),
+        fmt::format("the next assignment is deferred: the last one was computed only {} ago", ago));
 }
 
 sim::Note words_of(ProtocolChanges const& is, sim::Who const& /*who*/)
@@ -174,21 +214,22 @@ sim::Note words_of(ProtocolChanges const& is, sim::Who const& /*who*/)
         is.to_consumer,
         note_on_group(
             is.group,
-            fmt::format("from {}, with {}",
+            fmt::format("converts from {}, with {}",
                         is.to_consumer ? "the classic protocol to KIP-848"
                                        : "KIP-848 back to the classic protocol",
                         counted(is.members, "member")),
             is.to_consumer
-                ? "from now on its coordinator shares out the partitions, and none of its members"
-                : "from now on one of its members shares out the partitions again"));
+                ? "the coordinator now assigns the partitions, instead of the group leader"
+                : "the group leader assigns the partitions again, instead of the coordinator"));
 }
 
 sim::Note words_of(ExpressionMeans const& is, sim::Who const& /*who*/)
 {
     return note_on_group(
-        is.group, is.problem.empty()
-                      ? fmt::format("{} stands for {}", is.expression, counted(is.topics, "topic"))
-                      : fmt::format("{} is no regular expression: {}", is.expression, is.problem));
+        is.group,
+        is.problem.empty()
+            ? fmt::format("{} matches {}", is.expression, counted(is.topics, "topic"))
+            : fmt::format("{} is not a valid regular expression: {}", is.expression, is.problem));
 }
 
 // -- Members ------------------------------------------------------------------------------------
@@ -198,22 +239,23 @@ sim::Note words_of(JoinRefused const& is, sim::Who const& /*who*/)
     if (!is.reason.empty())
         why = is.reason;
     else if (is.error == Error::group_max_size_reached)
-        why = fmt::format("the group has {}, and may not have more", counted(is.members, "member"));
+        why = fmt::format("the group has reached its maximum size of {}",
+                          counted(is.members, "member"));
     else if (is.error == Error::inconsistent_group_protocol)
-        why = "there is no assignor that all members know";
+        why = "the members have no assignor in common";
     else if (is.error == Error::unreleased_instance_id)
-        why = fmt::format("somebody is {} already", is.instance);
+        why = fmt::format("group.instance.id {} is already in use", is.instance);
     if (!why.empty())
-        return note_on_group(is.group, fmt::format("{} may not join: {}", is.member, why));
+        return note_on_group(is.group, fmt::format("{} cannot join: {}", is.member, why));
     return note_on_group(is.group,
-                         fmt::format("{} may not join: {}", is.member, to_string(is.error)),
-                         fmt::format("{} may not join: {}", is.member, reason_of(is.error)));
+                         fmt::format("{} cannot join: {}", is.member, to_string(is.error)),
+                         fmt::format("{} cannot join: {}", is.member, reason_of(is.error)));
 }
 
 sim::Note words_of(SessionTimeoutRefused const& is, sim::Who const& /*who*/)
 {
     return note_on_group(
-        is.group, fmt::format("{} may not join: its session timeout of {} is not between {} and {}",
+        is.group, fmt::format("{} cannot join: its session timeout of {} is not between {} and {}",
                               is.member, brief(is.asked), brief(is.least), brief(is.most)));
 }
 
@@ -225,30 +267,30 @@ sim::Note words_of(MemberSteps const& is, sim::Who const& /*who*/)
 sim::Note words_of(MembersGone const& is, sim::Who const& /*who*/)
 {
     return note_on_group(is.group,
-                         fmt::format("{} {} any more: {}", listed(is.members),
-                                     is.members.size() == 1 ? "is no member" : "are no members",
-                                     is.reason));
+                         fmt::format("{} {} from the group: {}", listed(is.members),
+                                     is.members.size() == 1 ? "is removed" : "are removed",
+                                     group_reason_text(is.reason)));
 }
 
 sim::Note words_of(MemberFenced const& is, sim::Who const& /*who*/)
 {
-    return note_on_group(is.group,
-                         fmt::format("{} comes with epoch {}, its epoch is {}: it must give up "
-                                     "everything and join",
-                                     is.member, is.comes_with, is.epoch),
-                         fmt::format("{} is fenced, as {}: it must give up all that it has and "
-                                     "join again",
-                                     is.member, reason_of(Error::fenced_member_epoch)));
+    return note_on_group(
+        is.group,
+        fmt::format(
+            "{} sent member epoch {} instead of {}: it must drop all its partitions and rejoin",
+            is.member, is.comes_with, is.epoch),
+        fmt::format("{} is fenced because {}: it must drop all its partitions and rejoin",
+                    is.member, reason_of(Error::fenced_member_epoch)));
 }
 
 sim::Note words_of(MemberReconciled const& is, sim::Who const& /*who*/)
 {
-    std::string text = fmt::format("{} in epoch {} has {}", is.member, is.epoch,
+    std::string text = fmt::format("{} in epoch {} owns {}", is.member, is.epoch,
                                    counted(is.partitions, "partition"));
     if (is.revoking != 0)
-        text += fmt::format(", is to give back {}", is.revoking);
+        text += fmt::format(", must revoke {}", is.revoking);
     if (is.waits)
-        text += ", waits for what others have yet to give back";
+        text += ", waits for other members to revoke partitions";
     return in_sense(is.revoking != 0 ? 2 : is.waits,
                     note_on_group(is.group, text, plain_words_of(is)));
 }
@@ -258,8 +300,8 @@ sim::Note words_of(CommitRefused const& is, sim::Who const& who)
 {
     std::string text = name(is.who, who);
     if (is.generation >= 0)
-        text += fmt::format(" of {} {}", is.counts_epochs ? "epoch" : "generation", is.generation);
-    text += " may not commit";
+        text += fmt::format(" in {} {}", is.counts_epochs ? "epoch" : "generation", is.generation);
+    text += " cannot commit offsets";
     if (!is.transactional_id.empty())
         text += fmt::format(" in transaction {}", is.transactional_id);
     return note_on_group(is.group, fmt::format("{}: {}", text, to_string(is.error)),
@@ -270,14 +312,16 @@ sim::Note words_of(OffsetCounts const& is, sim::Who const& /*who*/)
 {
     using How = OffsetCounts::How;
     std::string text =
-        fmt::format("{}-{} is committed up to {}", is.topic, is.partition, is.offset.value);
+        fmt::format("{}-{} is committed up to offset {}", is.topic, is.partition, is.offset.value);
     if (is.producer != no_producer)
         text += fmt::format(" by the transaction of producer {}", is.producer.value);
     std::string plain = text;
     if (is.how != How::at_once) {
-        text += is.how == How::overtaken ? ", but something later was" : ", if its transaction is";
-        plain += is.how == How::overtaken ? ", which does not count: a later commit does"
-                                          : "; it counts once that transaction is committed";
+        text += is.how == How::overtaken ? ", superseded by a later commit"
+                                         : ", pending until the transaction commits";
+        plain += is.how == How::overtaken
+                     ? ", but a later commit supersedes this one"
+                     : "; the offset takes effect when that transaction commits";
     }
     return in_sense(is.how, note_on_group(is.group, text, plain));
 }
@@ -285,15 +329,15 @@ sim::Note words_of(OffsetCounts const& is, sim::Who const& /*who*/)
 sim::Note words_of(OffsetsForgotten const& is, sim::Who const& /*who*/)
 {
     std::string const what =
-        is.topic.empty() ? "the group and what it has committed"
-                         : fmt::format("what was committed of {}-{}", is.topic, is.partition);
-    return note_on_group(is.group, "forget " + what, "an operator deletes " + what);
+        is.topic.empty() ? "the group and its committed offsets"
+                         : fmt::format("the committed offset of {}-{}", is.topic, is.partition);
+    return note_on_group(is.group, "deletes " + what, "an operator deletes " + what);
 }
 
 sim::Note words_of(OffsetsExpired const& is, sim::Who const& /*who*/)
 {
-    return note_on_group(is.group,
-                         fmt::format("{} expire, {} stay", counted(is.expired, "offset"), is.kept));
+    return note_on_group(
+        is.group, fmt::format("{} expired, {} retained", counted(is.expired, "offset"), is.kept));
 }
 
 // -- What only those know who have seen it all --------------------------------------------------
@@ -302,7 +346,7 @@ sim::Note words_of(StillOwned const& is, sim::Who const& /*who*/)
     constexpr std::size_t most_named = 6;
     sim::Note note;
     for (StillOwned::Owner const& owner : is.owners)
-        note.line += fmt::format("{}{} still has {}", note.line.empty() ? "" : "; ", owner.client,
+        note.line += fmt::format("{}{} still owns {}", note.line.empty() ? "" : "; ", owner.client,
                                  listed(owner.partitions, most_named));
     note.about.push_back(subject(Matter::Kind::group, std::string(is.group)));
     return note;
@@ -311,15 +355,16 @@ sim::Note words_of(StillOwned const& is, sim::Who const& /*who*/)
 sim::Note words_of(CommitMoves const& is, sim::Who const& /*who*/)
 {
     auto const by = [](Commit const& commit) {
-        return commit.by.empty() ? std::string("somebody") : commit.by;
+        return commit.by.empty() ? std::string("a client") : commit.by;
     };
     std::string text = by(is.now);
     if (is.now.generation >= 0)
-        text += fmt::format(" of {} {}", is.now.counts_epochs ? "epoch" : "generation",
+        text += fmt::format(" in {} {}", is.now.counts_epochs ? "epoch" : "generation",
                             is.now.generation);
-    text += fmt::format(" commits {}", is.now.offset.value);
+    text += fmt::format(" commits offset {}", is.now.offset.value);
     if (is.before != nullptr)
-        text += fmt::format("; before it was {}, by {}", is.before->offset.value, by(*is.before));
+        text += fmt::format("; the previous commit was {}, by {}", is.before->offset.value,
+                            by(*is.before));
     return note_on(Matter::Kind::partition, std::string(is.partition), text);
 }
 

@@ -19,6 +19,10 @@ namespace odradek::kafka::words {
 
 // -- Groups
 
+// The display text for the reason of a group event. The raw reason cannot change: scenarios match
+// on it, and it is part of the outcome digest.
+std::string group_reason_text(std::string_view reason);
+
 // `reason` is one of a member's ("billing[0] joins"), or begins with "it" where the member was
 // spoken of just before.
 struct GroupStateIs {

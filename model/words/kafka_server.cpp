@@ -19,34 +19,36 @@ sim::Note words_of(ServerStep is, sim::Who const& /*who*/)
     };
     switch (is) {
     case ServerStep::connects:
-        return said("STARTING: connect to ZooKeeper", "starts, and connects to ZooKeeper");
+        return said("STARTING: connects to ZooKeeper", "starts and connects to ZooKeeper");
     case ServerStep::recovers:
         return said("STARTING -> RECOVERY", "recovers its logs before it registers");
     case ServerStep::registers_anew:
-        return said("session expired: register anew, with a new broker epoch",
-                    "learns that its ZooKeeper session is over, and registers anew");
+        return said("session expired: registers again with a new broker epoch",
+                    "learns that its ZooKeeper session has expired, and registers again");
     case ServerStep::former_session:
-        return said("registered by the former session: delete that node, make it again",
-                    "finds a registration that its former session has left, and replaces it");
+        return said("the broker znode belongs to the previous session: deletes and recreates it",
+                    "replaces a registration left by its previous session");
     case ServerStep::asks_controller:
-        return said("ask the controller for a controlled shutdown",
-                    "is to stop, and asks the controller to move its leaderships first");
+        return said("requests a controlled shutdown",
+                    "requests a controlled shutdown, so that the controller first moves its "
+                    "partition leaderships");
     case ServerStep::knows_no_controller:
         return said("no controller in the metadata cache",
-                    "is to stop, and does not know whom to ask");
+                    "cannot request a controlled shutdown: it does not know which broker is the "
+                    "controller");
     case ServerStep::may_stop:
-        return said("PENDING_CONTROLLED_SHUTDOWN -> SHUTTING_DOWN: nothing is led here any more",
-                    "stops: it leads nothing any more");
+        return said("PENDING_CONTROLLED_SHUTDOWN -> SHUTTING_DOWN: no leaderships remain",
+                    "stops: it no longer leads any partition");
     case ServerStep::stops_anyway:
-        return said("all attempts of a controlled shutdown have failed: stop all the same",
-                    "stops though the controller has not moved what it leads");
+        return said("all controlled shutdown attempts have failed: stops anyway",
+                    "stops although the controller has not moved its leaderships");
     }
     return said("?", "?");
 }
 
 sim::Note words_of(BrokerIdTaken const& is, sim::Who const& /*who*/)
 {
-    return fmt::format("/brokers/ids/{} belongs to another session: cannot start; again in {}",
+    return fmt::format("cannot start: /brokers/ids/{} belongs to another session; retrying in {}",
                        is.broker.value, brief(is.again));
 }
 
@@ -57,20 +59,20 @@ sim::Note words_of(StillLeads const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(ShutdownNotGranted const& is, sim::Who const& /*who*/)
 {
-    return fmt::format("controlled shutdown: {}",
-                       is.error == Error::none ? "no answer" : to_string(is.error));
+    return fmt::format("controlled shutdown failed: {}",
+                       is.error == Error::none ? "no response" : to_string(is.error));
 }
 
 sim::Note words_of(ControlRefused const& is, sim::Who const& who)
 {
-    return fmt::format("refuse {} of {}, controller epoch {}: {}", is.request,
+    return fmt::format("rejects {} from {}, controller epoch {}: {}", is.request,
                        name(is.controller, who), is.epoch.value, to_string(is.error));
 }
 
 sim::Note words_of(ConfigUnread const& is, sim::Who const& /*who*/)
 {
-    return fmt::format("the configuration of {} cannot be read in this session: its logs are not "
-                       "made",
+    return fmt::format("cannot read the configuration of {} in this ZooKeeper session, so its logs "
+                       "are not created",
                        is.topic);
 }
 

@@ -31,11 +31,11 @@ char const* text_of(TailDropped::Found found)
     case Found::nothing:
         return "nothing";
     case Found::torn_batch:
-        return "a torn batch";
+        return "a partially written batch";
     case Found::offset_back:
-        return "an offset that goes back";
+        return "an out-of-order offset";
     case Found::gap:
-        return "a gap";
+        return "an offset gap";
     }
     return "?";
 }
@@ -45,24 +45,24 @@ char const* text_of(Truncates::Why why)
     using Why = Truncates::Why;
     switch (why) {
     case Why::leader_may_differ:
-        return "the leader may have something else above it";
+        return "the leader may have different records above that offset";
     case Why::no_epoch_known:
-        return "no epoch is known of the records above it";
+        return "the records above that offset have no known epoch";
     case Why::leader_knows_no_epoch:
-        return "the leader knows nothing of our latest epoch";
+        return "the leader does not know this replica's latest epoch";
     case Why::logs_part:
-        return "there our log and the leader's part";
+        return "the log diverges from the leader's at that offset";
     case Why::epoch_ends:
-        return "there our largest epoch below the leader's ends; ask again";
+        return "the largest local epoch below the leader's ends there, so another request follows";
     case Why::leader_ends:
-        return "out of range, and the leader's log ends there";
+        return "the fetch offset is out of range, and the leader's log ends there";
     case Why::leader_starts:
-        return "out of range, and the leader's log starts there";
+        return "the fetch offset is out of range, and the leader's log starts there";
     case Why::first_batch_begins:
         return "the leader's first batch begins there";
     case Why::transaction_undecided:
-        return "elected uncleanly, it does not know how the transaction that begins there has "
-               "ended";
+        return "after an unclean election, the outcome of the transaction that starts there is "
+               "unknown";
     }
     return "?";
 }
@@ -75,11 +75,11 @@ char const* plain_text_of(Truncates::Why why)
     case Why::leader_may_differ:
     case Why::no_epoch_known:
     case Why::leader_knows_no_epoch:
-        return "its high watermark, for the leader may have other records from there on";
+        return "its high watermark, because the leader may have different records after it";
     case Why::logs_part:
-        return "where the leader's log has other records";
+        return "where it diverges from the leader's log";
     case Why::epoch_ends:
-        return "where the leader's log may have other records";
+        return "where it may diverge from the leader's log";
     case Why::leader_ends:
         return "where the leader's log ends";
     case Why::leader_starts:
@@ -87,8 +87,8 @@ char const* plain_text_of(Truncates::Why why)
     case Why::first_batch_begins:
         return "where the leader's first batch begins";
     case Why::transaction_undecided:
-        return "where a transaction begins whose end it may have missed, as its election was "
-               "unclean";
+        return "the start of a transaction whose outcome it may have missed, because its election "
+               "was unclean";
     }
     return "?";
 }
@@ -102,9 +102,9 @@ char const* text_of(DirectoryFailed const& is)
     case Why::append_failed:
         return "an append has failed";
     case Why::log_unreadable:
-        return "a log in it cannot be opened";
+        return "one of its logs cannot be opened";
     case Why::closed_log_touched:
-        return "retention has touched a segment that is closed";
+        return "retention accessed a closed segment";
     case Why::too_many_open_files:
         return "Too many open files";
     case Why::map_failed:
@@ -118,34 +118,35 @@ std::string words_of_finding(LogFinding const& is)
     using What = LogFinding::What;
     switch (is.what) {
     case What::append_refused:
-        return fmt::format("what was to be written from {} on was refused; the log goes on there",
+        return fmt::format("the write at offset {} failed; the log continues from that offset",
                            is.at.value);
     case What::compaction_interrupted:
-        return "a compaction was interrupted when all it had to write was written: its files take "
-               "the place of those that they were made from";
+        return "completes an interrupted compaction: the fully written new segments replace the "
+               "original ones";
     case What::gap:
-        return fmt::format("the segment at {} does not begin where the one before it ends, at {}",
-                           is.at.value, is.log_end.value);
+        return fmt::format(
+            "the segment at offset {} does not follow the previous segment, which ends at {}",
+            is.at.value, is.log_end.value);
     case What::behind_gap:
-        return fmt::format("the segment at {} comes behind what was dropped, and is deleted",
+        return fmt::format("deletes the segment at offset {} because it follows discarded data",
                            is.at.value);
     case What::indexes_missing:
-        return fmt::format("the indexes at {} are not there or not in order, and are made anew",
+        return fmt::format("rebuilds the missing or corrupt indexes of the segment at offset {}",
                            is.at.value);
     case What::ends_before_start:
-        return fmt::format("the log ends at {}, before its start at {}: all of it is deleted",
+        return fmt::format("deletes the whole log: log end offset {} is below log start offset {}",
                            is.log_end.value, is.at.value);
     case What::producers_torn:
-        return fmt::format("the snapshot of producers at {} is not whole, and is deleted",
-                           is.at.value);
+        return fmt::format("deletes the incomplete producer snapshot at offset {}", is.at.value);
     case What::epochs_malformed:
         return "its leader-epoch-checkpoint is malformed";
     case What::aborted_not_in_index:
-        return "what was aborted is not in the index, and the log ends before its marker";
+        return "an aborted transaction is missing from the transaction index, and the log ends "
+               "before its marker";
     case What::cut_while_cleaned:
-        return "the log was cut, and its cleaning is given up";
+        return "aborts compaction because the log was truncated";
     case What::no_batch:
-        return "something in it is no batch: it is cleaned no more";
+        return "marks the log as uncleanable because it contains a corrupt batch";
     }
     return {};
 }
@@ -157,17 +158,16 @@ sim::Note words_of(LogReadBack const& is, sim::Who const& /*who*/)
     std::string const known =
         is.checkpointed ? fmt::format("checkpointed {}", is.checkpointed->value) : "no checkpoint";
     std::string const recovered =
-        is.clean_shutdown ? std::string("nothing is recovered")
-                          : fmt::format("{} of {} segments recovered, from recovery point {} on",
+        is.clean_shutdown ? std::string("no recovery needed")
+                          : fmt::format("{} of {} segments recovered from recovery point {}",
                                         is.recovered, is.segments, is.recovery_point.value);
     std::string plain =
-        fmt::format("reads its log back from the disk: it ends at {}", is.log_end.value);
+        fmt::format("loads its log from disk: the log end offset is {}", is.log_end.value);
     if (is.recovery_point > is.log_end)
-        plain += fmt::format(", though its recovery point is {}", is.recovery_point.value);
+        plain += fmt::format(", although its recovery point is {}", is.recovery_point.value);
     sim::Note note = on_log(
         is.partition,
-        fmt::format("read back {} batches after {} shutdown: log end {}, high watermark {} ({}); "
-                    "{}",
+        fmt::format("loads {} batches after {} shutdown: log end {}, high watermark {} ({}); {}",
                     is.batches, is.clean_shutdown ? "a clean" : "an unclean", is.log_end.value,
                     is.high_watermark.value, known, recovered),
         plain);
@@ -177,8 +177,9 @@ sim::Note words_of(LogReadBack const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(TailDropped const& is, sim::Who const& /*who*/)
 {
-    return on_log(is.partition, fmt::format("{} and what follows is dropped: {} bytes",
-                                            text_of(is.found), is.bytes));
+    return on_log(is.partition,
+                  fmt::format("finds {} and truncates the log there, discarding {} bytes",
+                              text_of(is.found), is.bytes));
 }
 
 sim::Note words_of(Truncates const& is, sim::Who const& /*who*/)
@@ -188,15 +189,15 @@ sim::Note words_of(Truncates const& is, sim::Who const& /*who*/)
                               is.why == Why::leader_knows_no_epoch;
     std::string plain =
         is.to > is.from
-            ? fmt::format("drops its whole log, which ends at {}, and goes on at {}, {}",
+            ? fmt::format("discards its whole log, which ends at offset {}, and restarts at {}, {}",
                           is.from.value, is.to.value, plain_text_of(is.why))
-            : fmt::format("cuts its log from {} back to {}, {}", is.from.value, is.to.value,
+            : fmt::format("truncates its log from offset {} to {}, {}", is.from.value, is.to.value,
                           plain_text_of(is.why));
     if (is.to <= is.from && !at_watermark)
         plain += fmt::format("; its high watermark was {}", is.high_watermark.value);
     sim::Note note =
         on_log(is.partition,
-               fmt::format("truncate from {} to {}: {}; the high watermark was {}", is.from.value,
+               fmt::format("truncates from {} to {}: {}; the high watermark was {}", is.from.value,
                            is.to.value, text_of(is.why), is.high_watermark.value),
                plain);
     note.decides = decided(Matter::Kind::log, is.partition);
@@ -213,18 +214,16 @@ sim::Note words_of(LogFinding const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(SegmentRolled const& is, sim::Who const& /*who*/)
 {
-    return on_log(is.partition,
-                  fmt::format("rolls a new segment at offset {}, for {}; the old one begins at {} "
-                              "and has {} bytes",
-                              is.to.value, is.why, is.from.value, is.bytes));
+    return on_log(is.partition, fmt::format("rolls a new segment at offset {} because of {}; the "
+                                            "previous one starts at {} and has {} bytes",
+                                            is.to.value, is.why, is.from.value, is.bytes));
 }
 
 sim::Note words_of(SegmentDropped const& is, sim::Who const& /*who*/)
 {
-    sim::Note note =
-        on_log(is.partition, fmt::format("deletes the segment from {} to {}, {} bytes: "
-                                         "{}",
-                                         is.from.value, is.to.value, is.bytes, is.why));
+    sim::Note note = on_log(
+        is.partition, fmt::format("deletes the segment from offset {} to {} ({} bytes); reason: {}",
+                                  is.from.value, is.to.value, is.bytes, is.why));
     note.decides = decided(Matter::Kind::log, is.partition);
     return note;
 }
@@ -236,22 +235,24 @@ sim::Note words_of(Cleans const& is, sim::Who const& /*who*/)
     std::string const overdue = is.overdue > sim::Duration{}
                                     ? ", and the oldest are overdue by " + brief(is.overdue)
                                     : std::string{};
-    return on_log(is.partition,
-                  fmt::format("clean it from {} to {}: {} of {} bytes are dirty{}", is.from.value,
-                              is.to.value, is.dirty_bytes, is.bytes, overdue),
-                  fmt::format("compacts its log from {} to {}: {} of {} bytes were never "
-                              "compacted{}",
-                              is.from.value, is.to.value, is.dirty_bytes, is.bytes, overdue));
+    return on_log(
+        is.partition,
+        fmt::format("compacts offsets {} to {}: {} of {} bytes are dirty{}", is.from.value,
+                    is.to.value, is.dirty_bytes, is.bytes, overdue),
+        fmt::format(
+            "compacts its log from offset {} to {}: {} of {} bytes have not been compacted yet{}",
+            is.from.value, is.to.value, is.dirty_bytes, is.bytes, overdue));
 }
 
 sim::Note words_of(SegmentsWrittenAnew const& is, sim::Who const& /*who*/)
 {
     std::string const which =
         is.segments == 1 ? "the segment" : fmt::format("{} segments", is.segments);
-    sim::Note note = on_log(
-        is.partition, fmt::format("{} from {} to {} {} written anew: {} batches, {} bytes stay",
-                                  which, is.from.value, is.to.value,
-                                  is.segments == 1 ? "is" : "are", is.batches, is.bytes));
+    sim::Note note =
+        on_log(is.partition,
+               fmt::format("{} from offset {} to {} {} rewritten: {} batches and {} bytes remain",
+                           which, is.from.value, is.to.value, is.segments == 1 ? "is" : "are",
+                           is.batches, is.bytes));
     note.decides = decided(Matter::Kind::log, is.partition);
     return note;
 }
@@ -259,9 +260,9 @@ sim::Note words_of(SegmentsWrittenAnew const& is, sim::Who const& /*who*/)
 sim::Note words_of(Cleaned const& is, sim::Who const& /*who*/)
 {
     std::string text =
-        fmt::format("cleaned from {} to {}{}: {} of {} records stay, {} of {} bytes", is.from.value,
-                    is.to.value, is.map_full ? ", further keys did not fit" : "", is.records_left,
-                    is.records_read, is.bytes_left, is.bytes_read);
+        fmt::format("compacted offsets {} to {}{}: retained {} of {} records, {} of {} bytes",
+                    is.from.value, is.to.value, is.map_full ? " (the offset map was full)" : "",
+                    is.records_left, is.records_read, is.bytes_left, is.bytes_read);
     if (is.without_key != 0)
         text += fmt::format("; {} had no key", is.without_key);
     return on_log(is.partition, text);
@@ -269,8 +270,8 @@ sim::Note words_of(Cleaned const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(DirtyAgain const& is, sim::Who const& /*who*/)
 {
-    return on_log(is.partition, fmt::format("it was cleaned up to {}, and the log is from {} to "
-                                            "{}: everything is dirty again",
+    return on_log(is.partition, fmt::format("cleaner checkpoint {} is outside the log (offsets {} "
+                                            "to {}): the whole log is dirty again",
                                             is.cleaned_to.value, is.start.value, is.log_end.value));
 }
 
@@ -278,11 +279,10 @@ sim::Note words_of(DirtyAgain const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(DirectoryFailed const& is, sim::Who const& /*who*/)
 {
-    sim::Note note = fmt::format("{} has failed ({}): it is offline, and {} replicas with it",
+    sim::Note note = fmt::format("{} has failed ({}) and goes offline with {} replicas",
                                  directory_name(is.path), text_of(is), is.partitions.size());
     note.plain = fmt::format(
-        "{} has failed ({}): until this broker starts again it neither reads nor "
-        "writes {}",
+        "{} has failed ({}): until this broker restarts, it cannot read or write {}",
         directory_name(is.path), text_of(is),
         is.partitions.empty() ? "anything in it" : "its replicas of " + listed(is.partitions, 5));
     for (std::string const& partition : is.partitions)
@@ -294,10 +294,11 @@ sim::Note words_of(DirectoryFinding const& is, sim::Who const& /*who*/)
 {
     using What = DirectoryFinding::What;
     return directory_name(is.path) +
-           (is.what == What::unreadable ? " cannot be read, it is offline"
-            : is.what == What::not_flushed
-                ? ": not everything could be flushed, so nobody says that it is clean"
-                : ": its logs were never loaded in this life, so nobody says that they are clean");
+           (is.what == What::unreadable    ? " cannot be read and goes offline"
+            : is.what == What::not_flushed ? ": the clean shutdown marker is not written, because "
+                                             "some logs could not be flushed"
+                                           : ": the clean shutdown marker is not written, because "
+                                             "the logs have not been loaded since startup");
 }
 
 }  // namespace odradek::kafka::words

@@ -46,7 +46,7 @@ inline sim::Subject decided(Matter::Kind kind, std::string name = {})
     return subject(kind, std::move(name));
 }
 
-// A note that begins with what it is about: "orders-0: lead from epoch 3 on".
+// A note that begins with what it is about: "orders-0: becomes leader in epoch 3".
 inline sim::Note note_on(Matter::Kind kind, std::string name, std::string_view text)
 {
     sim::Note note{name + ": " + std::string(text)};

@@ -45,19 +45,19 @@ char const* meaning_of(MigrationDriverState state)
     case MigrationDriverState::inactive:
         return "";
     case MigrationDriverState::wait_for_controller_quorum:
-        return "waits until all controllers are ready for the way from ZooKeeper to KRaft";
+        return "waits until all controllers are ready to migrate from ZooKeeper to KRaft";
     case MigrationDriverState::wait_for_brokers:
-        return "waits until every broker is registered with the new controllers, too";
+        return "waits until every broker has also registered with the KRaft controllers";
     case MigrationDriverState::become_controller:
-        return "takes the cluster over from the controller among the brokers";
+        return "takes over the cluster from the ZooKeeper controller";
     case MigrationDriverState::zk_migration:
-        return "copies the metadata from ZooKeeper into its own log";
+        return "copies the metadata from ZooKeeper into the metadata log";
     case MigrationDriverState::sync_kraft_to_zk:
-        return "compares what ZooKeeper has with its own log";
+        return "compares ZooKeeper's data with the metadata log";
     case MigrationDriverState::kraft_controller_to_broker_comm:
-        return "tells the brokers everything anew, as their controller";
+        return "sends the full metadata to the brokers as their new controller";
     case MigrationDriverState::dual_write:
-        return "is the controller now, and writes all it decides to ZooKeeper, too";
+        return "is now the controller and also writes every metadata change to ZooKeeper";
     }
     return "";
 }
@@ -74,27 +74,27 @@ sim::Note words_of(MigrationWaitsForBrokers const& is, sim::Who const& who)
 {
     if (is.brokers.empty())
         return in_both("migration: no brokers are known to KRaft, waiting",
-                       "knows of no broker yet, and waits");
+                       "waits for the first broker to register");
     std::string names;
     for (BrokerId const broker : is.brokers)
         names += (names.empty() ? "" : ", ") + name(broker, who);
     return in_both(fmt::format("migration: still waiting for {} to register with KRaft", names),
-                   fmt::format("still waits for {} to register here", names));
+                   fmt::format("is still waiting for {} to register with KRaft", names));
 }
 
 sim::Note words_of(ZkControllerReplaced const& is, sim::Who const& /*who*/)
 {
-    return in_both(
-        fmt::format("/controller is mine, and stays: controller epoch {}", is.epoch.value),
-        fmt::format("has replaced the controller among the brokers, in controller "
-                    "epoch {}; none of them can be elected any more",
-                    is.epoch.value));
+    return in_both(fmt::format("claims /controller as a persistent znode: controller epoch {}",
+                               is.epoch.value),
+                   fmt::format("has replaced the ZooKeeper controller in controller epoch {}; "
+                               "brokers can no longer be elected controller",
+                               is.epoch.value));
 }
 
 sim::Note words_of(ZkControllerKept const& is, sim::Who const& who)
 {
     return in_both(
-        fmt::format("unable to claim /controller: {} has it in a KRaft epoch that is not older",
+        fmt::format("unable to claim /controller: {} owns it with the same or a newer KRaft epoch",
                     name(is.controller, who)),
         "");
 }
@@ -110,30 +110,29 @@ sim::Note words_of(MetadataCopied const& is, sim::Who const& /*who*/)
 sim::Note words_of(ZkReconciled const& is, sim::Who const& /*who*/)
 {
     if (is.writes == 0)
-        return in_both("ZooKeeper has what the metadata log says", "");
+        return in_both("ZooKeeper matches the metadata log", "");
     return in_both(
-        fmt::format("{} writes made ZooKeeper what the metadata log says", is.writes),
-        fmt::format("has written to ZooKeeper what was missing there, in {} writes", is.writes));
+        fmt::format("synchronized ZooKeeper with the metadata log in {} writes", is.writes),
+        fmt::format("has brought ZooKeeper up to date in {} writes", is.writes));
 }
 
 sim::Note words_of(MigrationInterrupted const& is, sim::Who const& /*who*/)
 {
-    constexpr std::array reasons{"ZooKeeper refuses the write",
-                                 "the session with ZooKeeper is over",
-                                 "another controller leads the quorum"};
+    constexpr std::array reasons{"ZooKeeper rejected the write", "the ZooKeeper session expired",
+                                 "another controller became the quorum leader"};
     std::string const why = reasons[static_cast<std::size_t>(is.why)];
     switch (is.then) {
     case MigrationInterrupted::Then::halts:
         return in_both("aborting the ZK migration: " + why,
-                       why + " while the metadata is copied: this controller halts, and the next "
-                             "one begins anew");
+                       why + " during the metadata copy: this controller halts, and the next one "
+                             "starts from scratch");
     case MigrationInterrupted::Then::begins_anew:
-        return in_both("migration: begins again, " + why, "");
+        return in_both("migration: restarts because " + why, "");
     case MigrationInterrupted::Then::tries_again:
-        return in_both("migration: will retry, " + why, "");
+        return in_both("migration: will retry because " + why, "");
     case MigrationInterrupted::Then::forgets:
-        return in_both("migration: what was being done is forgotten, " + why,
-                       why + ": what it was about to write and to tell is forgotten");
+        return in_both("migration: drops the operation in progress because " + why,
+                       why + ": its pending ZooKeeper writes and broker updates are dropped");
     }
     return {};
 }
@@ -141,14 +140,14 @@ sim::Note words_of(MigrationInterrupted const& is, sim::Who const& /*who*/)
 sim::Note words_of(CopyAborted const& /*is*/, sim::Who const& /*who*/)
 {
     return in_both("aborting in-progress metadata transaction: controller failover",
-                   "takes back what its predecessor had copied, which was not all");
+                   "rolls back the previous controller's incomplete metadata copy");
 }
 
 sim::Note words_of(MigrationCompleted const& /*is*/, sim::Who const& /*who*/)
 {
     return in_both("completing the ZK migration since zookeeper.metadata.migration.enable is false",
-                   "ends the migration: from now on only the metadata log counts, and there is no "
-                   "way back");
+                   "finalizes the migration: the metadata log is now the only source of truth, and "
+                   "rollback is no longer possible");
 }
 
 }  // namespace odradek::kafka::words

@@ -17,7 +17,7 @@ using Brokers = std::vector<BrokerId>;
 
 std::string leader_name(BrokerId leader, sim::Who const& who)
 {
-    return leader == no_broker ? "nobody" : name(leader, who);
+    return leader == no_broker ? "none" : name(leader, who);
 }
 
 // What is decided of a partition is stated once it is committed.
@@ -45,7 +45,7 @@ std::string elr_change(Registered const& before, Registered const& after)
                : fmt::format(", ELR {} -> {}", ids(before.elr), ids(after.elr));
 }
 
-// "only broker-2 may lead orders-0 again". `what` is the partition, or "it" where it was named.
+// "only broker-2 can lead orders-0 again". `what` is the partition, or "it" where it was named.
 std::string successors(std::string_view what, Registered const& after, sim::Who const& who)
 {
     Brokers some = without(after.isr, {after.leader});
@@ -53,11 +53,11 @@ std::string successors(std::string_view what, Registered const& after, sim::Who 
     std::string const when =
         after.leader == no_broker ? "again" : "after " + name(after.leader, who);
     return some.empty()
-               ? fmt::format("nobody is left who could lead {} {} without loss", what, when)
-               : fmt::format("only {} may lead {} {}", names(some, who, " or "), what, when);
+               ? fmt::format("no replica can lead {} {} without data loss", what, when)
+               : fmt::format("only {} can lead {} {}", names(some, who, " or "), what, when);
 }
 
-// "broker-2 is no longer in sync in orders-0; in sync: broker-1 and broker-3".
+// "broker-2 is no longer in sync for orders-0; ISR: broker-1 and broker-3".
 std::string in_sync(Partition const& partition, Registered const& before, Registered const& after,
                     sim::Who const& who)
 {
@@ -69,8 +69,8 @@ std::string in_sync(Partition const& partition, Registered const& before, Regist
         if (!list->empty())
             text += fmt::format("{}{} {} {}", text.empty() ? "" : ", ", names(*list, who),
                                 list->size() == 1 ? "is" : "are", become);
-    return fmt::format("{} in {}; in sync: {}", text, name(partition),
-                       after.isr.empty() ? "nobody" : names(after.isr, who));
+    return fmt::format("{} for {}; ISR: {}", text, name(partition),
+                       after.isr.empty() ? "empty" : names(after.isr, who));
 }
 
 // Somebody leaves the ISR, joins it, both or neither.
@@ -96,17 +96,17 @@ char const* text_of(Candidate::Because because)
     case Because::fenced:
         return "is fenced";
     case Because::leaving:
-        return "is on its way out";
+        return "has its replica offline";
     case Because::not_in_isr:
         return "is not in the ISR";
     case Because::not_in_isr_or_elr:
         return "is in neither ISR nor ELR";
     case Because::would_do:
-        return "would do";
+        return "is eligible";
     case Because::comes_later:
-        return "comes later";
+        return "is later in the replica list";
     case Because::stays:
-        return "leads already and may stay";
+        return "is the current leader and remains eligible";
     case Because::is_preferred:
         return "is preferred, in the ISR and alive: chosen";
     case Because::is_in_isr:
@@ -116,9 +116,9 @@ char const* text_of(Candidate::Because because)
     case Because::is_alive:
         return "is alive but not in the ISR: chosen uncleanly";
     case Because::led_last:
-        return "led last: chosen uncleanly, alive or not";
+        return "was the last leader: chosen uncleanly, whether alive or not";
     case Because::led_last_and_is_alive:
-        return "led last, and nobody is left in ISR and ELR: chosen uncleanly";
+        return "was the last leader, and the ISR and ELR are empty: chosen uncleanly";
     }
     return "?";
 }
@@ -127,14 +127,14 @@ std::string text_of(Objection const& is, sim::Who const& who)
 {
     using Because = Objection::Because;
     auto const epochs = [&](char const* which) {
-        return fmt::format("its {} epoch {} is {} ours, {}", which, is.theirs,
+        return fmt::format("its {} epoch {} is {} the controller's, {}", which, is.theirs,
                            is.theirs > is.ours ? "ahead of" : "behind", is.ours);
     };
     switch (is.because) {
     case Because::none:
-        return "nothing is wrong";
+        return "the request is valid";
     case Because::no_partition:
-        return "there is no such partition";
+        return "the partition does not exist";
     case Because::leader_epoch:
         return epochs("leader");
     case Because::partition_epoch:
@@ -142,15 +142,15 @@ std::string text_of(Objection const& is, sim::Who const& who)
     case Because::other_leads:
         return leader_name(is.broker, who) + " leads";
     case Because::no_replica:
-        return name(is.broker, who) + " is no replica";
+        return name(is.broker, who) + " is not a replica";
     case Because::empty_or_repeated:
-        return "the ISR is empty or names a replica twice";
+        return "the ISR is empty or contains a duplicate";
     case Because::lacks_leader:
-        return "the ISR lacks the leader itself";
+        return "the ISR does not contain the leader";
     case Because::recovering_not_alone:
         return "a recovering leader must be alone in the ISR";
     case Because::recovering_again:
-        return "a recovered leader cannot be recovering again";
+        return "a recovered leader cannot return to the recovering state";
     case Because::not_registered:
         return name(is.broker, who) + " is not registered";
     case Because::shutting_down:
@@ -158,7 +158,7 @@ std::string text_of(Objection const& is, sim::Who const& who)
     case Because::fenced:
         return name(is.broker, who) + " is fenced";
     case Because::other_life:
-        return fmt::format("the leader heard from an earlier life of {} (broker epoch {}, now {})",
+        return fmt::format("the leader saw an earlier incarnation of {} (broker epoch {}, now {})",
                            name(is.broker, who), is.theirs, is.ours);
     }
     return "?";
@@ -168,8 +168,9 @@ std::string text_of(Objection const& is, sim::Who const& who)
 
 std::string name(Partition const& partition)
 {
-    return partition.topic.empty() ? fmt::format("partition {} of no topic", partition.index)
-                                   : fmt::format("{}-{}", partition.topic, partition.index);
+    return partition.topic.empty()
+               ? fmt::format("partition {} of an unknown topic", partition.index)
+               : fmt::format("{}-{}", partition.topic, partition.index);
 }
 
 std::string told(Contest const& contest, BrokerId leader, sim::Who const& who)
@@ -179,9 +180,9 @@ std::string told(Contest const& contest, BrokerId leader, sim::Who const& who)
         text += fmt::format("{}{} {}", text.empty() ? "" : "; ", name(candidate.broker, who),
                             text_of(candidate.because));
     if (leader == no_broker)
-        text += contest.may_be_unclean ? ": nobody is alive, nobody leads"
-                : contest.has_elr      ? ": nobody in ISR and ELR is alive, nobody leads"
-                                       : ": nobody in the ISR is alive, nobody leads";
+        text += contest.may_be_unclean ? ": no replica is alive, so there is no leader"
+                : contest.has_elr ? ": no replica in the ISR or ELR is alive, so there is no leader"
+                                  : ": no replica in the ISR is alive, so there is no leader";
     return text;
 }
 
@@ -203,7 +204,7 @@ sim::Note words_of(LeaderChosen const& is, sim::Who const& who)
             partition_decision(is.partition,
                                fmt::format("{} goes offline: {}, ISR {} -> {}{}", partition, why,
                                            ids(is.before.isr), ids(is.after.isr), elr),
-                               fmt::format("nobody leads {} any more; {}", partition,
+                               fmt::format("{} no longer has a leader; {}", partition,
                                            successors("it", is.after, who))));
     std::string const leader = name(is.after.leader, who);
     std::string const before = leader_name(is.before.leader, who);
@@ -218,10 +219,10 @@ sim::Note words_of(LeaderChosen const& is, sim::Who const& who)
                         is.after.leader_epoch.value, is.after.partition_epoch.value,
                         ids(is.after.isr), elr),
             fmt::format("{} is elected leader of {}{} in epoch {}{}{}", leader, partition,
-                        had_none ? ", which had none," : "", is.after.leader_epoch.value,
-                        had_none ? "" : ", after " + before,
-                        is.is_unclean ? ", though it was not in sync: the election is unclean"
-                                      : "; in sync: " + names(is.after.isr, who))));
+                        had_none ? ", which had no leader," : "", is.after.leader_epoch.value,
+                        had_none ? "" : ", replacing " + before,
+                        is.is_unclean ? "; it was not in the ISR, so the election is unclean"
+                                      : "; ISR: " + names(is.after.isr, who))));
 }
 
 sim::Note words_of(ElectionRefused const& is, sim::Who const& /*who*/)
@@ -255,17 +256,17 @@ sim::Note words_of(IsrAccepted const& is, sim::Who const& who)
     std::string const leader = name(is.before.leader, who);
     return in_sense(
         way_of(is.before, is.after),
-        partition_decision(
-            is.partition,
-            fmt::format("accept ISR of {} from leader {}: {} -> {}, leader epoch {}, partition "
-                        "epoch {} -> {}",
-                        name(is.partition), leader, ids(is.before.isr), ids(is.after.isr),
-                        is.after.leader_epoch.value, is.before.partition_epoch.value,
-                        is.after.partition_epoch.value),
-            is.before.isr != is.after.isr
-                ? in_sync(is.partition, is.before, is.after, who)
-                : fmt::format("{} has recovered {}: others may be in sync with it again", leader,
-                              name(is.partition))));
+        partition_decision(is.partition,
+                           fmt::format("accepts the ISR change for {} from leader {}: {} -> {}, "
+                                       "leader epoch {}, partition epoch {} -> {}",
+                                       name(is.partition), leader, ids(is.before.isr),
+                                       ids(is.after.isr), is.after.leader_epoch.value,
+                                       is.before.partition_epoch.value,
+                                       is.after.partition_epoch.value),
+                           is.before.isr != is.after.isr
+                               ? in_sync(is.partition, is.before, is.after, who)
+                               : fmt::format("{} has recovered {}: followers can rejoin the ISR",
+                                             leader, name(is.partition))));
 }
 
 sim::Note words_of(IsrRefused const& is, sim::Who const& who)
@@ -273,32 +274,33 @@ sim::Note words_of(IsrRefused const& is, sim::Who const& who)
     std::string const partition = name(is.partition);
     std::string const leader = name(is.leader, who);
     std::string const why = text_of(is.objection, who);
-    return in_sense(is.objection.because,
-                    partition_remark(is.partition,
-                                     fmt::format("refuse ISR {} of {} from {}: {}, {}", ids(is.isr),
-                                                 partition, leader, why, to_string(is.error)),
-                                     fmt::format("{} may not change who is in sync in {}: {}",
-                                                 leader, partition, why)));
+    return in_sense(
+        is.objection.because,
+        partition_remark(
+            is.partition,
+            fmt::format("rejects ISR {} for {} from {}: {}, {}", ids(is.isr), partition, leader,
+                        why, to_string(is.error)),
+            fmt::format("rejects the ISR change from {} for {}: {}", leader, partition, why)));
 }
 
 sim::Note words_of(IsrSenderStale const& is, sim::Who const& who)
 {
     std::string const broker = name(is.broker, who);
-    sim::Note note = fmt::format("refuse ISR changes of {}: it says epoch {}, {}", broker,
+    sim::Note note = fmt::format("rejects ISR changes from {} with broker epoch {}: {}", broker,
                                  is.epoch.value, to_string(is.error));
-    note.plain = fmt::format("{} may not change who is in sync: it is no longer registered in "
-                             "broker epoch {}",
-                             broker, is.epoch.value);
+    note.plain =
+        fmt::format("rejects ISR changes from {}: it is no longer registered in broker epoch {}",
+                    broker, is.epoch.value);
     return note;
 }
 
 sim::Note words_of(ReassignmentDecided const& is, sim::Who const& who)
 {
     return partition_decision(is.partition,
-                              fmt::format("{}: reassign {} to {}, adding {}, removing {}",
+                              fmt::format("{}: reassigns {} to {}, adding {}, removing {}",
                                           name(is.partition), ids(is.from), ids(is.to),
                                           ids(is.adding), ids(is.removing)),
-                              fmt::format("{} is to move from {} to {}", name(is.partition),
+                              fmt::format("starts reassigning {} from {} to {}", name(is.partition),
                                           names(is.from, who), names(is.to, who)));
 }
 
@@ -306,17 +308,17 @@ sim::Note words_of(ReassignmentCalledOff const& is, sim::Who const& who)
 {
     return partition_decision(
         is.partition,
-        fmt::format("{}: call off the reassignment, back to replicas {}, ISR {}",
+        fmt::format("{}: cancels the reassignment and reverts to replicas {}, ISR {}",
                     name(is.partition), ids(is.replicas), ids(is.isr)),
-        fmt::format("the reassignment of {} is called off: it stays on {}", name(is.partition),
+        fmt::format("the reassignment of {} is cancelled: it stays on {}", name(is.partition),
                     names(is.replicas, who)));
 }
 
 sim::Note words_of(ReassignmentRefused const& is, sim::Who const& /*who*/)
 {
     return partition_remark(is.partition,
-                            fmt::format("no reassignment of {}: {} ({})", name(is.partition),
-                                        to_string(is.error), is.message));
+                            fmt::format("rejects the reassignment of {}: {} ({})",
+                                        name(is.partition), to_string(is.error), is.message));
 }
 
 sim::Note words_of(ReassignmentDone const& is, sim::Who const& who)
@@ -332,7 +334,7 @@ sim::Note words_of(ReassignmentDone const& is, sim::Who const& who)
                                               leader_name(is.before.leader, who), leader)),
         fmt::format("the reassignment of {} is complete: it is on {}{}", name(is.partition),
                     names(is.after.replicas, who),
-                    same_leader ? "" : fmt::format(", and {} leads it", leader)));
+                    same_leader ? "" : fmt::format(", with {} as leader", leader)));
 }
 
 sim::Note words_of(ReplicasRegistered const& is, sim::Who const& who)
@@ -344,7 +346,9 @@ sim::Note words_of(ReplicasRegistered const& is, sim::Who const& who)
         fmt::format("{} has replicas {}, adding {}, removing {}, leader epoch {}",
                     name(is.partition), ids(is.replicas), ids(is.adding), ids(is.removing),
                     is.leader_epoch.value),
-        moves ? "" : fmt::format("{} is on {} now", name(is.partition), names(is.replicas, who)));
+        moves ? ""
+              : fmt::format("{} now has replicas on {}", name(is.partition),
+                            names(is.replicas, who)));
 }
 
 }  // namespace odradek::kafka::words

@@ -17,11 +17,11 @@ static sim::Note note_of(ProducerStep const& is)
 {
     switch (is.kind) {
     case ProducerStep::Kind::begins_anew:
-        return {fmt::format("a new producer instance goes on with record {}", is.number)};
+        return {fmt::format("a new producer instance continues with record {}", is.number)};
     case ProducerStep::Kind::closes:
-        return {fmt::format("close: {} batches are flushed", is.number)};
+        return {fmt::format("closes and flushes {} batches", is.number)};
     case ProducerStep::Kind::flushes:
-        return {fmt::format("no more records after {}, flush", is.number)};
+        return {fmt::format("flushes after the last of its {} records", is.number)};
     }
     return {};
 }
@@ -32,15 +32,15 @@ sim::Note words_of(ProducerStep const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(AllSettled const& is, sim::Who const& /*who*/)
 {
-    return {fmt::format("every record has its outcome: {} acknowledged, {} failed, {} unknown",
+    return {fmt::format("all sends have completed: {} acknowledged, {} failed, {} unknown",
                         is.acknowledged, is.failed, is.unknown)};
 }
 
 sim::Note words_of(ProducerFailed const& is, sim::Who const& /*who*/)
 {
-    sim::Note note = "fatal for this producer: " + to_string(is.error);
-    note.plain = fmt::format("it cannot go on, as {}: every record that has no outcome yet fails",
-                             reason_of(is.error));
+    sim::Note note = "fatal producer error: " + to_string(is.error);
+    note.plain =
+        fmt::format("stops with a fatal error ({}): all pending records fail", reason_of(is.error));
     return note;
 }
 
@@ -48,7 +48,7 @@ sim::Note words_of(ProducerFailed const& is, sim::Who const& /*who*/)
 sim::Note words_of(SendWaits const& is, sim::Who const& /*who*/)
 {
     return {is.topic.empty()
-                ? fmt::format("send() of record {} waits: buffer.memory is used up", is.record)
+                ? fmt::format("send() of record {} blocks: buffer.memory is exhausted", is.record)
                 : fmt::format("send() waits for metadata of {}", is.topic)};
 }
 
@@ -66,7 +66,7 @@ sim::Note words_of(SendFails const& is, sim::Who const& /*who*/)
         why = "no memory for a batch";
         break;
     case SendFails::Because::closed:
-        why = "the producer is closed while send() waits";
+        why = "the producer was closed while send() was blocked";
         break;
     case SendFails::Because::failed:
         why = "the producer has failed";
@@ -89,20 +89,20 @@ static sim::Note on_partition(Partition const& partition, std::string_view text,
 static std::string given_up(std::int32_t records, std::string_view why, bool maybe_written)
 {
     bool const is_one = records == 1;
-    return fmt::format("{} record{} given up {}: {}{} {}written", records, is_one ? " is" : "s are",
-                       why, maybe_written ? "nobody knows whether " : "",
+    return fmt::format("{} record{} {}: {}{} {}written", records, is_one ? " fails" : "s fail", why,
+                       maybe_written ? "the producer cannot tell whether " : "",
                        is_one ? "it was" : "they were", maybe_written ? "" : "not ");
 }
 
 sim::Note words_of(LeaderNotKnown const& is, sim::Who const& /*who*/)
 {
-    return on_partition(is.partition, "nobody is known to lead it, ask for metadata",
-                        "does not know who leads it, and asks for metadata");
+    return on_partition(is.partition, "leader unknown; requests metadata",
+                        "does not know the leader and requests metadata");
 }
 
 sim::Note words_of(LeaderTold const& is, sim::Who const& who)
 {
-    return on_partition(is.partition, fmt::format("{} leads it in epoch {}, says the answer",
+    return on_partition(is.partition, fmt::format("the response names {} as the leader in epoch {}",
                                                   name(is.leader, who), is.epoch.value));
 }
 
@@ -119,20 +119,21 @@ sim::Note words_of(BatchFails const& is, sim::Who const& /*who*/)
     std::string const error = to_string(is.error);
     if (is.attempts == 0)
         return on_partition(is.partition,
-                            fmt::format("{} for {} records, give up", error, is.records),
-                            given_up(is.records, "after " + error, is.maybe_written));
-    return on_partition(is.partition,
-                        fmt::format("{} for {} records, send them again (attempt {})", error,
-                                    is.records, is.attempts + 1),
-                        fmt::format("is told {}, and sends {} record{} again", error, is.records,
-                                    is.records == 1 ? "" : "s"));
+                            fmt::format("{} for {} records; not retrying", error, is.records),
+                            given_up(is.records, "with " + error, is.maybe_written));
+    return on_partition(
+        is.partition,
+        fmt::format("{} for {} records; retrying (attempt {})", error, is.records, is.attempts + 1),
+        fmt::format("receives {} and retries {} record{}", error, is.records,
+                    is.records == 1 ? "" : "s"));
 }
 
 sim::Note words_of(BatchSplit const& is, sim::Who const& /*who*/)
 {
     return on_partition(is.partition,
-                        fmt::format("a batch of {} bytes is too large for the broker, split it {}",
-                                    is.bytes, is.in_halves ? "in halves" : "to batch.size"));
+                        fmt::format("a batch of {} bytes is too large for the broker; splits it {}",
+                                    is.bytes,
+                                    is.in_halves ? "in half" : "into batches of batch.size"));
 }
 
 // -- Its producer id ----------------------------------------------------------------------------
@@ -140,7 +141,8 @@ static sim::Note note_of(ProducerIdNews const& is)
 {
     switch (is.kind) {
     case ProducerIdNews::Kind::given: {
-        sim::Note note = fmt::format("producer id {} with epoch {}", is.id.value, is.epoch);
+        sim::Note note =
+            fmt::format("receives producer id {} with epoch {}", is.id.value, is.epoch);
         if (is.transactional_id.empty())
             return note;
         note.line.append(" for ").append(is.transactional_id);
@@ -151,17 +153,17 @@ static sim::Note note_of(ProducerIdNews const& is)
         return {"no producer id yet: " + to_string(is.error)};
     case ProducerIdNews::Kind::bumped: {
         sim::Note note =
-            fmt::format("bump the epoch of producer id {} to {}: sequences start again from 0",
+            fmt::format("bumps the epoch of producer id {} to {}: sequence numbers restart at 0",
                         is.id.value, is.epoch);
-        note.plain = fmt::format("there may be a gap in how it has numbered its records, so it "
-                                 "begins epoch {} of producer {}, and numbers them from 0 again",
+        note.plain = fmt::format("its sequence numbers may have a gap, so it starts epoch {} of "
+                                 "producer {} and restarts them at 0",
                                  is.epoch, is.id.value);
         return note;
     }
     case ProducerIdNews::Kind::used_up: {
-        sim::Note note{"the last epoch is used up, ask for a new producer id"};
-        note.plain = "there may be a gap in how it has numbered its records, and it has no epoch "
-                     "left to begin: it asks for a new producer id";
+        sim::Note note{"producer epochs are exhausted; requests a new producer id"};
+        note.plain = "its sequence numbers may have a gap and its epochs are exhausted, so it "
+                     "requests a new producer id";
         return note;
     }
     }
@@ -177,11 +179,11 @@ static std::string line_of(TransactionStep const& is)
 {
     switch (is.kind) {
     case TransactionStep::Kind::begins:
-        return fmt::format("begin transaction {}", is.number);
+        return fmt::format("begins transaction {}", is.number);
     case TransactionStep::Kind::commits:
-        return fmt::format("commit transaction {} with {} records", is.number, is.records);
+        return fmt::format("commits transaction {} with {} records", is.number, is.records);
     case TransactionStep::Kind::aborts:
-        return fmt::format("abort transaction {} with {} records", is.number, is.records);
+        return fmt::format("aborts transaction {} with {} records", is.number, is.records);
     case TransactionStep::Kind::fails:
         return fmt::format("transaction {} fails: {}; the application aborts it", is.number,
                            to_string(is.error));
@@ -195,9 +197,9 @@ static sim::Note note_of(TransactionStep const& is)
 {
     sim::Note note = line_of(is);
     if (is.kind == TransactionStep::Kind::fails)
-        note.plain = fmt::format("transaction {} cannot be committed, as {}: its application "
-                                 "aborts it",
-                                 is.number, reason_of(is.error));
+        note.plain =
+            fmt::format("transaction {} cannot be committed ({}), so the application aborts it",
+                        is.number, reason_of(is.error));
     note.about.push_back(subject(Kind::transaction, std::string(is.transactional_id)));
     return note;
 }

@@ -14,7 +14,7 @@ static std::vector<std::string> names_of(Partitions const& partitions)
 
 std::string names(Partitions const& partitions)
 {
-    return partitions.ids.empty() ? "nothing" : listed(names_of(partitions), SIZE_MAX, ", ");
+    return partitions.ids.empty() ? "no partitions" : listed(names_of(partitions), SIZE_MAX, ", ");
 }
 
 std::string listed(Partitions const& partitions, std::size_t most)

@@ -30,19 +30,19 @@ std::string plain_words_of(TransactionStateIs const& is)
         fmt::format("{} (producer {} epoch {})", is.transactional_id, is.producer.value, is.epoch);
     switch (is.to) {
     case TransactionState::ongoing:
-        return is.from == is.to ? fmt::format("the transaction of {} takes in {} partitions", whose,
-                                              is.partitions)
+        return is.from == is.to ? fmt::format("the transaction of {} now includes {} partitions",
+                                              whose, is.partitions)
                                 : fmt::format("a transaction of {} begins", whose);
     case TransactionState::prepare_commit:
-        return fmt::format("the transaction of {} is to be committed", whose);
+        return fmt::format("the transaction of {} starts to commit", whose);
     case TransactionState::prepare_abort:
-        return fmt::format("the transaction of {} is to be aborted", whose);
+        return fmt::format("the transaction of {} starts to abort", whose);
     case TransactionState::complete_commit:
-        return fmt::format("the transaction of {} is committed everywhere", whose);
+        return fmt::format("the transaction of {} is committed in all its partitions", whose);
     case TransactionState::complete_abort:
-        return fmt::format("the transaction of {} is aborted everywhere", whose);
+        return fmt::format("the transaction of {} is aborted in all its partitions", whose);
     case TransactionState::prepare_epoch_fence:
-        return fmt::format("the epoch of {} fences whoever had the one before", whose);
+        return fmt::format("the new epoch of {} fences the previous producer", whose);
     default:
         return fmt::format("the transactional id {} has no transaction", whose);
     }
@@ -52,9 +52,9 @@ std::string plain_words_of(TransactionStepRefused const& is)
 {
     using Step = TransactionStepRefused::Step;
     if (is.error == Error::none)
-        return fmt::format("the transaction of {} is {} already: its producer is told so again",
+        return fmt::format("the transaction of {} is already {}: the producer's retry succeeds",
                            is.transactional_id, is.step == Step::commit ? "committed" : "aborted");
-    return fmt::format("the producer of {} may not {}: {}", is.transactional_id,
+    return fmt::format("the producer of {} cannot {}: {}", is.transactional_id,
                        is.step == Step::add      ? "add partitions to its transaction"
                        : is.step == Step::commit ? "commit its transaction"
                                                  : "abort its transaction",
@@ -66,15 +66,16 @@ std::string plain_words_of(TransactionStepWritten const& is)
     using How = TransactionStepWritten::How;
     switch (is.how) {
     case How::refused:
-        return fmt::format("the coordinator of {} could not write what it has decided: {}",
+        return fmt::format("the coordinator of {} could not write the state change: {}",
                            is.transactional_id, reason_of(is.error));
     case How::for_others:
-        return fmt::format("another coordinator of {} reads in the log what this one has decided",
-                           is.transactional_id);
+        return fmt::format(
+            "the next coordinator of {} will load this coordinator's state change from the log",
+            is.transactional_id);
     case How::too_late:
     case How::too_early:
-        return fmt::format("what was decided of the transaction of {} is written, but its "
-                           "coordinator does not act on it",
+        return fmt::format("the state change for the transaction of {} is written, but its "
+                           "coordinator does not apply it",
                            is.transactional_id);
     }
     return {};
@@ -95,8 +96,8 @@ sim::Note words_of(TransactionStateIs const& is, sim::Who const& /*who*/)
 sim::Note words_of(ProducerIdRefused const& is, sim::Who const& /*who*/)
 {
     return note_on_transaction(is.transactional_id,
-                               fmt::format("no producer id: {}", to_string(is.error)),
-                               fmt::format("the producer of {} may not begin: {}",
+                               fmt::format("rejects InitProducerId: {}", to_string(is.error)),
+                               fmt::format("the producer of {} cannot initialize: {}",
                                            is.transactional_id, reason_of(is.error)));
 }
 
@@ -104,16 +105,17 @@ sim::Note words_of(TransactionStepRefused const& is, sim::Who const& /*who*/)
 {
     using Step = TransactionStepRefused::Step;
     return in_sense(
-        is.step, note_on_transaction(
-                     is.transactional_id,
-                     fmt::format("{} producer {} epoch {}: {}, the transaction is {} with epoch {}",
-                                 is.step == Step::add      ? "no partition is added for"
-                                 : is.step == Step::commit ? "commit of"
-                                                           : "abort of",
-                                 is.producer.value, is.epoch,
-                                 is.error == Error::none ? "it has ended so" : to_string(is.error),
-                                 to_string(is.state), is.epoch_now),
-                     plain_words_of(is)));
+        is.step,
+        note_on_transaction(
+            is.transactional_id,
+            fmt::format("{} producer {} epoch {}: {}; the transaction is in state {} with epoch {}",
+                        is.step == Step::add      ? "cannot add partitions for"
+                        : is.step == Step::commit ? "commit request from"
+                                                  : "abort request from",
+                        is.producer.value, is.epoch,
+                        is.error == Error::none ? "already done" : to_string(is.error),
+                        to_string(is.state), is.epoch_now),
+            plain_words_of(is)));
 }
 
 sim::Note words_of(TransactionAborted const& is, sim::Who const& /*who*/)
@@ -121,19 +123,18 @@ sim::Note words_of(TransactionAborted const& is, sim::Who const& /*who*/)
     sim::Note note = note_on_transaction(
         is.transactional_id,
         is.timeout == sim::Duration{}
-            ? fmt::format("somebody begins anew while a transaction of producer {} epoch {} is "
-                          "open: abort it first",
+            ? fmt::format("aborts the open transaction of producer {} epoch {} before a new "
+                          "producer initializes",
                           is.producer.value, is.epoch)
-            : fmt::format("its transaction is open for {}, longer than its timeout of {}: abort it",
+            : fmt::format("aborts the transaction: it has been open for {}, and its timeout is {}",
                           brief(is.open), brief(is.timeout)));
-    note.plain =
-        is.timeout == sim::Duration{}
-            ? fmt::format("a producer begins as {}, and the transaction of the one before is still "
-                          "open: it is aborted first",
-                          is.transactional_id)
-            : fmt::format("the transaction of {} is aborted: it has been open for {}, and may be "
-                          "for {}",
-                          is.transactional_id, brief(is.open), brief(is.timeout));
+    note.plain = is.timeout == sim::Duration{}
+                     ? fmt::format("a new producer initializes as {}, so the previous producer's "
+                                   "open transaction is aborted first",
+                                   is.transactional_id)
+                     : fmt::format("the transaction of {} is aborted: it has been open for {}, and "
+                                   "its timeout is {}",
+                                   is.transactional_id, brief(is.open), brief(is.timeout));
     note.decides = decided(Matter::Kind::transaction, std::string(is.transactional_id));
     return note;
 }
@@ -141,8 +142,10 @@ sim::Note words_of(TransactionAborted const& is, sim::Who const& /*who*/)
 sim::Note words_of(NoEpochLeft const& is, sim::Who const& /*who*/)
 {
     return note_on_transaction(
-        is.transactional_id, fmt::format("there is no epoch behind {} to abort it with", is.epoch),
-        fmt::format("the transaction of {} cannot be aborted: its producer has used up its epochs",
+        is.transactional_id,
+        fmt::format("cannot abort the transaction: epoch {} cannot be bumped any further",
+                    is.epoch),
+        fmt::format("the transaction of {} cannot be aborted: its producer epochs are exhausted",
                     is.transactional_id));
 }
 
@@ -152,18 +155,19 @@ sim::Note words_of(TransactionStepWritten const& is, sim::Who const& /*who*/)
     std::string text(to_string(is.to));
     switch (is.how) {
     case How::refused:
-        text += " is not written: " + to_string(is.error);
+        text += " could not be written: " + to_string(is.error);
         break;
     case How::for_others:
-        text += " was written by a coordinator of an earlier epoch: the next one reads it";
+        text += " was written in an earlier coordinator epoch; the next coordinator will load it";
         break;
     case How::too_late:
-        text +=
-            fmt::format(" is written, but it is {} already: an illegal state", to_string(is.state));
+        text += fmt::format(" is written, but the state is already {}: illegal state transition",
+                            to_string(is.state));
         break;
     case How::too_early:
-        text += fmt::format(" is written, but of an earlier time than {}: an illegal state",
-                            to_string(is.state));
+        text += fmt::format(
+            " is written, but its timestamp is earlier than that of {}: illegal state transition",
+            to_string(is.state));
         break;
     }
     return in_sense(is.how, note_on_transaction(is.transactional_id, text, plain_words_of(is)));
@@ -171,8 +175,7 @@ sim::Note words_of(TransactionStepWritten const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(TransactionalIdForgotten const& is, sim::Who const& /*who*/)
 {
-    return note_on_transaction(is.transactional_id,
-                               "forget it: nobody has used it for a long time");
+    return note_on_transaction(is.transactional_id, "the unused transactional id expires");
 }
 
 // -- Markers ------------------------------------------------------------------------------------
@@ -180,31 +183,31 @@ sim::Note words_of(MarkersWait const& is, sim::Who const& /*who*/)
 {
     return note_on_transaction(
         is.transactional_id,
-        fmt::format("nobody leads {} partitions of its transaction: their markers wait",
+        fmt::format("{} partitions of the transaction have no leader: their markers are delayed",
                     is.partitions),
-        fmt::format("the transaction of {} cannot end everywhere yet: {} of its partitions have no "
-                    "leader",
-                    is.transactional_id, is.partitions));
+        fmt::format(
+            "the transaction of {} cannot complete yet: {} of its partitions have no leader",
+            is.transactional_id, is.partitions));
 }
 
 sim::Note words_of(MarkerMissing const& is, sim::Who const& /*who*/)
 {
     if (is.topic.empty())
         return note_on_transaction(is.transactional_id,
-                                   "a partition was deleted, so its transaction needs no marker "
-                                   "there");
+                                   "skips the transaction marker for a deleted partition");
     return note_on_transaction(
         is.transactional_id,
-        fmt::format("no marker in {}-{} yet: {}", is.topic, is.partition, to_string(is.error)),
-        fmt::format("{}-{} has yet to be told how the transaction of {} ends: {}", is.topic,
+        fmt::format("could not write the marker to {}-{} yet: {}", is.topic, is.partition,
+                    to_string(is.error)),
+        fmt::format("{}-{} has not yet received the marker for the transaction of {}: {}", is.topic,
                     is.partition, is.transactional_id, reason_of(is.error)));
 }
 
 sim::Note words_of(MarkersGivenUp const& is, sim::Who const& who)
 {
     return note_on_transaction(is.transactional_id,
-                               fmt::format("its transaction is another coordinator's by now, says "
-                                           "{}: {}",
+                               fmt::format("stops sending markers: {} reports that another "
+                                           "coordinator has taken over the transaction ({})",
                                            name(is.leader, who), to_string(is.error)));
 }
 

@@ -24,9 +24,10 @@ sim::Note said_twice(std::string line, std::string plain)
 sim::Note words_of(ControllerElected const& is, sim::Who const& /*who*/)
 {
     return said_twice(
-        fmt::format("/controller is mine: elected for controller epoch {}", is.epoch.value),
-        fmt::format("is elected controller, in controller epoch {}: it was the first to ask",
-                    is.epoch.value));
+        fmt::format("creates /controller: elected for controller epoch {}", is.epoch.value),
+        fmt::format(
+            "is elected controller in controller epoch {}: it was the first to create /controller",
+            is.epoch.value));
 }
 
 sim::Note words_of(ControllerLoaded const& is, sim::Who const& /*who*/)
@@ -38,62 +39,62 @@ sim::Note words_of(ControllerLoaded const& is, sim::Who const& /*who*/)
 
 sim::Note words_of(ControllerReady const& is, sim::Who const& /*who*/)
 {
-    return said_twice(
-        fmt::format("ready to serve as controller with epoch {}", is.epoch.value),
-        fmt::format("is ready: the cluster has a controller again, of epoch {}", is.epoch.value));
+    return said_twice(fmt::format("ready to serve as controller with epoch {}", is.epoch.value),
+                      fmt::format("is ready to serve as controller in epoch {}", is.epoch.value));
 }
 
 sim::Note words_of(ControllerDeposed const& is, sim::Who const& who)
 {
     using Because = ControllerDeposed::Because;
     std::string const why =
-        is.because == Because::session_over    ? "its session with ZooKeeper is over"
-        : is.because == Because::shutting_down ? "it shuts down"
-        : is.successor == no_broker            ? "/controller is gone"
-                                               : name(is.successor, who) + " has /controller";
-    return in_sense(is.because, said_twice(fmt::format("resign as controller of epoch {}: {}",
+        is.because == Because::session_over    ? "its ZooKeeper session has expired"
+        : is.because == Because::shutting_down ? "it is shutting down"
+        : is.successor == no_broker            ? "/controller was deleted"
+                                               : name(is.successor, who) + " owns /controller";
+    return in_sense(is.because, said_twice(fmt::format("resigns as controller of epoch {}: {}",
                                                        is.epoch.value, why),
                                            fmt::format("is no longer the controller: {}", why)));
 }
 
 sim::Note words_of(ControllerIs const& is, sim::Who const& who)
 {
-    return said_twice(fmt::format("{} has /controller", name(is.controller, who)), "");
+    return said_twice(fmt::format("{} owns /controller", name(is.controller, who)), "");
 }
 
 sim::Note words_of(ControllerFenced const& is, sim::Who const& /*who*/)
 {
     return said_twice(
-        fmt::format(
-            "ZooKeeper refuses what is written in controller epoch {}: there is a later one",
-            is.epoch.value),
-        "wants to write as controller, and ZooKeeper refuses it: another one was elected");
+        fmt::format("ZooKeeper rejects a write in controller epoch {}: the epoch is stale",
+                    is.epoch.value),
+        "ZooKeeper rejects its write because another controller has been elected");
 }
 
 sim::Note words_of(BrokerSeen const& is, sim::Who const& who)
 {
     std::string const broker = name(is.broker, who);
-    std::string const has = fmt::format("it has replicas of {} partitions", is.partitions);
+    std::string const has = fmt::format("it hosts replicas of {} partitions", is.partitions);
     using As = BrokerSeen::As;
     switch (is.as) {
     case As::came:
         return in_sense(is.as, said_twice(fmt::format("{} has registered, broker epoch {}: {}",
                                                       broker, is.epoch.value, has),
-                                          fmt::format("{} is there; {}", broker, has)));
+                                          fmt::format("{} is online; {}", broker, has)));
     case As::went:
-        return in_sense(is.as,
-                        said_twice(fmt::format("{} is gone from /brokers/ids: {}", broker, has),
-                                   fmt::format("{} is gone; {}", broker, has)));
+        return in_sense(
+            is.as, said_twice(fmt::format("{} has disappeared from /brokers/ids: {}", broker, has),
+                              fmt::format("{} is offline; {}", broker, has)));
     case As::bounced:
         break;
     }
-    return in_sense(is.as,
-                    said_twice(fmt::format("{} has registered anew, broker epoch {}, before it was "
-                                           "missed: taken for gone, then for new",
-                                           broker, is.epoch.value),
-                               fmt::format("{} was away and is back: all that it leads and follows "
-                                           "is decided anew",
-                                           broker)));
+    return in_sense(
+        is.as,
+        said_twice(
+            fmt::format("{} has registered again with broker epoch {} before its failure was "
+                        "detected: handles it as a failure and a startup",
+                        broker, is.epoch.value),
+            fmt::format(
+                "{} has left and rejoined: the controller reassigns its leader and follower roles",
+                broker)));
 }
 
 sim::Note words_of(ShutdownAnswered const& is, sim::Who const& who)
@@ -101,16 +102,16 @@ sim::Note words_of(ShutdownAnswered const& is, sim::Who const& who)
     std::string const broker = name(is.broker, who);
     if (is.remaining == 0)
         return said_twice(
-            fmt::format("{} may shut down: it leads none of its {} partitions any more", broker,
+            fmt::format("{} may shut down: it no longer leads any of its {} partitions", broker,
                         is.led),
-            fmt::format("{} may shut down: it leads nothing any more", broker));
+            fmt::format("{} may shut down: it no longer leads any partition", broker));
     return said_twice(
-        fmt::format("{} wants to shut down and leads {} of {} partitions still: nobody "
-                    "else can",
+        fmt::format("{} requests a controlled shutdown but still leads {} of {} partitions: no "
+                    "other replica is eligible",
                     broker, is.remaining, is.led),
-        fmt::format("{} wants to shut down, but nobody else can lead {} of its "
-                    "partitions",
-                    broker, is.remaining));
+        fmt::format(
+            "{} requests a controlled shutdown, but no other replica can lead {} of its partitions",
+            broker, is.remaining));
 }
 
 sim::Note words_of(TopicDeletion const& is, sim::Who const& /*who*/)
@@ -118,17 +119,17 @@ sim::Note words_of(TopicDeletion const& is, sim::Who const& /*who*/)
     using Step = TopicDeletion::Step;
     switch (is.step) {
     case Step::begins:
-        return in_sense(is.step, fmt::format("delete {}: all its replicas first", is.topic));
+        return in_sense(is.step, fmt::format("deletes {}, starting with its replicas", is.topic));
     case Step::waits_for_replica:
         return in_sense(is.step,
-                        fmt::format("deletion of {} waits for a replica that is away", is.topic));
+                        fmt::format("deletion of {} waits for an offline replica", is.topic));
     case Step::waits_for_reassignment:
         return in_sense(is.step,
                         fmt::format("deletion of {} waits for its reassignment", is.topic));
     case Step::done:
         break;
     }
-    return in_sense(is.step, fmt::format("{} is deleted: its name is free", is.topic));
+    return in_sense(is.step, fmt::format("{} is deleted, and its name can be reused", is.topic));
 }
 
 }  // namespace odradek::kafka::words

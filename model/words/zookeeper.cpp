@@ -33,17 +33,16 @@ sim::Note words_of(EnsembleLeaderSought const& is, sim::Who const& who)
         return in_sense(
             is.why,
             of_ensemble(
-                fmt::format("{} leads no more: LOOKING, and hang up on all clients", leader),
-                fmt::format("has lost {}, the leader of the ZooKeeper ensemble, and "
-                            "looks for another; its clients have to wait",
+                fmt::format("lost leader {}: enters LOOKING and disconnects all clients", leader),
+                fmt::format("has lost contact with {}, the ZooKeeper leader, and starts an "
+                            "election; its clients have to wait",
                             leader)));
     }
     case Why::lost_majority:
-        return in_sense(
-            is.why,
-            of_ensemble("no majority follows any more: LOOKING, and hang up on all clients",
-                        "leads the ZooKeeper ensemble no more: no majority follows it, and its "
-                        "clients have to wait"));
+        return in_sense(is.why,
+                        of_ensemble("lost the quorum: enters LOOKING and disconnects all clients",
+                                    "is no longer the ZooKeeper leader because it has lost the "
+                                    "quorum; its clients have to wait"));
     }
     return in_sense(is.why, of_ensemble("LOOKING for a leader",
                                         "looks for a leader of the ZooKeeper ensemble"));
@@ -52,8 +51,8 @@ sim::Note words_of(EnsembleLeaderSought const& is, sim::Who const& who)
 sim::Note words_of(EnsembleLed const& is, sim::Who const& who)
 {
     if (is.servers == 1)
-        return of_ensemble("the only server of the ensemble: ready",
-                           "is the only server of the ZooKeeper ensemble, and is ready");
+        return of_ensemble("ready as the only server in the ensemble",
+                           "is ready as the only server in the ZooKeeper ensemble");
     std::vector<std::string> followers;
     for (sim::NodeId const node : is.followers)
         followers.push_back(name(node, who));
@@ -69,7 +68,7 @@ sim::Note words_of(EnsembleFollowed const& is, sim::Who const& who)
     std::string const leader = name(is.leader, who);
     return of_ensemble(
         fmt::format("FOLLOWING {} in epoch {}", leader, is.epoch),
-        fmt::format("follows {}, the leader of the ZooKeeper ensemble, and takes clients", leader));
+        fmt::format("follows {}, the ZooKeeper leader, and accepts clients", leader));
 }
 
 sim::Note words_of(FollowerSynchronized const& is, sim::Who const& who)
@@ -77,9 +76,9 @@ sim::Note words_of(FollowerSynchronized const& is, sim::Who const& who)
     std::string const follower = name(is.follower, who);
     std::string const steps = fmt::format("{} transaction{}", is.steps, is.steps == 1 ? "" : "s");
     std::string const what = is.snapshot ? "a snapshot and " + steps : steps;
-    return of_ensemble(
-        fmt::format("{} is sent {}{}", follower, what, is.cut ? ", and cuts its log before" : ""),
-        fmt::format("sends {} what it lacks: {}", follower, what));
+    return of_ensemble(fmt::format("synchronizes {} with {}{}", follower, what,
+                                   is.cut ? ", after truncating its log" : ""),
+                       fmt::format("brings {} up to date with {}", follower, what));
 }
 
 sim::Note words_of(SessionEnded const& is, sim::Who const& /*who*/)
@@ -91,23 +90,23 @@ sim::Note words_of(SessionEnded const& is, sim::Who const& /*who*/)
     sim::Note note{
         fmt::format("session {:#x} {}{}", is.session, is.expired ? "expired" : "closed", gone)};
     note.plain =
-        is.expired ? fmt::format("has not heard from a client for the time of its "
-                                 "session {:#x}, which is over{}",
-                                 is.session, with_it)
-                   : fmt::format("ends session {:#x}, as its client asked{}", is.session, with_it);
+        is.expired
+            ? fmt::format("expires session {:#x} after the client's session timeout{}", is.session,
+                          with_it)
+            : fmt::format("closes session {:#x} at the client's request{}", is.session, with_it);
     return note;
 }
 
 sim::Note words_of(TransactionLogUnusable const& /*is*/, sim::Who const& /*who*/)
 {
-    return of_ensemble("a transaction on disk has a wrong checksum: halt",
-                       "halts: it cannot read its ZooKeeper data, a checksum is wrong");
+    return of_ensemble("halts: checksum mismatch in the transaction log",
+                       "halts: it cannot read its ZooKeeper data because of a checksum mismatch");
 }
 
 sim::Note words_of(TransactionLogFailed const& is, sim::Who const& /*who*/)
 {
-    return of_ensemble(fmt::format("the disk says {}: halt", is.error),
-                       fmt::format("halts: the disk of its ZooKeeper data says {}", is.error));
+    return of_ensemble(fmt::format("halts: disk error ({})", is.error),
+                       fmt::format("halts: disk error on its ZooKeeper data ({})", is.error));
 }
 
 sim::Note words_of(ZooKeeperSession const& is, sim::Who const& who)
@@ -121,25 +120,25 @@ sim::Note words_of(ZooKeeperSession const& is, sim::Who const& who)
     };
     switch (is.now) {
     case Now::begun:
-        return say(fmt::format("ZooKeeper session {:#x} begun with {}, timeout {}", is.session,
+        return say(fmt::format("ZooKeeper session {:#x} established on {}, timeout {}", is.session,
                                server, brief(is.timeout)),
-                   fmt::format("begins a session with ZooKeeper, at {}", server));
+                   fmt::format("establishes a ZooKeeper session on {}", server));
     case Now::resumed:
-        return say(fmt::format("ZooKeeper session {:#x} goes on with {}", is.session, server),
-                   fmt::format("goes on with its ZooKeeper session, at {}", server));
+        return say(fmt::format("ZooKeeper session {:#x} resumed on {}", is.session, server),
+                   fmt::format("resumes its ZooKeeper session on {}", server));
     case Now::disconnected:
         return say(fmt::format("connection to ZooKeeper at {} lost", server),
                    fmt::format("has lost its connection to ZooKeeper at {}", server));
     case Now::silent:
-        return say(fmt::format("ZooKeeper at {} is silent: try another server", server),
-                   fmt::format("has not heard from ZooKeeper at {} for too long, and tries another "
-                               "server",
-                               server));
+        return say(
+            fmt::format("no response from ZooKeeper server {}: tries another server", server),
+            fmt::format("times out waiting for ZooKeeper server {} and tries another server",
+                        server));
     case Now::expired:
         break;
     }
     return say(fmt::format("ZooKeeper session {:#x} expired", is.session),
-               "learns that its ZooKeeper session is over");
+               "learns that its ZooKeeper session has expired");
 }
 
 }  // namespace odradek::kafka::words

@@ -36,7 +36,7 @@ void on_controller_request(ControllerThread& thread, controller_event::Request c
                                                         : AlterPartitionReassignmentsResponse{
                                                               Error::not_controller, {}});
     auto const* list = get_if<ListPartitionReassignmentsRequest>(&message);
-    ENSURE(list != nullptr, "a controller is asked what a controller answers");
+    ENSURE(list != nullptr, "the controller receives only controller requests");
     thread.reply(request, thread.is_active()
                               ? reassignment.list(*list)
                               : ListPartitionReassignmentsResponse{Error::not_controller, {}});

@@ -56,7 +56,7 @@ Znode* DataTree::own(std::string_view path)
     Znode* node = &sim::own(root_);
     while (path.size() > 1) {
         auto const at = node->children.find(take_name(path));
-        ENSURE(at != node->children.end(), "a transaction changes znodes that are there");
+        ENSURE(at != node->children.end(), "a transaction changes only existing znodes");
         node = &sim::own(at->second);
     }
     return node;
@@ -68,7 +68,7 @@ void DataTree::create(Transaction::Is const& by, ZnodeChange const& change)
     parent->stat.cversion = change.version;
     parent->children_zxid = by.zxid;
     sim::Ref<Znode>& node = parent->children[std::string(name_in_parent(change.path))];
-    ENSURE(!node, "a znode is made that is not there yet");
+    ENSURE(!node, "a new znode does not exist yet");
     Znode& made = sim::own(node);
     made.data = change.data;
     made.stat = {by.zxid, by.zxid, 0, 0, change.ephemeral ? by.session : no_session};
@@ -84,7 +84,7 @@ void DataTree::remove(Transaction::Is const& by, std::string_view path)
     Znode* const parent = own(parent_of(path));
     parent->children_zxid = by.zxid;
     auto const at = parent->children.find(name_in_parent(path));
-    ENSURE(at != parent->children.end(), "a znode is removed that is there");
+    ENSURE(at != parent->children.end(), "a deleted znode exists");
     if (SessionId const owner = at->second->stat.owner; owner != no_session)
         if (auto const session = sessions_.find(owner); session != sessions_.end())
             if (auto const its = session->second.ephemerals.find(path);

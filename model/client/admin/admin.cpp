@@ -140,7 +140,7 @@ struct ReadAnswer {
         for (ReassignmentPartitionResponse const& partition : response.partitions)
             take(partition.error, partition.message);
         result.reassigned = response.partitions;
-        forgive(Error::no_reassignment_in_progress, "called off");
+        forgive(Error::no_reassignment_in_progress, "cancelled");
     }
     void operator()(ListPartitionReassignmentsRequest const&)
     {
@@ -195,7 +195,7 @@ private:
         if (!maybe_done || result.error != done_already)
             return;
         result.error = Error::none;
-        result.message = std::string(what) + " by an attempt whose answer was lost";
+        result.message = std::string(what) + " by an attempt whose response was lost";
     }
 };
 
@@ -225,7 +225,7 @@ Admin::Admin(std::uint32_t client, std::string name, Config config, std::vector<
       brokers_(std::move(brokers)),
       network_(network_config(config))
 {
-    ENSURE(!controllers_.empty(), "an admin client is told a controller to ask");
+    ENSURE(!controllers_.empty(), "an admin client is configured with a controller");
 }
 
 std::uint32_t Admin::ask(AdminRequest request)
@@ -460,7 +460,7 @@ void Admin::settle(AdminTurn const& at)
                 result.group = call.of_group->answer();
         } else if (!call.under_way && late) {
             result.error = Error::request_timed_out;
-            result.message = "no final answer within default.api.timeout.ms";
+            result.message = "no final response within default.api.timeout.ms";
         } else {
             return;
         }

@@ -35,7 +35,7 @@ BrokerCall::BrokerCall(std::uint32_t client, BrokerOrder const& order,
       timeout_(timeout),
       view_(bootstrap_)
 {
-    ENSURE(!bootstrap_.empty(), "an admin client that asks brokers is told of one");
+    ENSURE(!bootstrap_.empty(), "an admin client that calls brokers has a bootstrap server");
     BrokerAnswer answer;
     if (auto const* deletion = std::get_if<DeleteRecordsOrder>(&order)) {
         for (DeleteRecordsOrder::Partition const& one : deletion->partitions) {

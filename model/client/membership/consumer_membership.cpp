@@ -50,7 +50,7 @@ void ConsumerMembership::go(State to)
 {
     if (to == state_)
         return;
-    ENSURE(may_follow(state_, to), "a member goes from state to state as Kafka's table allows");
+    ENSURE(may_follow(state_, to), "a member's state transition is valid in Kafka");
     state_ = to;
 }
 

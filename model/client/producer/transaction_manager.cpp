@@ -66,7 +66,7 @@ void TransactionManager::begin()
 void TransactionManager::end(bool commit, TransactionVersion version)
 {
     ENSURE(state_ == State::in_transaction || (!commit && state_ == State::abortable_error),
-           "a transaction that is open ends");
+           "only an open transaction can end");
     Error const why = last_error_;
     state_ = commit ? State::committing : State::aborting;
     commit_ = commit;
