@@ -95,7 +95,7 @@ void KRaftMigrationDriver::on_timer(Env const& env, Timer which, Out& out)
 void KRaftMigrationDriver::close(Env const& env, Out& out)
 {
     queue_.clear();
-    errand_ = {};
+    task_ = {};
     propagator_.clear(out);
     out.cancel(next_poll);
     client_.close(env, out);
@@ -105,14 +105,14 @@ void KRaftMigrationDriver::settle(Env const& env, Out& out)
 {
     for (auto events = client_.take_events(); !events.empty(); events = client_.take_events())
         for (zookeeper::Client::Event const& event : events)
-            if (errand_.take(env, client_, event, out))
+            if (task_.take(env, client_, event, out))
                 go_on(env, out);
 }
 
 void KRaftMigrationDriver::put(Env const& env, Event event, Out& out)
 {
     queue_.push_back(std::move(event));
-    if (!errand_.waits_for_answers())
+    if (!task_.waits_for_answers())
         go_on(env, out);
 }
 
@@ -132,9 +132,9 @@ void KRaftMigrationDriver::go_on(Env const& env, Out& out)
     while (!queue_.empty()) {
         Outcome outcome;
         try {
-            bool const done = errand_.go_on(env, client_, out, [&](zookeeper::Errand& errand) {
+            bool const done = task_.go_on(env, client_, out, [&](zookeeper::ResumableTask& task) {
                 outcome = {state_, leadership_};
-                carry_out(env, queue_.front(), errand, outcome, out);
+                carry_out(env, queue_.front(), task, outcome, out);
             });
             if (!done)
                 return;
@@ -172,7 +172,7 @@ void KRaftMigrationDriver::enter(State next, Out& out)
 void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why why, Out& out)
 {
     using Then = words::MigrationInterrupted::Then;
-    errand_ = {};
+    task_ = {};
     if (state_ == State::zk_migration) {
         out.note_exit_reason(words::MigrationInterrupted{why, Then::halts});
         queue_.clear();
@@ -214,13 +214,13 @@ void KRaftMigrationDriver::give_up(Out& out)
         out.arm(next_poll, pause_after(polls_++));
 }
 
-void KRaftMigrationDriver::carry_out(Env const& env, Event const& event, zookeeper::Errand& errand,
-                                     Outcome& outcome, Out& out)
+void KRaftMigrationDriver::carry_out(Env const& env, Event const& event,
+                                     zookeeper::ResumableTask& task, Outcome& outcome, Out& out)
 {
-    MigrationZkClient zk(errand, outcome.leadership, switches_);
+    MigrationZkClient zk(task, outcome.leadership, switches_);
     switch (event.kind) {
     case Event::Kind::poll:
-        return poll(env, zk, errand, outcome, out);
+        return poll(env, zk, task, outcome, out);
     case Event::Kind::leadership:
         if (!event.leads) {
             outcome.next = State::inactive;
@@ -238,7 +238,7 @@ void KRaftMigrationDriver::carry_out(Env const& env, Event const& event, zookeep
         bool const stands = !switches_.driver_survives_errors && state_ > State::wait_for_brokers;
         if (state_ > State::inactive && !stands &&
             (!event.delta.brokers.empty() || event.delta.features))
-            errand.once([&] { out.arm(next_poll, {0}); });
+            task.once([&] { out.arm(next_poll, {0}); });
         return;
     }
     MigrationZkWriter(zk, outcome.leadership).write(image_, event.image, event.delta);
@@ -252,8 +252,8 @@ void KRaftMigrationDriver::carry_out(Env const& env, Event const& event, zookeep
 
 // -- What each state waits for, or does -----------------------------------------------------------
 
-void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk, zookeeper::Errand& errand,
-                                Outcome& outcome, Out& out)
+void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk,
+                                zookeeper::ResumableTask& task, Outcome& outcome, Out& out)
 {
     switch (state_) {
     case State::uninitialized:
@@ -269,7 +269,7 @@ void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk, zookeeper
             outcome.next = State::wait_for_brokers;
         return;
     case State::wait_for_brokers:
-        if (brokers_are_ready(zk, errand, out))
+        if (brokers_are_ready(zk, task, out))
             outcome.next = State::become_controller;
         return;
     case State::become_controller:
@@ -344,7 +344,7 @@ KRaftMigrationDriver::after_quorum(MigrationLeadership const& leadership) const
 
 // Who is registered with ZooKeeper, or has a replica, must be registered with the quorum: a dead
 // broker holds the migration up.
-bool KRaftMigrationDriver::brokers_are_ready(MigrationZkClient& zk, zookeeper::Errand& errand,
+bool KRaftMigrationDriver::brokers_are_ready(MigrationZkClient& zk, zookeeper::ResumableTask& task,
                                              Out& out) const
 {
     words::MigrationWaitsForBrokers waits;
@@ -355,7 +355,7 @@ bool KRaftMigrationDriver::brokers_are_ready(MigrationZkClient& zk, zookeeper::E
         if (waits.brokers.empty())
             return true;
     }
-    errand.once([&] { out.note(waits); });
+    task.once([&] { out.note(waits); });
     return false;
 }
 

@@ -27,7 +27,7 @@
 #include "model/switches/switches.h"
 #include "model/words/migration.h"
 #include "model/zookeeper/client.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -81,12 +81,12 @@ private:
     void put(Env const& env, Event event, Out& out);
     void wake(Env const& env, Out& out);
     void go_on(Env const& env, Out& out);
-    void carry_out(Env const& env, Event const& event, zookeeper::Errand& errand, Outcome& outcome,
-                   Out& out);
-    void poll(Env const& env, MigrationZkClient& zk, zookeeper::Errand& errand, Outcome& outcome,
-              Out& out);
+    void carry_out(Env const& env, Event const& event, zookeeper::ResumableTask& task,
+                   Outcome& outcome, Out& out);
+    void poll(Env const& env, MigrationZkClient& zk, zookeeper::ResumableTask& task,
+              Outcome& outcome, Out& out);
     State after_quorum(MigrationLeadership const& leadership) const;
-    bool brokers_are_ready(MigrationZkClient& zk, zookeeper::Errand& errand, Out& out) const;
+    bool brokers_are_ready(MigrationZkClient& zk, zookeeper::ResumableTask& task, Out& out) const;
     void copy(MigrationZkClient& zk, Out& out);
     void interrupt(words::MigrationInterrupted::Why why, Out& out);
     void enter(State next, Out& out);
@@ -95,7 +95,7 @@ private:
     BrokerId controller_;
     ProtocolSwitches switches_;
     zookeeper::Client client_;
-    zookeeper::Errand errand_;
+    zookeeper::ResumableTask task_;
     MigrationPropagator propagator_;
     MigrationLeadership leadership_;
     State state_{State::uninitialized};

@@ -13,7 +13,7 @@ using zookeeper::Code;
 using zookeeper::Operation;
 using zookeeper::Result;
 using zookeeper::Verb;
-using Request = zookeeper::Errand::Request;
+using Request = zookeeper::ResumableTask::Request;
 
 Operation check_of(std::string path, std::int32_t version)
 {
@@ -49,7 +49,7 @@ PartitionRecord copied_partition(TopicPartition partition, ReplicaAssignment con
 
 std::vector<ClientResponse> const& MigrationZkClient::ask(std::vector<Request> requests)
 {
-    std::vector<ClientResponse> const& answers = errand_.ask(std::move(requests));
+    std::vector<ClientResponse> const& answers = task_.ask(std::move(requests));
     for (ClientResponse const& answer : answers)
         if (answer.code == Code::session_expired)
             throw MigrationSessionOver{};

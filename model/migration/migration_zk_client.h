@@ -15,7 +15,7 @@
 #include "model/metadata/zk_data.h"
 #include "model/process/out.h"
 #include "model/switches/switches.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -38,16 +38,16 @@ struct MigrationFenced {};
 // Thrown where the session has ended.
 struct MigrationSessionOver {};
 
-// For the length of a run of an errand's work. What it learns it leaves in `leadership`.
+// For the length of a run of a task's work. What it learns it leaves in `leadership`.
 class MigrationZkClient {
 public:
     using Operation = zookeeper::Operation;
     using Code = zookeeper::Code;
     using Result = zookeeper::Result;
 
-    MigrationZkClient(zookeeper::Errand& errand, MigrationLeadership& leadership,
+    MigrationZkClient(zookeeper::ResumableTask& task, MigrationLeadership& leadership,
                       ProtocolSwitches const& switches)
-        : errand_(errand), leadership_(leadership), switches_(switches)
+        : task_(task), leadership_(leadership), switches_(switches)
     {
     }
 
@@ -92,10 +92,10 @@ public:
 
 private:
     std::vector<zookeeper::ClientResponse> const&
-    ask(std::vector<zookeeper::Errand::Request> requests);
+    ask(std::vector<zookeeper::ResumableTask::Request> requests);
     MigrationZNode node() const;
 
-    zookeeper::Errand& errand_;
+    zookeeper::ResumableTask& task_;
     MigrationLeadership& leadership_;
     ProtocolSwitches const& switches_;
     std::size_t written_{0};

@@ -12,7 +12,7 @@
 
 namespace odradek::kafka {
 
-// For the length of a run of an errand's work.
+// For the length of a run of a task's work.
 class MigrationZkWriter {
 public:
     explicit MigrationZkWriter(MigrationZkClient& zk, MigrationLeadership const& leadership)

@@ -29,7 +29,7 @@
 #include "model/server/zk_registration.h"
 #include "model/zk_controller/kafka_controller.h"
 #include "model/zookeeper/client.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -78,11 +78,11 @@ private:
     // -- kafka_server_control.cpp
     void take_control(Env const& env, RequestId request, Message const& message, Out& out);
     void work_off_control(Env const& env, Out& out);
-    void answer_control(Env const& env, Control const& control, zookeeper::Errand& errand,
+    void answer_control(Env const& env, Control const& control, zookeeper::ResumableTask& task,
                         Out& out);
     // -- kafka_server_life.cpp
     void start_up(Env const& env, Out& out);
-    void read_cluster(Env const& env, zookeeper::Errand& errand, Out& out);
+    void read_cluster(Env const& env, zookeeper::ResumableTask& task, Out& out);
     void register_broker(Env const& env, Out& out);
     void on_registered(Env const& env, BrokerEpoch epoch, Out& out);
     void apply_configs(Env const& env, Out& out);
@@ -104,10 +104,10 @@ private:
     ControlledShutdown shutdown_;
     std::optional<KRaftRegistration> kraft_;
     std::optional<NodeId> kraft_controller_;  // As the broker was told.
-    zookeeper::Errand startup_;
-    zookeeper::Errand controlling_;
-    zookeeper::Errand telling_;  // Of log directories that have failed.
-    zookeeper::Errand asking_;   // Who the controller is, before KAFKA-9189.
+    zookeeper::ResumableTask startup_;
+    zookeeper::ResumableTask controlling_;
+    zookeeper::ResumableTask telling_;  // Of log directories that have failed.
+    zookeeper::ResumableTask asking_;   // Who the controller is, before KAFKA-9189.
     std::deque<Control> control_;
     std::size_t untold_directories_{0};
     Life life_{Life::connecting};

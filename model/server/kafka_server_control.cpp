@@ -24,16 +24,16 @@ void KafkaServer::work_off_control(Env const& env, Out& out)
         auto const* const told = get_if<LeaderAndIsrRequest>(&first.message);
         if (told != nullptr && !controlling_.waits_for_answers() && first.topics.empty())
             first.topics = broker_.topics_to_configure(*told);
-        if (!controlling_.go_on(env, client_, out, [&](zookeeper::Errand& errand) {
-                answer_control(env, first, errand, out);
+        if (!controlling_.go_on(env, client_, out, [&](zookeeper::ResumableTask& task) {
+                answer_control(env, first, task, out);
             }))
             return;
         control_.pop_front();
     }
 }
 
-void KafkaServer::answer_control(Env const& env, Control const& control, zookeeper::Errand& errand,
-                                 Out& out)
+void KafkaServer::answer_control(Env const& env, Control const& control,
+                                 zookeeper::ResumableTask& task, Out& out)
 {
     if (auto const* const update = get_if<UpdateMetadataRequest>(&control.message)) {
         out.reply(control.request, broker_.update_metadata(env, *update, out));
@@ -45,7 +45,7 @@ void KafkaServer::answer_control(Env const& env, Control const& control, zookeep
     std::vector<zk::Request> reading;
     for (std::string const& topic : control.topics)
         reading.push_back(zk::get_data(ConfigEntityZNode::path("topics", topic)));
-    std::vector<zookeeper::ClientResponse> const& answers = errand.ask(std::move(reading));
+    std::vector<zookeeper::ClientResponse> const& answers = task.ask(std::move(reading));
     std::vector<std::string> unread;
     for (std::size_t i = 0; i < answers.size(); ++i) {
         std::string const& topic = control.topics[i];

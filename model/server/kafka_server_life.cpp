@@ -33,7 +33,7 @@ void KafkaServer::start_up(Env const& env, Out& out)
 {
     try {
         if (!startup_.go_on(env, client_, out,
-                            [&](zookeeper::Errand& errand) { read_cluster(env, errand, out); }))
+                            [&](zookeeper::ResumableTask& task) { read_cluster(env, task, out); }))
             return;
     } catch (zk::SessionExpired const&) {
         return;  // Begun again in the next one.
@@ -44,10 +44,10 @@ void KafkaServer::start_up(Env const& env, Out& out)
 }
 
 // Users and client ids that have any.
-static void add_quotas(zookeeper::Errand& errand, std::vector<std::string>& resources)
+static void add_quotas(zookeeper::ResumableTask& task, std::vector<std::string>& resources)
 {
     auto const children = [&](std::string const& path) {
-        zookeeper::ClientResponse const& answer = zk::ask(errand, zk::get_children(path));
+        zookeeper::ClientResponse const& answer = zk::ask(task, zk::get_children(path));
         return answer.code == zk::Code::ok ? answer.results.front().children
                                            : std::vector<std::string>{};
     };
@@ -61,25 +61,25 @@ static void add_quotas(zookeeper::Errand& errand, std::vector<std::string>& reso
 }
 
 // The last answers are those of configurations: what is done with them is done once.
-void KafkaServer::read_cluster(Env const& env, zookeeper::Errand& errand, Out& out)
+void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, Out& out)
 {
     std::vector<zk::Request> paths;
     for (std::string const& path : persistent_zk_paths())
         paths.push_back(zk::create(path));
-    zk::ask(errand, std::move(paths));
-    if (zk::ask(errand, zk::get_data(ClusterIdZNode::path())).code == zk::Code::no_node)
-        zk::ask(errand, zk::create(ClusterIdZNode::path(),
-                                   znode(ClusterIdZNode{broker_.config().cluster})));
+    zk::ask(task, std::move(paths));
+    if (zk::ask(task, zk::get_data(ClusterIdZNode::path())).code == zk::Code::no_node)
+        zk::ask(task, zk::create(ClusterIdZNode::path(),
+                                 znode(ClusterIdZNode{broker_.config().cluster})));
     std::vector<std::string> resources{"broker ", "broker " + std::to_string(broker_.id().value)};
     for (std::string const& topic :
-         zk::ask(errand, zk::get_children(TopicZNode::parent())).results.front().children)
+         zk::ask(task, zk::get_children(TopicZNode::parent())).results.front().children)
         resources.push_back("topic " + topic);
     if (broker_.config().clients)
-        add_quotas(errand, resources);
+        add_quotas(task, resources);
     std::vector<zk::Request> configs;
     for (std::string const& resource : resources)
         configs.push_back(zk::get_data("/config/" + zk::entity_of(resource)));
-    std::vector<zookeeper::ClientResponse> const& answers = zk::ask(errand, std::move(configs));
+    std::vector<zookeeper::ClientResponse> const& answers = zk::ask(task, std::move(configs));
     for (std::size_t i = 0; i < resources.size(); ++i)
         if (ConfigMap found = zk::config_in(answers[i]);
             !found.empty() || is_quota_resource(resources[i]))
@@ -149,11 +149,11 @@ void KafkaServer::tell_failed_directories(Env const& env, Out& out)
     }
     if (untold_directories_ == 0 || life_ >= Life::leaving)
         return;
-    auto const tell = [&](zookeeper::Errand& errand) {
-        errand.ask(zk::Request{zk::Operation{.verb = zk::Verb::create,
-                                             .path = LogDirEventZNode::sequence_path(),
-                                             .data = znode(LogDirEventZNode{broker_.id()}),
-                                             .sequential = true}});
+    auto const tell = [&](zookeeper::ResumableTask& task) {
+        task.ask(zk::Request{zk::Operation{.verb = zk::Verb::create,
+                                           .path = LogDirEventZNode::sequence_path(),
+                                           .data = znode(LogDirEventZNode{broker_.id()}),
+                                           .sequential = true}});
     };
     while (untold_directories_ > 0 && telling_.go_on(env, client_, out, tell))
         --untold_directories_;
@@ -169,12 +169,12 @@ void KafkaServer::ask_to_stop(Env const& env, Out& out)
         return shutdown_.attempt(env, listens_at(broker_.image().broker(broker_.controller())),
                                  out);
     std::optional<NodeId> controller;
-    auto const look = [&](zookeeper::Errand& errand) {
-        zookeeper::ClientResponse const& found = errand.ask(zk::get_data(ControllerZNode::path()));
+    auto const look = [&](zookeeper::ResumableTask& task) {
+        zookeeper::ClientResponse const& found = task.ask(zk::get_data(ControllerZNode::path()));
         if (found.code != zk::Code::ok)
             return;
         BrokerId const id = read<ControllerZNode>(found.results.front().data).broker;
-        zookeeper::ClientResponse const& node = errand.ask(zk::get_data(BrokerIdZNode::path(id)));
+        zookeeper::ClientResponse const& node = task.ask(zk::get_data(BrokerIdZNode::path(id)));
         if (node.code == zk::Code::ok)
             controller = read<BrokerIdZNode>(node.results.front().data).node;
     };

@@ -142,7 +142,7 @@ void ZkAdminManager::begin(Context const& at, std::optional<RequestId> request, 
 void ZkAdminManager::on_zookeeper(Context const& at, zookeeper::Client::Event const& event)
 {
     for (auto call = calls_.begin(); call != calls_.end();)
-        if (call->errand.take(at.env, at.client, event, at.out) && go_on(at, *call))
+        if (call->task.take(at.env, at.client, event, at.out) && go_on(at, *call))
             call = calls_.erase(call);
         else
             ++call;

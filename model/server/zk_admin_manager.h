@@ -23,7 +23,7 @@
 #include "model/process/out.h"
 #include "model/switches/switches.h"
 #include "model/versions/version.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -61,7 +61,7 @@ private:
         Message message;
         MetadataImage cache;                              // As it was when this was begun.
         std::vector<std::vector<BrokerId>> assignment{};  // Of a new topic.
-        zookeeper::Errand errand{};
+        zookeeper::ResumableTask task{};
     };
     // Written, and not seen yet.
     struct Delayed {

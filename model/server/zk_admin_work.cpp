@@ -1,5 +1,5 @@
 // What an operator has asked for, carried out against ZooKeeper: straight-line code, run anew for
-// each answer (model/zookeeper/errand.h). Source: AdminZkClient, KafkaZkClient.
+// each answer (model/zookeeper/resumable_task.h). Source: AdminZkClient, KafkaZkClient.
 #include <algorithm>
 #include <string_view>
 #include <utility>
@@ -33,10 +33,10 @@ Problem check_topic_configs(KafkaVersion version, std::vector<ConfigEntry> const
 
 // KafkaZkClient.setOrCreateEntityConfigs. Nobody writes while a KRaft controller has taken over
 // (KAFKA-16539).
-Problem write_configs(zookeeper::Errand& errand, std::string const& entity, ConfigMap configs)
+Problem write_configs(zookeeper::ResumableTask& task, std::string const& entity, ConfigMap configs)
 {
     zookeeper::ClientResponse const& controller =
-        zk::ask(errand, zk::get_data(ControllerZNode::path()));
+        zk::ask(task, zk::get_data(ControllerZNode::path()));
     auto const moved = [&](std::string_view why) {
         return Problem{Error::stale_controller_epoch,
                        fmt::format("Cannot set entity configs for {} {}.", entity, why)};
@@ -51,14 +51,14 @@ Problem write_configs(zookeeper::Errand& errand, std::string const& entity, Conf
                                   .path = ControllerZNode::path(),
                                   .version = controller.results.front().stat.version},
                     zk::set_data(path, data).front()};
-    zk::Code const code = zk::ask(errand, set).code;
+    zk::Code const code = zk::ask(task, set).code;
     if (code == zk::Code::no_node)  // A client id of a user is deeper than all else.
         for (std::size_t end = path.find('/', path.find(entity) + entity.find('/') + 1);
              end != std::string::npos; end = path.find('/', end + 1))
-            zk::ask(errand, zk::create(path.substr(0, end)));
+            zk::ask(task, zk::create(path.substr(0, end)));
     if (code == zk::Code::no_node &&
-        zk::ask(errand, zk::create(path, data)).code == zk::Code::node_exists)
-        zk::ask(errand, std::move(set));
+        zk::ask(task, zk::create(path, data)).code == zk::Code::node_exists)
+        zk::ask(task, std::move(set));
     return code == zk::Code::bad_version ? moved("while the controller changes") : Problem{};
 }
 
@@ -75,7 +75,7 @@ struct ZkAdminManager::Work {
     ZkAdminManager& manager;
     Context const& at;
     Call const& call;
-    zookeeper::Errand& errand;
+    zookeeper::ResumableTask& task;
 
     void operator()(CreateTopicsRequest const& asked) const
     {
@@ -88,7 +88,7 @@ struct ZkAdminManager::Work {
         for (ConfigEntry const& config : asked.configs)
             configs[config.key] = config.value;
         // This and the next are no transaction: who fails between them leaves a configuration.
-        problem = write_configs(errand, "topics/" + asked.name, std::move(configs));
+        problem = write_configs(task, "topics/" + asked.name, std::move(configs));
         if (problem.error != Error::none)
             return manager.refuse(at, call, problem);
         TopicZNode topic;
@@ -96,9 +96,9 @@ struct ZkAdminManager::Work {
             topic.partitions.push_back({replicas});
         // Unlike Kafka, where an id is drawn: ZooKeeper counts them.
         topic.topic = TopicId{static_cast<std::uint32_t>(
-            zk::ask(errand, zk::set_data(TopicZNode::parent())).results.front().stat.version)};
-        if (zk::ask(errand, zk::create(TopicZNode::path(asked.name), znode(std::move(topic))))
-                .code != zk::Code::ok)
+            zk::ask(task, zk::set_data(TopicZNode::parent())).results.front().stat.version)};
+        if (zk::ask(task, zk::create(TopicZNode::path(asked.name), znode(std::move(topic)))).code !=
+            zk::Code::ok)
             return manager.refuse(at, call, exists(asked.name));
         at.out.note(words::TopicDecided{asked.name, call.assignment.size(),
                                         call.assignment.front().size()});
@@ -107,12 +107,12 @@ struct ZkAdminManager::Work {
 
     void operator()(DeleteTopicsRequest const& asked) const
     {
-        if (zk::ask(errand, zk::exists(TopicZNode::path(asked.name))).code != zk::Code::ok)
+        if (zk::ask(task, zk::exists(TopicZNode::path(asked.name))).code != zk::Code::ok)
             return manager.refuse(at, call,
                                   {Error::unknown_topic_or_partition,
                                    fmt::format("Topic `{}` to delete does not exist", asked.name)});
         // Somebody else may have asked for it before: then both wait.
-        zk::ask(errand, zk::create(DeleteTopicZNode::path(asked.name)));
+        zk::ask(task, zk::create(DeleteTopicZNode::path(asked.name)));
         auto const topic = call.cache.topic(asked.name);
         at.out.note(words::TopicRemoved{asked.name, topic ? topic->partition_count() : 0});
         manager.wait_for(at, call, asked.name, 0);
@@ -121,7 +121,7 @@ struct ZkAdminManager::Work {
     void operator()(CreatePartitionsRequest const& asked) const
     {
         zookeeper::ClientResponse const& found =
-            zk::ask(errand, zk::get_data(TopicZNode::path(asked.name)));
+            zk::ask(task, zk::get_data(TopicZNode::path(asked.name)));
         if (found.code != zk::Code::ok)
             return manager.refuse(at, call,
                                   {Error::unknown_topic_or_partition,
@@ -130,7 +130,7 @@ struct ZkAdminManager::Work {
         auto const before = static_cast<std::int32_t>(topic.partitions.size());
         if (Problem const problem = add_partitions(asked, topic); problem.error != Error::none)
             return manager.refuse(at, call, problem);
-        zk::ask(errand, zk::set_data(TopicZNode::path(asked.name), znode(std::move(topic))));
+        zk::ask(task, zk::set_data(TopicZNode::path(asked.name), znode(std::move(topic))));
         at.out.note(words::TopicGrows{asked.name, before, asked.count});
         manager.wait_for(at, call, asked.name, asked.count);
     }
@@ -155,8 +155,8 @@ private:
     Problem check_new(CreateTopicsRequest const& asked) const
     {
         std::vector<zookeeper::ClientResponse> const& there =
-            zk::ask(errand, std::vector<zk::Request>{zk::exists(DeleteTopicZNode::path(asked.name)),
-                                                     zk::exists(TopicZNode::path(asked.name))});
+            zk::ask(task, std::vector<zk::Request>{zk::exists(DeleteTopicZNode::path(asked.name)),
+                                                   zk::exists(TopicZNode::path(asked.name))});
         if (there.front().code == zk::Code::ok)
             return {Error::topic_already_exists,
                     fmt::format("Topic '{}' is marked for deletion.", asked.name)};
@@ -165,7 +165,7 @@ private:
         if (asked.name.find_first_of("._") == std::string::npos)
             return {};
         for (std::string const& other :
-             zk::ask(errand, zk::get_children(TopicZNode::parent())).results.front().children)
+             zk::ask(task, zk::get_children(TopicZNode::parent())).results.front().children)
             if (collides(other, asked.name))
                 return {
                     Error::invalid_topic_exception,
@@ -241,7 +241,7 @@ private:
         if (entity.empty())
             return {Error::invalid_request,
                     "AlterConfigs is only supported for topics and brokers"};
-        ConfigMap configs = zk::config_in(zk::ask(errand, zk::get_data("/config/" + entity)));
+        ConfigMap configs = zk::config_in(zk::ask(task, zk::get_data("/config/" + entity)));
         MetadataImage present = call.cache;
         present.set_configs(resource.resource, configs);
         // What is decided is told when it is new.
@@ -249,7 +249,7 @@ private:
         IncrementalAlterConfigsRequest const one{{resource}};
         Decision<IncrementalAlterConfigsResponse> const decided =
             decide_alter_configs({present, manager.config_, manager.version_, manager.switches_},
-                                 one, errand.is_new() ? at.out : unheard);
+                                 one, task.is_new() ? at.out : unheard);
         AlterConfigsResourceResponse const& said = decided.response.resources.front();
         if (said.error != Error::none)
             return {said.error, said.message};
@@ -260,20 +260,20 @@ private:
                 else
                     configs.erase(change->key);
             }
-        Problem problem = write_configs(errand, entity, std::move(configs));
+        Problem problem = write_configs(task, entity, std::move(configs));
         if (problem.error == Error::none)
-            zk::ask(errand, zk::Request{zk::Operation{.verb = zk::Verb::create,
-                                                      .path = ConfigChangeZNode::sequence_path(),
-                                                      .data = znode(ConfigChangeZNode{entity}),
-                                                      .sequential = true}});
+            zk::ask(task, zk::Request{zk::Operation{.verb = zk::Verb::create,
+                                                    .path = ConfigChangeZNode::sequence_path(),
+                                                    .data = znode(ConfigChangeZNode{entity}),
+                                                    .sequential = true}});
         return problem;
     }
 };
 
 bool ZkAdminManager::go_on(Context const& at, Call& call)
 {
-    auto const work = [&](zookeeper::Errand& errand) {
-        Work const work{*this, at, call, errand};
+    auto const work = [&](zookeeper::ResumableTask& task) {
+        Work const work{*this, at, call, task};
         if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
             work(*creation);
         else if (auto const* const deletion = get_if<DeleteTopicsRequest>(&call.message))
@@ -286,7 +286,7 @@ bool ZkAdminManager::go_on(Context const& at, Call& call)
             work(get<IncrementalAlterConfigsRequest>(call.message));
     };
     try {
-        return call.errand.go_on(at.env, at.client, at.out, work);
+        return call.task.go_on(at.env, at.client, at.out, work);
     } catch (zk::SessionExpired const&) {
         refuse(at, call, {Error::unknown_server_error, "The ZooKeeper session has expired."});
         return true;

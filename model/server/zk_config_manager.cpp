@@ -45,7 +45,7 @@ std::string entity_of(std::string_view resource)
 
 void ZkConfigManager::start(Env const& env, zookeeper::Client& client, Out& out)
 {
-    errand_ = {};
+    task_ = {};
     under_way_ = wanted_ = false;
     process(env, client, out);
 }
@@ -59,49 +59,47 @@ void ZkConfigManager::on_zookeeper(Env const& env, zookeeper::Client::Event cons
             wanted_ = true;
         else
             process(env, client, out);
-    } else if (under_way_ && errand_.take(env, client, event, out)) {
+    } else if (under_way_ && task_.take(env, client, event, out)) {
         process(env, client, out);
     }
 }
 
 void ZkConfigManager::process(Env const& env, zookeeper::Client& client, Out& out)
 {
-    auto const read = [&](zookeeper::Errand& errand) { read_changes(env, errand); };
+    auto const read = [&](zookeeper::ResumableTask& task) { read_changes(env, task); };
     try {
         do
-            under_way_ = !errand_.go_on(env, client, out, read);
+            under_way_ = !task_.go_on(env, client, out, read);
         while (!under_way_ && std::exchange(wanted_, false));
     } catch (zk::SessionExpired const&) {
-        errand_ = {};
+        task_ = {};
         under_way_ = false;
     }
 }
 
-void ZkConfigManager::read_changes(Env const& env, zookeeper::Errand& errand)
+void ZkConfigManager::read_changes(Env const& env, zookeeper::ResumableTask& task)
 {
     std::vector<std::string> const& names =
-        zk::ask(errand, zk::get_children(ConfigChangeZNode::parent(), true))
-            .results.front()
-            .children;
+        zk::ask(task, zk::get_children(ConfigChangeZNode::parent(), true)).results.front().children;
     std::vector<zk::Request> notifications;
     for (std::string const& name : names)
         if (name > last_)
             notifications.push_back(zk::get_data(ConfigChangeZNode::parent() + "/" + name));
     std::vector<std::string> entities;
     std::vector<zk::Request> configs;
-    for (zookeeper::ClientResponse const& told : zk::ask(errand, std::move(notifications)))
+    for (zookeeper::ClientResponse const& told : zk::ask(task, std::move(notifications)))
         if (told.code == zk::Code::ok) {
             entities.push_back(read<ConfigChangeZNode>(told.results.front().data).entity);
             configs.push_back(zk::get_data("/config/" + entities.back()));
         }
-    std::vector<zookeeper::ClientResponse> const& answers = zk::ask(errand, std::move(configs));
+    std::vector<zookeeper::ClientResponse> const& answers = zk::ask(task, std::move(configs));
     // purgeObsoleteNotifications: nobody waits until they are gone.
     std::vector<zk::Request> obsolete;
     for (std::string const& name : names)
         if (auto const at = seen_.find(name);
             at != seen_.end() && env.wall - at->second > change_expiration)
             obsolete.push_back(zk::remove(ConfigChangeZNode::parent() + "/" + name));
-    zk::ask(errand, std::move(obsolete));
+    zk::ask(task, std::move(obsolete));
     for (std::size_t i = 0; i < entities.size(); ++i)
         if (std::string resource = zk::resource_of(entities[i]); !resource.empty())
             changes_.push_back({std::move(resource), zk::config_in(answers[i])});

@@ -11,7 +11,7 @@
 
 #include "model/config/config_map.h"
 #include "model/process/out.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -30,9 +30,9 @@ public:
 
 private:
     void process(Env const& env, zookeeper::Client& client, Out& out);
-    void read_changes(Env const& env, zookeeper::Errand& errand);
+    void read_changes(Env const& env, zookeeper::ResumableTask& task);
 
-    zookeeper::Errand errand_;
+    zookeeper::ResumableTask task_;
     bool under_way_{false};
     bool wanted_{false};  // Something has changed while it looked.
     std::string last_;    // Notification that was executed last.

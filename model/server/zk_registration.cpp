@@ -19,7 +19,7 @@ constexpr Duration until_started_again{5'000'000'000};
 void ZkRegistration::begin(Env const& env, BrokerIdZNode node, zookeeper::Client& client, Out& out)
 {
     node_ = std::move(node);
-    errand_ = {};
+    task_ = {};
     go_on(env, client, out);
 }
 
@@ -27,7 +27,7 @@ std::optional<BrokerEpoch> ZkRegistration::on_zookeeper(Env const& env,
                                                         zookeeper::Client::Event const& event,
                                                         zookeeper::Client& client, Out& out)
 {
-    if (node_ && errand_.take(env, client, event, out))
+    if (node_ && task_.take(env, client, event, out))
         return go_on(env, client, out);
     return std::nullopt;
 }
@@ -43,13 +43,13 @@ std::optional<BrokerEpoch> ZkRegistration::go_on(Env const& env, zookeeper::Clie
 {
     std::optional<BrokerEpoch> epoch;
     try {
-        bool const done = errand_.go_on(env, client, out, [&](zookeeper::Errand& errand) {
-            epoch = create(errand, client.session(), out);
+        bool const done = task_.go_on(env, client, out, [&](zookeeper::ResumableTask& task) {
+            epoch = create(task, client.session(), out);
         });
         if (!done)
             return std::nullopt;
     } catch (zk::SessionExpired const&) {
-        errand_ = {};  // It is begun again in the next one.
+        task_ = {};  // It is begun again in the next one.
         return std::nullopt;
     }
     if (epoch) {
@@ -62,19 +62,19 @@ std::optional<BrokerEpoch> ZkRegistration::go_on(Env const& env, zookeeper::Clie
     return epoch;
 }
 
-std::optional<BrokerEpoch> ZkRegistration::create(zookeeper::Errand& errand,
+std::optional<BrokerEpoch> ZkRegistration::create(zookeeper::ResumableTask& task,
                                                   zookeeper::SessionId session, Out& out) const
 {
     std::string const path = BrokerIdZNode::path(node_->broker);
     for (;;) {
         // Its data is written on top, so that its version is never 0.
         zookeeper::ClientResponse const& made = zk::ask(
-            errand,
+            task,
             zk::Request{zk::Operation{.verb = zk::Verb::create, .path = path, .ephemeral = true},
                         zk::set_data(path, znode(BrokerIdZNode(*node_))).front()});
         if (made.code == zk::Code::ok)
             return BrokerEpoch{made.results.back().stat.czxid};
-        zookeeper::ClientResponse const& found = zk::ask(errand, zk::get_data(path));
+        zookeeper::ClientResponse const& found = zk::ask(task, zk::get_data(path));
         if (found.code != zk::Code::ok)
             continue;  // Gone meanwhile.
         zookeeper::Stat const& stat = found.results.front().stat;
@@ -83,9 +83,9 @@ std::optional<BrokerEpoch> ZkRegistration::create(zookeeper::Errand& errand,
             return BrokerEpoch{stat.czxid};
         if (!is_former)
             return std::nullopt;
-        if (errand.is_new())
+        if (task.is_new())
             out.note(words::ServerStep::former_session);
-        zk::ask(errand, zk::remove(path));
+        zk::ask(task, zk::remove(path));
     }
 }
 

@@ -7,7 +7,7 @@
 
 #include "model/metadata/zk_data.h"
 #include "model/process/out.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -28,13 +28,13 @@ public:
 
 private:
     std::optional<BrokerEpoch> go_on(Env const& env, zookeeper::Client& client, Out& out);
-    std::optional<BrokerEpoch> create(zookeeper::Errand& errand, zookeeper::SessionId session,
+    std::optional<BrokerEpoch> create(zookeeper::ResumableTask& task, zookeeper::SessionId session,
                                       Out& out) const;
 
     bool replaces_former_;
     std::optional<BrokerIdZNode> node_;                   // To be made.
     zookeeper::SessionId former_{zookeeper::no_session};  // In which it was registered last.
-    zookeeper::Errand errand_;
+    zookeeper::ResumableTask task_;
 };
 
 }  // namespace odradek::kafka

@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "model/metadata/zk_data.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka::zk {
 
-using Request = zookeeper::Errand::Request;
+using Request = zookeeper::ResumableTask::Request;
 using zookeeper::Code;
 using zookeeper::Operation;
 using zookeeper::Verb;
@@ -42,18 +42,18 @@ inline Request remove(std::string path)
 
 // Thrown where the session has ended on the way: what was begun in it is given up.
 struct SessionExpired {};
-inline std::vector<zookeeper::ClientResponse> const& ask(zookeeper::Errand& errand,
+inline std::vector<zookeeper::ClientResponse> const& ask(zookeeper::ResumableTask& task,
                                                          std::vector<Request> requests)
 {
-    std::vector<zookeeper::ClientResponse> const& answers = errand.ask(std::move(requests));
+    std::vector<zookeeper::ClientResponse> const& answers = task.ask(std::move(requests));
     for (zookeeper::ClientResponse const& answer : answers)
         if (answer.code == Code::session_expired)
             throw SessionExpired{};
     return answers;
 }
-inline zookeeper::ClientResponse const& ask(zookeeper::Errand& errand, Request request)
+inline zookeeper::ClientResponse const& ask(zookeeper::ResumableTask& task, Request request)
 {
-    return ask(errand, std::vector<Request>{std::move(request)}).front();
+    return ask(task, std::vector<Request>{std::move(request)}).front();
 }
 
 // The configuration of an entity; empty if it has none.

@@ -1,7 +1,7 @@
 // The controller's thread while it carries out one event. The event's work is run anew whenever
-// ZooKeeper has answered (model/zookeeper/errand.h): it changes a copy of the controller's memory,
-// and what others see of it (requests, answers, facts, words) it does through this class, which
-// does it once.
+// ZooKeeper has answered (model/zookeeper/resumable_task.h): it changes a copy of the controller's
+// memory, and what others see of it (requests, answers, facts, words) it does through this class,
+// which does it once.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 #include "model/zk_controller/controller_channel_manager.h"
 #include "model/zk_controller/controller_context.h"
 #include "model/zk_controller/controller_event.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -35,12 +35,12 @@ struct ControllerIdentity {
 class ControllerThread {
 public:
     ControllerThread(Env const& at, ControllerIdentity const& identity, ControllerContext& memory,
-                     zookeeper::Errand& errand, ControllerChannelManager& brokers,
+                     zookeeper::ResumableTask& task, ControllerChannelManager& brokers,
                      std::deque<ControllerEvent>& queue, bool& replied, Out& wishes)
         : env(at),
           is(identity),
           context(memory),
-          zk(errand),
+          zk(task),
           channels_(brokers),
           queue_(queue),
           replied_(replied),
@@ -52,7 +52,7 @@ public:
     Env const& env;
     ControllerIdentity const& is;
     ControllerContext& context;
-    zookeeper::Errand& zk;
+    zookeeper::ResumableTask& zk;
 
     // -- Once
     // ---------------------------------------------------------------------------------------

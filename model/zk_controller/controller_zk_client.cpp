@@ -35,14 +35,14 @@ Result const& ControllerZkClient::read(Operation operation)
 std::vector<ClientResponse> const&
 ControllerZkClient::read_all(std::size_t count, std::function<Operation(std::size_t)> const& make)
 {
-    std::vector<zookeeper::Errand::Request> requests(count);
+    std::vector<zookeeper::ResumableTask::Request> requests(count);
     if (thread_.zk.is_new())
         for (std::size_t i = 0; i < count; ++i)
             requests[i] = {make(i)};
     return thread_.zk.ask(std::move(requests));
 }
 
-zookeeper::Errand::Request ControllerZkClient::fenced(Operation operation) const
+zookeeper::ResumableTask::Request ControllerZkClient::fenced(Operation operation) const
 {
     if (!thread_.is.switches.controller_writes_fenced)
         return {std::move(operation)};
@@ -55,7 +55,7 @@ zookeeper::Errand::Request ControllerZkClient::fenced(Operation operation) const
 std::vector<ControllerZkClient::Written>
 ControllerZkClient::write_all(std::size_t count, std::function<Operation(std::size_t)> const& make)
 {
-    std::vector<zookeeper::Errand::Request> requests(count);
+    std::vector<zookeeper::ResumableTask::Request> requests(count);
     if (thread_.zk.is_new())
         for (std::size_t i = 0; i < count; ++i)
             requests[i] = fenced(make(i));

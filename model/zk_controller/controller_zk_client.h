@@ -58,7 +58,7 @@ public:
     void delete_recursive(std::string const& path);
 
 private:
-    zookeeper::Errand::Request fenced(Operation operation) const;
+    zookeeper::ResumableTask::Request fenced(Operation operation) const;
     std::string state_path(TopicPartition partition) const;
 
     ControllerThread& thread_;

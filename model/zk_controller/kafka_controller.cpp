@@ -112,7 +112,7 @@ void KafkaController::on_zookeeper(Env const& env, zookeeper::Client::Event cons
     // What was asked within a session that is over is answered by its end.
     if (is.kind == Kind::answered && is.response.code == zookeeper::Code::session_expired)
         return;
-    if (errand_.take(env, client, is, out))
+    if (task_.take(env, client, is, out))
         go_on(env, client, out);
 }
 
@@ -193,7 +193,7 @@ void KafkaController::put(Env const& env, ControllerEvent event, zookeeper::Clie
     if (queue_.empty())
         is_.config.unclean_leader_election_enable = unclean_default_;
     queue_.push_back(std::move(event));
-    if (!errand_.waits_for_answers())
+    if (!task_.waits_for_answers())
         go_on(env, client, out);
 }
 
@@ -202,7 +202,7 @@ void KafkaController::go_on(Env const& env, zookeeper::Client& client, Out& out)
     while (!queue_.empty()) {
         ControllerContext next;
         std::optional<ControllerEvent> then;
-        bool const done = errand_.go_on(env, client, out, [&](zookeeper::Errand& zk) {
+        bool const done = task_.go_on(env, client, out, [&](zookeeper::ResumableTask& zk) {
             next = context_;
             ControllerThread thread(env, is_, next, zk, channels_, queue_, is_answered_, out);
             try {
@@ -235,7 +235,7 @@ void KafkaController::stand_still(bool session_over, Out& out)
                 out.reply(request->request, std::move(*refusal));
         is_first = false;
     }
-    errand_ = {};
+    task_ = {};
     if (is_active()) {
         using Because = words::ControllerDeposed::Because;
         out.note(words::ControllerDeposed{context_.epoch, session_over ? Because::session_over

@@ -22,7 +22,7 @@
 #include "model/zk_controller/controller_event.h"
 #include "model/zk_controller/controller_thread.h"
 #include "model/zookeeper/client.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::kafka {
 
@@ -84,7 +84,7 @@ private:
     ControllerContext context_;
     ControllerChannelManager channels_;
     std::deque<ControllerEvent> queue_;  // The first is being carried out.
-    zookeeper::Errand errand_;
+    zookeeper::ResumableTask task_;
     bool is_answered_{false};  // The request that is being carried out.
     bool has_session_{false};
     bool had_session_{false};

@@ -11,7 +11,7 @@ Shell::Shell(Client::Config config, std::vector<std::string> paths)
 
 void Shell::on_start(Env const& env, Out& out)
 {
-    errand_ = {};
+    task_ = {};
     is_done_ = false;
     client_.start(env, out);
     go_on(env, out);
@@ -19,7 +19,7 @@ void Shell::on_start(Env const& env, Out& out)
 
 void Shell::go_on(Env const& env, Out& out)
 {
-    bool const done = errand_.go_on(env, client_, out, [&](Errand& zk) {
+    bool const done = task_.go_on(env, client_, out, [&](ResumableTask& zk) {
         for (std::string const& path : paths_)
             zk.ask({Operation{.verb = Verb::remove, .path = path}});
     });
@@ -33,7 +33,7 @@ void Shell::settle(Env const& env, Out& out)
 {
     for (auto events = client_.take_events(); !events.empty(); events = client_.take_events())
         for (Client::Event const& event : events)
-            if (errand_.take(env, client_, event, out))
+            if (task_.take(env, client_, event, out))
                 go_on(env, out);
     if (is_done_ && client_.closed())
         out.exit();

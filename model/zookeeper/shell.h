@@ -8,7 +8,7 @@
 #include "model/network/channel_event.h"
 #include "model/process/out.h"
 #include "model/zookeeper/client.h"
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::zookeeper {
 
@@ -29,7 +29,7 @@ private:
 
     Client client_;
     std::vector<std::string> paths_;
-    Errand errand_;
+    ResumableTask task_;
     bool is_done_{false};
 };
 

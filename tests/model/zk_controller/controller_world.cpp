@@ -35,8 +35,8 @@ void ControlledBroker::on_start(Env const& env, Out& out)
 
 void ControlledBroker::register_broker(Env const& env, Out& out)
 {
-    bool const done = registration_.go_on(env, zookeeper, out, [&](zookeeper::Errand& zk) {
-        std::vector<zookeeper::Errand::Request> paths;
+    bool const done = registration_.go_on(env, zookeeper, out, [&](zookeeper::ResumableTask& zk) {
+        std::vector<zookeeper::ResumableTask::Request> paths;
         for (std::string const& path : persistent_zk_paths())
             paths.push_back({Operation{.verb = Verb::create, .path = path}});
         zk.ask(std::move(paths));

@@ -58,7 +58,7 @@ private:
     void act(Env const& env, Out& out);
 
     BrokerId id_;
-    zookeeper::Errand registration_;
+    zookeeper::ResumableTask registration_;
     bool is_registered_{false};
     std::optional<Message> question_;
 };

@@ -3,7 +3,7 @@
 // asked before is answered from memory, and what it did once is not done again, so it reads like
 // the thread that it stands for:
 //
-//     bool const done = errand.go_on(env, client, out, [&](Errand& zk) {
+//     bool const done = task.go_on(env, client, out, [&](ResumableTask& zk) {
 //         ClientResponse const found = zk.ask({get_data("/controller")});
 //         ...
 //         zk.once([&] { out.reply(request, response); });
@@ -23,7 +23,7 @@
 
 namespace odradek::zookeeper {
 
-class Errand {
+class ResumableTask {
 public:
     // One operation, or several of which all are done or none.
     using Request = std::vector<Operation>;
@@ -63,7 +63,7 @@ public:
     }
 
     // -- For whoever has it -----------------------------------------------------------------------
-    // Runs the work as far as it gets. True: it is done, and the errand is ready for another one.
+    // Runs the work as far as it gets. True: it is done, and the task is ready for another one.
     template <class Work>
     bool go_on(Env const& env, Client& client, Out& out, Work&& work)
     {
@@ -74,7 +74,7 @@ public:
             send(env, client, out);
             return false;
         }
-        *this = Errand{};
+        *this = ResumableTask{};
         return true;
     }
     // One of the client's events. True: it waited for this, and is to go on.

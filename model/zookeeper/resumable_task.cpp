@@ -1,8 +1,8 @@
-#include "model/zookeeper/errand.h"
+#include "model/zookeeper/resumable_task.h"
 
 namespace odradek::zookeeper {
 
-std::vector<ClientResponse> const& Errand::ask(std::vector<Request> requests)
+std::vector<ClientResponse> const& ResumableTask::ask(std::vector<Request> requests)
 {
     static std::vector<ClientResponse> const nothing;
     if (requests.empty())
@@ -15,12 +15,12 @@ std::vector<ClientResponse> const& Errand::ask(std::vector<Request> requests)
     throw Waiting{};
 }
 
-ClientResponse const& Errand::ask(Request request)
+ClientResponse const& ResumableTask::ask(Request request)
 {
     return ask(std::vector<Request>{std::move(request)}).front();
 }
 
-void Errand::await(bool holds)
+void ResumableTask::await(bool holds)
 {
     if (next_ == answers_.size()) {
         if (!holds)
@@ -30,7 +30,7 @@ void Errand::await(bool holds)
     ++next_;
 }
 
-void Errand::send(Env const& env, Client& client, Out& out)
+void ResumableTask::send(Env const& env, Client& client, Out& out)
 {
     if (!client.connected())
         return;
@@ -39,7 +39,7 @@ void Errand::send(Env const& env, Client& client, Out& out)
             each.ticket = client.ask(env, each.request, out);
 }
 
-bool Errand::take(Env const& env, Client& client, Client::Event const& event, Out& out)
+bool ResumableTask::take(Env const& env, Client& client, Client::Event const& event, Out& out)
 {
     if (event.kind == Client::Event::Kind::connected)
         send(env, client, out);
