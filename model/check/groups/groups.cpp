@@ -6,6 +6,7 @@
 
 #include "model/observations/controller.h"
 #include "model/protocol/transaction_state.h"
+#include "model/words/group.h"
 
 namespace odradek::kafka::check {
 
@@ -166,7 +167,8 @@ void GroupLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verd
                 {{state.since,
                   fmt::format("the group is {} in {} with {} members{}{}", name_of(state.is),
                               generation_text(group, state.generation), state.members,
-                              state.reason.empty() ? "" : ": ", state.reason)}}));
+                              state.reason.empty() ? "" : ": ",
+                              words::group_reason_text(state.reason))}}));
     }
     for (GroupsEnd const& coordinator : end.groups) {
         verdicts.exercised(law("group-agrees-with-log"));

@@ -24,10 +24,10 @@ std::string current_disk_error(Engine const& engine)
 
 void ServerIncidents::announce_exit(NodeId node, std::string reason)
 {
-    // A line of the story ends with the consequence, which the notice states itself.
-    for (std::string_view const end : {", halt", ": halt", ": give up", ": stop", ": shut down"})
-        if (reason.ends_with(end))
-            reason.resize(reason.size() - end.size());
+    // A story line starts with the consequence, which the notice states itself.
+    for (std::string_view const start : {"halts: ", "exits: ", "stops: ", "shuts down: "})
+        if (reason.starts_with(start))
+            reason.erase(0, start.size());
     exit_reasons_.try_emplace(node, std::move(reason));
 }
 
