@@ -274,9 +274,10 @@ constexpr std::array metric_fields{
                                   "Workload whose clients are measured. Default: all workloads.")
         .as(types::used_workload),
     field<&MetricBound::window>(
-        "window", "Start and end of the period to measure, such as [\"10s\", \"30s\"]. Without a "
-                  "window, latencies and outages cover the whole run, and for all other metrics "
-                  "every statistic uses only the final value.")
+        "window",
+        "Start and end of the period to measure, such as [\"10s\", \"30s\"]. Default: the whole "
+        "run, including startup. Gauges, such as the consumer lag, are sampled every 100 ms. "
+        "Without a window, every statistic of a counter or an offset is its final value.")
         .whole(window_type),
     several("avg", "Bounds on the mean of the metric.", bound_type),
     several("min", "Bounds on the smallest value of the metric.", bound_type),
@@ -286,8 +287,8 @@ constexpr std::array metric_fields{
     several("p99", "Bounds on the 99th percentile of the metric.", bound_type),
     several("p999", "Bounds on the 99.9th percentile of the metric.", bound_type),
     several("total",
-            "Bounds on the total of a counter, or on the number of samples of a latency, an outage "
-            "metric or a gauge measured in a `window`.",
+            "Bounds on the total of a counter, the sum of all latencies or outages, or the number "
+            "of samples of a gauge in a `window`.",
             bound_type),
     several("last",
             "Bounds on the last value of the metric. For latencies and outages, this is the same "

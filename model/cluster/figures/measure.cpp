@@ -19,10 +19,15 @@ void Measure::look(sim::Instant now, Reading reading)
         next_ = counts_ ? until_ : std::min(now + interval, until_);
 }
 
+std::optional<std::int64_t> Measure::increase() const
+{
+    return last_.value ? std::optional{*last_.value - first_.value.value_or(0)} : std::nullopt;
+}
+
 std::optional<std::int64_t> Measure::value(Statistic statistic) const
 {
     if (counts_)
-        return last_.value ? std::optional{*last_.value - first_.value.value_or(0)} : std::nullopt;
+        return increase();
     if (samples_.empty())
         return std::nullopt;
     std::vector<std::int64_t> sorted = samples_;

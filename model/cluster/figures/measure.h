@@ -37,6 +37,8 @@ public:
     LatencyHistogram latency() const { return last_.latency.since(first_.latency); }
     // A statistic of the values: of a count, how much was added. Nothing if there was no value.
     std::optional<std::int64_t> value(Statistic statistic) const;
+    // The last value minus the first.
+    std::optional<std::int64_t> increase() const;
 
 private:
     sim::Instant until_;

@@ -1,5 +1,6 @@
 #include "model/cluster/figures/measures.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -23,15 +24,31 @@ bool is_count(MetricBound const& bound)
            bound.metric == "client.throttle.time";
 }
 
+// Without a window, most statistics of a gauge need samples from the whole run.
+bool needs_samples(MetricBound const& bound, Statistic statistic)
+{
+    bool const is_gauge = bound.metric == "brokers.alive" || bound.metric == "consumer.lag" ||
+                          bound.metric == "partition.isr" || bound.metric == "partition.leader";
+    return bound.window ||
+           (is_gauge && statistic != Statistic::last && statistic != Statistic::total);
+}
+
+bool is_sampled(MetricBound const& bound)
+{
+    return std::any_of(bound.bounds.begin(), bound.bounds.end(),
+                       [&](Bound const& limit) { return needs_samples(bound, limit.of); });
+}
+
 }  // namespace
 
 Measures::Measures(std::vector<MetricBound> bounds) : bounds_(std::move(bounds))
 {
     for (MetricBound const& bound : bounds_) {
-        auto const [from, until] = bound.window.value_or(std::pair<sim::Duration, sim::Duration>{});
+        auto const [from, until] =
+            bound.window.value_or(std::pair{sim::Duration{}, sim::Duration{INT64_MAX}});
         sim::Instant const zero;
         measures_.emplace_back(zero + from, zero + until, is_count(bound));
-        if (bound.window && (!look_at_ || zero + from < *look_at_))
+        if (is_sampled(bound) && (!look_at_ || zero + from < *look_at_))
             look_at_ = zero + from;
     }
 }
@@ -41,7 +58,7 @@ void Measures::look(sim::Instant time, Read const& read)
     look_at_ = std::nullopt;
     for (std::size_t i = 0; i < measures_.size(); ++i) {
         MetricBound const& bound = bounds_[i];
-        if (!bound.window)
+        if (!is_sampled(bound))
             continue;
         if (measures_[i].next() && *measures_[i].next() <= time)
             measures_[i].look(time, read(bound));
@@ -55,7 +72,7 @@ void Measures::look(sim::Instant time, Read const& read)
 void Measures::end(sim::Instant time, Read const& read)
 {
     for (std::size_t i = 0; i < measures_.size(); ++i)
-        if (bounds_[i].window && measures_[i].next())
+        if (is_sampled(bounds_[i]) && measures_[i].next())
             measures_[i].look(time, read(bounds_[i]));
 }
 
@@ -69,10 +86,12 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
         Measure const& measure = measures_[i];
         LatencyHistogram const latency = bound.window ? measure.latency() : whole.latency;
         for (Bound const& limit : bound.bounds) {
-            std::optional<std::int64_t> value = is_latency(bound)
-                                                    ? latency_statistic(latency, limit.of)
-                                                : bound.window ? measure.value(limit.of)
-                                                               : whole.value;
+            std::optional<std::int64_t> value =
+                is_latency(bound)                ? latency_statistic(latency, limit.of)
+                : needs_samples(bound, limit.of) ? measure.value(limit.of)
+                                                 : whole.value;
+            if (bound.window && limit.of == Statistic::total && bound.metric.starts_with("group."))
+                value = measure.increase();
             if (!value && is_outage(bound))
                 value = 0;
             Quantity::Unit const unit = limit.max   ? limit.max->unit

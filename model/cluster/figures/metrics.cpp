@@ -74,7 +74,7 @@ std::optional<std::int64_t> latency_statistic(LatencyHistogram const& latency, S
     case Statistic::p999:
         return ns(latency.percentile_us({999, 1000}));
     case Statistic::total:
-        return static_cast<std::int64_t>(latency.count());
+        return ns(latency.sum_us());
     case Statistic::last:
         return ns(latency.max_us());
     }
