@@ -235,6 +235,7 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
             if (problem.not_simulated && options_.lenient_config) {
                 problem.severity = Severity::warning;
                 problem.suggestion = "ignored, because --lenient-config was given";
+                good = false;
             }
             if (tolerate(problem, *value) && value->empty())
                 good = false;
