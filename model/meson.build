@@ -551,46 +551,59 @@ model_sources = [
   'zookeeper/transaction_log.cpp',
 ]
 
-# What a run spends its time in is compiled for speed: -O2, for -O3 takes longer and a run does not
-# get shorter. The rest is compiled in the time of a first build. With `jumbo` a role is one file:
-# most of a file's share of the time is the templates that it uses, and a role's are the same.
-# name, for speed, what begins so and is in no row above
-roles = [
-  ['outcome', false, ['cluster/making/', 'cluster/outcome/']],
-  ['running', true, ['cluster/']],
-  ['machine', true, ['machine/']],
-  ['client', true, ['client/']],
-  ['replica', true, ['replica/']],
-  ['log', true, ['log/', 'metadata/']],
-  ['server', true, [
-    'messages/', 'network/', 'observations/', 'process/', 'record/',
-    'server/',
+# Compilation units. With `jumbo` each row is compiled as one file, because its sources use the same
+# templates. A source belongs to the first row with a matching prefix.
+# name, library, path prefixes
+units = [
+  ['outcome', 'model_rest', [
+    'cluster/actions/', 'cluster/making/', 'cluster/outcome/', 'cluster/faults/',
+    'cluster/steps/admin_steps', 'cluster/steps/selection', 'cluster/story',
+    'explain/attribution', 'explain/client_incidents', 'explain/log_incidents', 'explain/suspects',
   ]],
-  ['scenario', false, ['scenario/', 'switches/']],
-  ['history', false, ['check/history/', 'config/', 'record_bytes/']],
-  ['check', false, ['check/']],
-  ['explain', false, ['explain/', 'words/']],
-  ['group', false, ['assignors/', 'coordinator/', 'group/', 'transaction/']],
-  ['controller', false, ['controller/', 'kraft/']],
-  ['zookeeper', false, ['migration/', 'zookeeper/', 'zk_controller/']],
-  ['others', false, ['']],
+  ['running', 'model', ['cluster/', 'machine/']],
+  ['client', 'model', ['client/']],
+  ['replica', 'model', ['replica/']],
+  ['log', 'model', ['log/', 'metadata/']],
+  ['server', 'model', [
+    'messages/', 'network/', 'observations/', 'process/', 'record/', 'server/',
+  ]],
+  ['scenario', 'model_text', ['scenario/', 'switches/', 'words/']],
+  ['formats', 'model_rest', [
+    'check/history/operations', 'check/history/text_table', 'check/history/writer', 'config/',
+    'record_bytes/',
+  ]],
+  ['analysis', 'model_analysis', ['check/history/', 'explain/', 'shrink/']],
+  ['check', 'model_rest', ['check/']],
+  ['group', 'model_rest', ['assignors/', 'coordinator/', 'group/', 'transaction/']],
+  ['controller', 'model_rest', ['controller/', 'kraft/']],
+  ['zookeeper', 'model_rest', ['migration/', 'zookeeper/', 'zk_controller/']],
+  ['others', 'model_rest', ['']],
 ]
 files_of = {}
 foreach source : model_sources
-  foreach row : roles
+  foreach unit : units
     fits = false
-    foreach beginning : row[2]
-      fits = fits or source.startswith(beginning)
+    foreach prefix : unit[2]
+      fits = fits or source.startswith(prefix)
     endforeach
     if fits
-      files_of += {row[0]: files_of.get(row[0], []) + source}
+      files_of += {unit[0]: files_of.get(unit[0], []) + source}
       break
     endif
   endforeach
 endforeach
+sources_of = {}
+foreach unit : units
+  sources = files(files_of[unit[0]])
+  if jumbo
+    sources = configure_file(input: one_file, output: unit[0] + '.cpp', configuration: {
+      'files': '#include "model/' + '"\n#include "model/'.join(files_of[unit[0]]) + '"',
+    })
+  endif
+  sources_of += {unit[1]: sources_of.get(unit[1], []) + sources}
+endforeach
 
-# A first build also goes without the passes of -O2 that take a quarter of the time and make a run
-# 3 % faster.
+# A first build omits the passes of -O2 that take a quarter of the time and make a run 3 % faster.
 busy_args = profile_args
 if profile == 'none' and jumbo and optimization == '3' and cxx.get_id() == 'gcc'
   busy_args = [
@@ -598,32 +611,25 @@ if profile == 'none' and jumbo and optimization == '3' and cxx.get_id() == 'gcc'
     '-fno-ipa-sra', '-fno-tree-pre', '-fno-tree-vectorize', '-fno-tree-vrp',
   ]
 endif
-# With a profile it tells what is busy, of all but these.
-outside_runs = ['scenario', 'history', 'explain']
+
+# Only the code that most events pass through gets -O2, unless a profile tells the compiler which
+# code that is. The linker keeps the first copy of a template, so the fastest library is first.
 model_libs = []
-# name, for speed, optimization, other arguments
+# name, optimization in a release build, other arguments
 foreach row : [
-  ['model', true, optimization == '3' ? '2' : optimization, busy_args],
-  ['model_rest', false, optimization == '3' ? '1' : optimization, []],
+  ['model', '2', busy_args],
+  ['model_rest', profile == 'none' ? '1' : '2', profile_args],
+  ['model_analysis', '1', []],
+  ['model_text', profile == 'none' ? 'g' : '1', []],
 ]
-  sources = []
-  foreach role : roles
-    if (profile == 'none' ? role[1] : role[0] not in outside_runs) != row[1]
-      continue
-    endif
-    if jumbo
-      sources += configure_file(input: one_file, output: role[0] + '.cpp', configuration: {
-        'files': '#include "model/' + '"\n#include "model/'.join(files_of[role[0]]) + '"',
-      })
-    else
-      sources += files(files_of[role[0]])
-    endif
-  endforeach
-  model_libs += static_library(row[0], sources,
-    cpp_pch: jumbo ? [] : 'precompiled/model.h',
+  model_libs += static_library(row[0], sources_of[row[0]],
+    cpp_pch: sources_of[row[0]].length() > 1 ? 'precompiled/model.h' : [],
     dependencies: [sim_dep, json_dep, crc_dep, re2_dep] + codec_deps,
-    cpp_args: jumbo_args + row[3],
-    override_options: ['optimization=' + row[2]] + library_options,
+    cpp_args: jumbo_args + row[2],
+    override_options: ['optimization=' + (optimization == '3' ? row[1] : optimization)] +
+      library_options,
   )
 endforeach
 model_dep = declare_dependency(link_with: model_libs, dependencies: sim_dep)
+# Enough to run a scenario.
+model_run_libs = [model_libs[0], model_libs[1], model_libs[3]]

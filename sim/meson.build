@@ -54,7 +54,7 @@ sim_lib = static_library('sim', sim_sources,
   implicit_include_directories: false,  # The system's <time.h> is not ours.
   dependencies: [fmt_dep, dl_dep],
   cpp_args: jumbo_args + profile_args,
-  override_options: ['optimization=' + (profile == 'none' ? optimization : '2')] +
+  override_options: ['optimization=' + (optimization == '3' ? '2' : optimization)] +
     (jumbo ? ['unity=on', 'unity_size=1000'] : library_options),
 )
 sim_dep = declare_dependency(

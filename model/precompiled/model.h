@@ -14,4 +14,7 @@
 
 #include <fmt/format.h>
 
+#include "model/config/server_config.h"
+#include "model/messages/any.h"
+#include "model/metadata/image.h"
 #include "model/process/out.h"
