@@ -60,12 +60,12 @@ class Case(NamedTuple):
 
 
 CASES = [
-    Case("as fast as it can, 1 KB", 6, 1000, 1_000_000, 500_000, -1, []),
-    Case("as fast as it can, 100 B", 6, 100, 4_000_000, 2_000_000, -1, []),
-    Case("as fast as it can, batches of 64 KiB", 1, 1000, 1_000_000, 500_000, -1,
+    Case("unthrottled, 1 KB", 6, 1000, 1_000_000, 500_000, -1, []),
+    Case("unthrottled, 100 B", 6, 100, 4_000_000, 2_000_000, -1, []),
+    Case("unthrottled, 64 KiB batches", 1, 1000, 1_000_000, 500_000, -1,
          ["batch.size=65536"]),
-    Case("1,000 records a second, sent at once", 1, 1000, 10_000, 10_000, 1000, ["linger.ms=0"]),
-    Case("10,000 records a second", 6, 1000, 100_000, 100_000, 10_000, []),
+    Case("1,000 records/s, linger.ms=0", 1, 1000, 10_000, 10_000, 1000, ["linger.ms=0"]),
+    Case("10,000 records/s", 6, 1000, 100_000, 100_000, 10_000, []),
 ]
 
 
@@ -143,7 +143,7 @@ def published(program: str, report: Report) -> str:
 
 
 def shapes(program: str, report: Report) -> str:
-    lines = ["| | tried | gives | holds |", "|---|---|---|---|"]
+    lines = ["| effect | settings | results | reproduced |", "|---|---|---|---|"]
     for shape in SHAPES:
         values = [shape.shown(row) for row in shape.run(program)]
         given = ", ".join(f"{value:.3g}" for value in values)
