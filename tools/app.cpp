@@ -26,7 +26,7 @@ public:
         app.description("What would Kafka do? A deterministic simulator of Apache Kafka clusters.");
         app.set_help_flag();
         Options options(app);
-        options.flag("-h,--help", typed.help, "Show this help, or that of a verb.");
+        options.flag("-h,--help", typed.help, "Show this help, or the help of a command.");
         options.flag("--version", typed.version, "Show the version and the build.");
         app.require_subcommand(0, 1);
         app.allow_extras();
@@ -81,12 +81,12 @@ void refuse_extras(CLI::App const& app, std::string const& verb)
     };
     if (verb.empty() && !is_option(extras.front())) {
         if (std::string_view const instead = done_instead_of(extras.front()); !instead.empty())
-            throw usage_error(fmt::format("there is no verb \"{}\"", extras.front()),
+            throw usage_error(fmt::format("unknown command \"{}\"", extras.front()),
                               std::string(instead));
         std::vector<std::string> names;
         for (CLI::App const* each : app.get_subcommands({}))
             names.push_back(each->get_name());
-        throw usage_error(fmt::format("there is no verb \"{}\"", extras.front()),
+        throw usage_error(fmt::format("unknown command \"{}\"", extras.front()),
                           kafka::did_you_mean(
                               kafka::nearest_names(extras.front(), {names.begin(), names.end()})));
     }
@@ -95,7 +95,7 @@ void refuse_extras(CLI::App const& app, std::string const& verb)
     if (first_option != extras.end()) {
         std::string const typed = first_option->substr(0, first_option->find('='));
         if (std::string_view const instead = done_instead_of(verb, typed); !instead.empty())
-            throw usage_error(fmt::format("{} takes no {} here", verb, typed),
+            throw usage_error(fmt::format("{} does not support {}", verb, typed),
                               std::string(instead));
         std::vector<std::string_view> known;
         for (OptionInfo const& option : info.options)

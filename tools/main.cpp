@@ -82,8 +82,8 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
         if (is_too_little_memory(error)) {
             report(UserError{ExitCode::memory,
                              {},
-                             "there is too little memory for this",
-                             "fewer --jobs need less, and so does a smaller scenario"},
+                             "out of memory",
+                             "use fewer --jobs or a smaller scenario"},
                    wishes.json);
             return ExitCode::memory;
         }

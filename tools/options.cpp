@@ -44,41 +44,43 @@ void Options::flag(std::string const& names, bool& value, std::string const& doc
 
 void Options::format(OutputArguments& a, std::string const& forms)
 {
-    value("--format", a.format, forms, "Form of the result on stdout (default: text).");
+    value("--format", a.format, forms, "Set the output format (default: text).");
 }
 
 void Options::quiet(OutputArguments& a, std::string const& what)
 {
-    flag("-q,--quiet", a.quiet, "No " + what + " on stderr.");
+    flag("-q,--quiet", a.quiet, "Do not print " + what + " on stderr.");
 }
 
 void Options::color(OutputArguments& a)
 {
     value("--color", a.color, "auto|always|never",
-          "Colour (default: auto, a terminal; honours NO_COLOR and CLICOLOR_FORCE).");
+          "Control colored output. The default, auto, uses color on a terminal and respects "
+          "NO_COLOR and CLICOLOR_FORCE.");
 }
 
 void Options::exit_code_style(OutputArguments& a)
 {
     value("--exit-code-style", a.exit_code_style, "plain|meson|bisect",
-          "Exit as `meson test` or `git bisect run` want it (default: plain).");
+          "Use the exit codes that `meson test` or `git bisect run` expects (default: plain).");
 }
 
 void Options::variant(ScenarioArguments& a)
 {
-    value("--variant", a.variant, "N|NAME", "Of a scenario with a sweep: which one.");
+    value("--variant", a.variant, "N|NAME",
+          "Select a variant of the scenario's sweep by name or zero-based index.");
 }
 
 void Options::set(ScenarioArguments& a)
 {
     value("--set", a.set, "/POINTER=VALUE",
-          "Put a value into the scenario first. May be repeated.");
+          "Override a scenario field, as in --set /run/duration=10s. May be repeated.");
 }
 
 void Options::lenient_config(ScenarioArguments& a)
 {
     flag("--lenient-config", a.lenient_config,
-         "Accept, with a warning, Kafka keys that are not simulated.");
+         "Warn about Kafka configuration keys that are not simulated, instead of rejecting them.");
 }
 
 }  // namespace odradek::cli

@@ -28,8 +28,9 @@ UserError unreadable(std::string const& file, std::vector<kafka::Diagnostic> con
         });
     return {ExitCode::invalid, fmt::format("{}:{}:{}", first->file, first->line, first->column),
             first->message,
-            first->suggestion.empty() ? fmt::format("`odradek validate {}` says all", file)
-                                      : first->suggestion};
+            first->suggestion.empty()
+                ? fmt::format("`odradek validate {}` lists all problems", file)
+                : first->suggestion};
 }
 
 // What the file has where the flaw is put: a switch always has a value.
@@ -104,10 +105,10 @@ std::vector<FoundExhibit> gallery_exhibits()
                                               return a.exhibit.name == b.exhibit.name;
                                           });
     if (twice != all.end())
-        throw UserError{
-            ExitCode::invalid, twice->file,
-            fmt::format("exhibit \"{}\" is in {} too", twice->exhibit.name, std::next(twice)->file),
-            "give one of them another \"name\""};
+        throw UserError{ExitCode::invalid, twice->file,
+                        fmt::format("exhibit \"{}\" is also defined in {}", twice->exhibit.name,
+                                    std::next(twice)->file),
+                        "give one of them a different \"name\""};
     return all;
 }
 
@@ -116,7 +117,8 @@ std::vector<FoundExhibit> exhibits_in(std::string const& file)
     std::vector<FoundExhibit> all = exhibits_of(find_scenario(file), false);
     if (all.empty())
         throw UserError{ExitCode::usage, file, "has no exhibit",
-                        "an \"exhibit\" names a switch, the judge that must speak, and a ticket"};
+                        "add an \"exhibit\" with a \"switch\", a \"ticket\" and a \"judge\" (the "
+                        "invariant that the bug violates)"};
     return all;
 }
 
@@ -131,8 +133,8 @@ FoundExhibit need_exhibit(std::string const& name, std::string const& file)
     }
     std::string const hint = kafka::did_you_mean(kafka::nearest_names(name, names));
     throw usage_error(
-        fmt::format("there is no exhibit \"{}\"{}", name, file.empty() ? "" : " in " + file),
-        hint.empty() ? "`odradek museum list` lists them" : hint);
+        fmt::format("unknown exhibit \"{}\"{}", name, file.empty() ? "" : " in " + file),
+        hint.empty() ? "`odradek museum list` lists all exhibits" : hint);
 }
 
 std::vector<FoundExhibit> find_exhibits(std::vector<std::string> const& names)

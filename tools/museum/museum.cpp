@@ -75,7 +75,7 @@ VisitPlan plan_for(FoundExhibit const& found, MuseumOptions const& options)
     }
     constexpr std::uint64_t most = 1'000'000;
     if (plan.seeds == 0 || plan.seeds > most)
-        throw usage_error(fmt::format("--seeds: more than {} seeds of an exhibit", most));
+        throw usage_error(fmt::format("--seeds: the limit is {} seeds per exhibit", most));
     plan.fix_seeds =
         options.fix_seeds.value_or(options.until_caught ? fix_seeds_until_caught : plan.seeds);
     return plan;
@@ -141,9 +141,9 @@ std::string summary(std::vector<Visit> const& visits, ExitCode code, Paint const
         return !visit.fixed.empty() && visit.first_failure() == nullptr;
     });
     std::string const word = verdict_word(code);
-    return fmt::format("{}  {} exhibit{}: {} caught, {} hold{} with the fix\n",
+    return fmt::format("{}  {} exhibit{}: {} caught, {} pass{} with the fix\n",
                        code == ExitCode::held ? paint.good(word) : paint.bad(word), visits.size(),
-                       visits.size() == 1 ? "" : "s", caught, held, held == 1 ? "s" : "");
+                       visits.size() == 1 ? "" : "s", caught, held, held == 1 ? "es" : "");
 }
 
 ExitCode run_exhibits(MuseumArguments const& arguments, std::vector<FoundExhibit> const& exhibits)
@@ -222,8 +222,8 @@ ExitCode hold_tournament(MuseumArguments const& arguments,
     TournamentResult result;
     result.whole_museum = arguments.all;
     if (options.seeds && (options.seeds->has_first || options.seeds->count == 0))
-        throw usage_error("museum tournament begins with the seeds of the exhibits",
-                          "--seeds N is how many a start has");
+        throw usage_error("museum tournament does not take a seed range",
+                          "use --seeds N to set the number of seeds per search");
     if (options.seeds)
         result.plan.seeds = options.seeds->count;
     if (!arguments.starts.empty())
@@ -289,21 +289,22 @@ ExitCode show(MuseumArguments const& arguments, std::vector<FoundExhibit> const&
 static ExitCode museum(MuseumArguments const& arguments)
 {
     if (arguments.action.empty())
-        throw usage_error("museum needs to know what to do",
-                          "list, show NAME, run NAME or tournament NAME");
+        throw usage_error("museum needs an action",
+                          "use list, show NAME, run NAME or tournament NAME");
     std::string_view const action =
         choose("museum", arguments.action, {"list", "show", "run", "tournament"});
     bool const all = arguments.all || (action == "list" && arguments.names.empty());
     if (!all && arguments.names.empty())
         throw usage_error(fmt::format("museum {} needs the name of an exhibit", action),
-                          "or --all; `odradek museum list` lists them");
+                          "choose one from `odradek museum list`, or use --all");
     if (arguments.all && !arguments.names.empty())
-        throw usage_error("--all and names exclude each other");
+        throw usage_error("--all cannot be used with exhibit names");
     if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
-        throw usage_error("--report is for museum run, of simulated runs", "leave it out");
+        throw usage_error("--report only works with `museum run` and without --real",
+                          "remove --report");
     if (!arguments.real.empty() && (action != "run" || all))
-        throw usage_error("--real is for museum run and the names of exhibits",
-                          "scenarios/found/ has those that real clusters can show");
+        throw usage_error("--real only works with `museum run` and exhibit names",
+                          "scenarios/found/ contains the exhibits that can run on real brokers");
     std::vector<FoundExhibit> const exhibits =
         all ? gallery_exhibits() : find_exhibits(arguments.names);
     if (!arguments.real.empty())
@@ -318,42 +319,39 @@ static ExitCode museum(MuseumArguments const& arguments)
 static void museum_options(Options& options, MuseumArguments& a)
 {
     options.value("ACTION", a.action, "list|show|run|tournament",
-                  "What to do; run runs flaw and fix, tournament how soon chaos finds the flaw.");
+                  "List exhibits, describe them, run them with and without the bug, or compare how "
+                  "quickly chaos strategies find the bug (tournament).");
     options.value("NAME", a.names, "NAME...",
-                  "Exhibits, or scenario files: then all exhibits in them.");
-    options.flag("--all", a.all, "Every exhibit of the gallery.");
+                  "Exhibit names or scenario files. A file selects all of its exhibits.");
+    options.flag("--all", a.all, "Select every built-in exhibit.");
     options.flag("--until-caught", a.until_caught,
-                 "Stop at the first catch; so does --all without --seeds.");
-    options.value(
-        "--seeds", a.seeds, "N|A..B",
-        "Run N seeds from the scenario's own on, or all from A to B (default: as many as the "
-        "exhibit says).");
+                 "Stop at the first seed that reproduces the bug. This is the default for --all "
+                 "without --seeds.");
+    options.value("--seeds", a.seeds, "N|A..B",
+                  "Run N consecutive seeds starting at the scenario's seed, or the range A to B "
+                  "(default: the exhibit's seed count).");
     options.value("--fix-seeds", a.fix_seeds, "N",
-                  "Run the fix over the last N of the seeds (default: all, or 3 until caught).");
+                  "Test the fix on the last N seeds (default: all, or 3 with --until-caught).");
+    options.value("--starts", a.starts, "N",
+                  "Repeat each tournament search N times with different seeds and report the "
+                  "median (default: 3).");
+    options.value("--real", a.real, "RELEASE|FOLDER",
+                  "Run the exhibit and a control on real brokers of this Kafka release, such as "
+                  "4.4.0. Use --seeds for more than one attempt.");
     options.value(
-        "--starts", a.starts, "N",
-        "Of a tournament: search N times, from other seeds on, and tell the median (default: "
-        "3).");
-    options.value(
-        "--real", a.real, "RELEASE|FOLDER",
-        "Run on real brokers of this Kafka, such as 4.4.0, and a control beside it; once, "
-        "or --seeds times.");
-    options.value("--jobs", a.jobs, "N",
-                  "Run N at a time (default: one for each core). Changes no output but times.");
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). Only the timings depend on N.");
     options.format(a, "text|json|tsv");
     add_reports(options, a.reports);
     options.quiet(a, "progress or hints");
-    options.flag("-v,--verbose", a.verbose, "Every seed.");
+    options.flag("-v,--verbose", a.verbose, "Print the result of every seed.");
     options.color(a);
     options.exit_code_style(a);
 }
 
 Verb museum_verb()
 {
-    return {"museum",
-            "Flaws that Kafka once had, each with the scenario that provokes it and the judge that "
-            "must speak.",
-            museum_options, museum};
+    return {"museum", "List and reproduce known Kafka bugs.", museum_options, museum};
 }
 
 }  // namespace odradek::cli

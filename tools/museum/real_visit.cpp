@@ -33,15 +33,16 @@ struct NotStaged {
 // Of flaws that Kafka has.
 constexpr std::array<NotStaged, 6> not_staged{{
     {"answers-before-leaving-ignored",
-     "it was tried, and no two real members had a partition at the same time"},
+     "in earlier attempts, two real members never owned a partition at the same time"},
     {"coordinator-awaits-its-record",
-     "only a coordinator's memory differs from its log, and nobody can ask for that"},
+     "the bug only makes the coordinator's memory differ from its log, which no API exposes"},
     {"producer-begins-at-zero",
-     "it was tried, and its moment, between a producer's first two batches, was never hit"},
-    {"shared-quota-is-owed",
-     "their clients here have a client.id each; it was seen on 4.1.2 with others"},
-    {"stale-epoch-registers-again", "one of a thousand runs shows it"},
-    {"target-counts-as-owned", "the answer to one heartbeat must be lost, between two others"},
+     "earlier attempts never hit the window between a producer's first two batches"},
+    {"shared-quota-is-owed", "real runs give each client its own client.id; the bug was observed "
+                             "on 4.1.2 with other clients"},
+    {"stale-epoch-registers-again", "it occurs in only about one run in a thousand"},
+    {"target-counts-as-owned",
+     "it requires losing exactly one heartbeat response between two that arrive"},
 }};
 
 std::string why_not_staged(FoundExhibit const& found)
@@ -53,8 +54,9 @@ std::string why_not_staged(FoundExhibit const& found)
         return std::string{known->why};
     std::string const mended = mended_in(found.exhibit);
     if (!mended.empty() && mended != "open")
-        return fmt::format("Kafka has it right ({}), and a real one cannot be turned back", mended);
-    return "no scenario in scenarios/found/ stages it";
+        return fmt::format(
+            "Kafka has fixed it ({}), and the fix cannot be disabled on a real broker", mended);
+    return "scenarios/found/ has no scenario for it";
 }
 
 // A law is judged if clients and disks tell what it looks at; figures and ends always are.
@@ -87,9 +89,9 @@ std::string outcome_text(Attempt const& attempt, bool is_control, Paint const& p
     if (!attempt.error.empty())
         text += paragraph("    ", 4, attempt.error);
     if (is_control && attempt.holds())
-        text += fmt::format("    {}\n", paint.good("nothing happens"));
+        text += fmt::format("    {}\n", paint.good("no violation"));
     else if (!is_control && !attempt.caught())
-        text += fmt::format("    {}\n", paint.bad("no judge speaks of it"));
+        text += fmt::format("    {}\n", paint.bad("the bug was not detected"));
     return text;
 }
 
@@ -100,8 +102,8 @@ std::string control_text(FoundExhibit const& found)
     if (!exhibit.control.empty())
         return exhibit.control;
     return exhibit.flaw == Exhibit::Flaw::field
-               ? fmt::format("the same with {} at {}", found.fixed, exhibit.pointer())
-               : fmt::format("the same with {} at {}", exhibit.changed,
+               ? fmt::format("the same scenario with {} at {}", found.fixed, exhibit.pointer())
+               : fmt::format("the same scenario with {} set to {}", exhibit.changed,
                              found.fixed.empty() ? "its default" : found.fixed);
 }
 
@@ -125,13 +127,13 @@ FoundExhibit staged_for_real(FoundExhibit const& found)
         return found;
     if (staged == nullptr)
         throw UserError{ExitCode::invalid, found.exhibit.name,
-                        "real clusters cannot show it: " + why_not_staged(found),
+                        "cannot be reproduced on real brokers: " + why_not_staged(found),
                         fmt::format("`odradek museum run {}` simulates it", found.exhibit.name)};
     FoundExhibit const real = exhibits_in(path_of(*staged)).front();
     if (std::none_of(real.exhibit.judges.begin(), real.exhibit.judges.end(), is_judged))
         throw UserError{ExitCode::invalid, found.exhibit.name,
-                        fmt::format("a real run cannot be judged by {}: neither clients nor disks "
-                                    "tell what it looks at",
+                        fmt::format("{} cannot be checked on real brokers, because clients and log "
+                                    "files do not expose the necessary state",
                                     judges_text(real.exhibit)),
                         fmt::format("`odradek museum run {}` simulates it", found.exhibit.name)};
     return real;
@@ -165,7 +167,7 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         seeded.set.push_back(fmt::format("/run/seed={}", seed));
         std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(seeded, is_control);
         say(fmt::format("{}, run {} of {}{}: {}", staged.exhibit.name, i + 1, all,
-                        is_control ? ", the control" : "", to_string(demand_of(*scenario))));
+                        is_control ? " (control)" : "", to_string(demand_of(*scenario))));
         RealRun run = run_for_real(scenario, kafka, {});
         run.record.seed = seed;
         if (run.record.outcome == Outcome::interrupted) {
@@ -192,14 +194,14 @@ std::string real_visit_text(RealVisit const& real, KafkaHome const& kafka, bool 
                                    paint.strong(found.exhibit.name), kafka.release);
     text += paragraph("  ", 2, found.description);
     std::string const runs = counted(visit.flawed.size(), "run");
-    text += fmt::format("\n  seen in {} of {}\n", visit.catches(), runs);
+    text += fmt::format("\n  reproduced in {} of {}\n", visit.catches(), runs);
     Attempt const* const first = visit.first_catch();
     for (std::size_t i = 0; i < visit.flawed.size(); ++i)
         if (verbose || &visit.flawed[i] == first || (first == nullptr && i == 0))
             text += fmt::format("{}{}\n", happenings_text(real.flawed[i]),
                                 outcome_text(visit.flawed[i], false, paint));
     if (!visit.fixed.empty())
-        text += paragraph("  the control:", 4, control_text(found));
+        text += paragraph("  control:", 4, control_text(found));
     Attempt const* const failure = visit.first_failure();
     for (std::size_t i = 0; i < visit.fixed.size(); ++i)
         if (verbose || &visit.fixed[i] == failure || (failure == nullptr && i == 0))
@@ -209,9 +211,9 @@ std::string real_visit_text(RealVisit const& real, KafkaHome const& kafka, bool 
                                     [](Attempt const& attempt) { return attempt.holds(); });
     std::string const controls = visit.fixed.empty()
                                      ? ""
-                                     : fmt::format(", nothing happens in {} of {}", held,
+                                     : fmt::format(", no violation in {} of {}", held,
                                                    counted(visit.fixed.size(), "control"));
-    return text + fmt::format("{}  seen in {} of {}{}\n",
+    return text + fmt::format("{}  reproduced in {} of {}{}\n",
                               visit.interrupted ? paint.bad("INTERRUPTED")
                               : visit.good()    ? paint.good("PASS")
                                                 : paint.bad("FAIL"),

@@ -95,12 +95,12 @@ std::string every_seed(Visit const& visit)
 {
     std::string text;
     for (Attempt const& attempt : visit.flawed)
-        text += paragraph(fmt::format("    flaw, seed {}  {}", attempt.seed,
+        text += paragraph(fmt::format("    bug, seed {}  {}", attempt.seed,
                                       attempt.caught() ? "caught" : "missed"),
                           6, remarks(attempt));
     for (Attempt const& attempt : visit.fixed)
         text += paragraph(
-            fmt::format("    fix, seed {}  {}", attempt.seed, attempt.holds() ? "holds" : "FAILS"),
+            fmt::format("    fix, seed {}  {}", attempt.seed, attempt.holds() ? "passes" : "FAILS"),
             6, remarks(attempt));
     return text;
 }
@@ -128,13 +128,13 @@ std::string failure_of_flaw(Visit const& visit, Paint const& paint)
         std::vector<std::uint64_t> seeds;
         for (Attempt const& attempt : visit.flawed)
             seeds.push_back(attempt.seed);
-        text = paragraph(fmt::format("  {}", paint.bad("not caught")), 4,
-                         fmt::format("{} tried ({}), and {} said nothing",
-                                     counted(seeds.size(), "seed"), ranges(seeds),
-                                     judges_text(visit.found.exhibit)));
+        text =
+            paragraph(fmt::format("  {}", paint.bad("not caught")), 4,
+                      fmt::format("in {} ({}): no violation of {}", counted(seeds.size(), "seed"),
+                                  ranges(seeds), judges_text(visit.found.exhibit)));
         std::string const others = speakers(visit.flawed, false);
         if (!others.empty())
-            text += paragraph("    who spoke instead:", 6, others);
+            text += paragraph("    other violations:", 6, others);
     }
     for (Attempt const& attempt : visit.flawed)
         if (attempt.outcome == Outcome::broken)
@@ -210,7 +210,7 @@ std::string exhibits_text(std::vector<FoundExhibit> const& exhibits)
         exhibits, "exhibit", [](FoundExhibit const& found) { return found.exhibit.name; });
     std::size_t const ticket = widest<FoundExhibit>(
         exhibits, "ticket", [](FoundExhibit const& found) { return found.exhibit.ticket; });
-    std::string text = fmt::format("{:<{}}  {:<{}}  judge\n", "exhibit", name, "ticket", ticket);
+    std::string text = fmt::format("{:<{}}  {:<{}}  violates\n", "exhibit", name, "ticket", ticket);
     for (FoundExhibit const& found : exhibits)
         text += paragraph(
             fmt::format("{:<{}}  {:<{}} ", found.exhibit.name, name, found.exhibit.ticket, ticket),
@@ -242,13 +242,13 @@ std::string exhibit_text(FoundExhibit const& found)
             text += paragraph(fmt::format("  {:<10}", lead), margin, words);
     };
     text += "\n";
-    line("flaw", flaw_text(found));
-    line("without", flawed_rule(exhibit));
-    line("with", fixed_rule(found));
-    line("mended in", mended_in(exhibit));
-    line("judge", judges_text(exhibit));
+    line("bug", flaw_text(found));
+    line("with bug", flawed_rule(exhibit));
+    line("with fix", fixed_rule(found));
+    line("fixed in", mended_in(exhibit));
+    line("violates", judges_text(exhibit));
     line("caught",
-         fmt::format("within {}, from {} on",
+         fmt::format("within {}, starting at seed {}",
                      counted(static_cast<std::uint64_t>(exhibit.seeds), "seed"), found.first_seed));
     line("scenario", found.file);
     if (!found.description.empty())
@@ -263,15 +263,15 @@ std::string visit_text(Visit const& visit, bool verbose, Paint const& paint)
     FoundExhibit const& found = visit.found;
     std::string text = fmt::format("{}  {}  {}\n", paint.strong(found.exhibit.name),
                                    found.exhibit.ticket, found.file);
-    text += paragraph("  flaw:", 9, flaw_text(found));
+    text += paragraph("  bug:", 12, flaw_text(found));
     if (!flawed_rule(found.exhibit).empty())
-        text += paragraph("        ", 9, flawed_rule(found.exhibit));
-    text += paragraph("  judge:", 9, judges_text(found.exhibit)) + "\n";
+        text += paragraph("        ", 12, flawed_rule(found.exhibit));
+    text += paragraph("  violates:", 12, judges_text(found.exhibit)) + "\n";
     std::vector<std::uint64_t> caught;
     for (Attempt const& attempt : visit.flawed)
         if (attempt.caught())
             caught.push_back(attempt.seed);
-    text += paragraph("  with the flaw ", 17,
+    text += paragraph("  with the bug  ", 17,
                       fmt::format("{} of {} caught{}; {} s CPU", caught.size(),
                                   counted(visit.flawed.size(), "seed"),
                                   caught.empty() ? "" : fmt::format(" ({})", ranges(caught)),
@@ -286,8 +286,8 @@ std::string visit_text(Visit const& visit, bool verbose, Paint const& paint)
                                     [](Attempt const& attempt) { return attempt.holds(); });
     if (!visit.fixed.empty())
         text +=
-            fmt::format("  with the fix   {} of {} hold{}\n", held,
-                        counted(visit.fixed.size(), "seed"), visit.fixed.size() == 1 ? "s" : "");
+            fmt::format("  with the fix   {} of {} pass{}\n", held,
+                        counted(visit.fixed.size(), "seed"), visit.fixed.size() == 1 ? "es" : "");
     if (verbose)
         text += "\n" + every_seed(visit);
     if (Attempt const* first = visit.first_catch()) {
@@ -311,7 +311,7 @@ std::string table_text(std::vector<Visit> const& visits, Paint const& paint)
     std::vector<Column> const columns{
         {"exhibit", [](Visit const& v) { return v.found.exhibit.name; }},
         {"ticket", [](Visit const& v) { return v.found.exhibit.ticket; }},
-        {"judge", judge_cell},
+        {"violates", judge_cell},
         {"seeds", seeds_cell, true},
         {"CPU s", [](Visit const& v) { return seconds_text(v.cpu_us()); }, true},
     };

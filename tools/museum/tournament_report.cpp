@@ -95,11 +95,11 @@ std::string tournament_text(TournamentResult const& result, Paint const& paint)
     text += "\n" + caught_line(result, name_width) + "\n";
     Kills const kills = kills_of(result.matches);
     for (auto const& [judge, exhibits] : kills)
-        text += paragraph(fmt::format("{} kills {}:", judge, exhibits.size()), 2,
+        text += paragraph(fmt::format("{} detected {}:", judge, exhibits.size()), 2,
                           fmt::format("{}", fmt::join(exhibits, ", ")));
     if (std::vector<std::string> const idle = without_kills(kills);
         result.whole_museum && !idle.empty())
-        text += "\n" + paragraph(paint.warning("kills nothing:"), 2,
+        text += "\n" + paragraph(paint.warning("detected no bug:"), 2,
                                  fmt::format("{}", fmt::join(idle, ", ")));
     for (Match const& match : result.matches)
         for (Start const& start : match.starts)

@@ -44,7 +44,7 @@ std::string caught_and_held(std::vector<Visit> const& visits)
             std::count_if(visit.fixed.begin(), visit.fixed.end(),
                           [](Attempt const& attempt) { return attempt.holds(); }));
     }
-    return fmt::format("With the flaw {} of {} runs went wrong, with the fix {} of {}.", caught,
+    return fmt::format("{} of {} runs failed with the bug, and {} of {} with the fix.", caught,
                        flawed, fixed - held, fixed);
 }
 

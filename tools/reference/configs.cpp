@@ -109,7 +109,7 @@ void print_in_full(ConfigKey const& key, KeyFilter const& filter)
             fmt::print("  {:<11}{}\n", name, value);
     };
     fmt::print("{}  ({})\n", key.name, scopes_text(key));
-    line("what", key.doc);
+    line("purpose", key.doc);
     line("type", key.types.back().text);
     line("default", defaults_text(key, filter.version));
     line("valid", valid_values(key, filter));
@@ -123,7 +123,7 @@ void print_in_full(ConfigKey const& key, KeyFilter const& filter)
     if (!key.simulated_values.empty())
         fidelity += ", with these values only: " + kafka::quoted_list(key.simulated_values, "and");
     line("fidelity", fidelity);
-    line("remark", key.remark);
+    line("note", key.remark);
 }
 
 Json json_of(ConfigKey const& key, KeyFilter const& filter)
@@ -164,13 +164,13 @@ std::vector<ConfigKey const*> chosen_keys(std::string const& word, KeyFilter con
         std::string where;
         for (ConfigKey const* key : kafka::find_key(word))
             where += fmt::format("{}{}", where.empty() ? "" : ", ", scopes_text(*key));
-        throw usage_error(fmt::format("{} is no key of that scope and version", word),
-                          fmt::format("it is one of: {}", where));
+        throw usage_error(fmt::format("{} does not exist in that scope and version", word),
+                          fmt::format("its scopes are: {}", where));
     }
     std::vector<Scope> scopes;
     if (filter.scope)
         scopes.push_back(*filter.scope);
-    throw usage_error(fmt::format("there is no configuration key \"{}\"", word),
+    throw usage_error(fmt::format("unknown configuration key \"{}\"", word),
                       kafka::did_you_mean(kafka::suggest_keys(word, scopes)));
 }
 
@@ -211,18 +211,19 @@ static ExitCode configs(ConfigsArguments const& arguments)
 
 static void configs_options(Options& options, ConfigsArguments& a)
 {
-    options.value("KEY", a.word, "KEY", "One key in full; without it, a table of all.");
+    options.value("KEY", a.word, "KEY",
+                  "Show the default, valid values and simulation support of this key. Omit it to "
+                  "list all keys.");
     options.value("--scope", a.scope, "broker|controller|topic|group|producer|consumer|quota",
-                  "Only keys that are read there.");
-    options.value("--kafka", a.kafka, "VERSION", "Only keys of this version, with its defaults.");
+                  "List only the keys of this scope.");
+    options.value("--kafka", a.kafka, "VERSION",
+                  "List only the keys and defaults of this Kafka version.");
     options.format(a);
 }
 
 Verb configs_verb()
 {
-    return {"configs",
-            "Kafka's configuration keys: defaults, valid values, and how far they are simulated.",
-            configs_options, configs};
+    return {"configs", "List Kafka's configuration keys and defaults.", configs_options, configs};
 }
 
 }  // namespace odradek::cli

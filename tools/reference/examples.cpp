@@ -75,7 +75,7 @@ ExitCode copy(ExamplesArguments const& arguments, GalleryScenario const& scenari
     std::filesystem::path const path = folder / (name + ".json");
     std::error_code error;
     if (std::filesystem::exists(path, error))
-        throw io_error(path.string(), "is there already");
+        throw io_error(path.string(), "already exists");
     std::filesystem::create_directories(folder, error);
     write_file(path.string(), std::string{scenario.text});
     fmt::print("{}\n", path.string());
@@ -94,7 +94,7 @@ static ExitCode examples(ExamplesArguments const& arguments)
     if (arguments.names.size() != 1)
         throw usage_error(action == "list" ? "examples list takes no name"
                                            : fmt::format("examples {} takes one name", action),
-                          "`odradek examples list` lists them");
+                          "`odradek examples list` lists all examples");
     GalleryScenario const& scenario = need_in_gallery(arguments.names.front());
     if (action == "copy")
         return copy(arguments, scenario);
@@ -105,17 +105,18 @@ static ExitCode examples(ExamplesArguments const& arguments)
 static void examples_options(Options& options, ExamplesArguments& a)
 {
     options.value("ACTION", a.action, "list|show|copy",
-                  "List them, print one, or write one into a folder.");
-    options.value("NAME", a.names, "NAME", "The scenario, such as leader-crash.");
-    options.value("--out", a.out, "DIR", "Where copy writes (default: this folder).");
+                  "List all examples, print one, or copy one to a file. Omit the action to see a "
+                  "dozen starting points.");
+    options.value("NAME", a.names, "NAME", "Name of an example, such as leader-crash.");
+    options.value("--out", a.out, "DIR",
+                  "Copy the example into this folder (default: the current one).");
     options.value("--format", a.format, "text|json|tsv",
-                  "Form of the list on stdout (default: text).");
+                  "Set the output format of the list (default: text).");
 }
 
 Verb examples_verb()
 {
-    return {"examples", "The scenarios of the gallery, which the program carries along.",
-            examples_options, examples};
+    return {"examples", "List, show or copy the built-in scenarios.", examples_options, examples};
 }
 
 }  // namespace odradek::cli

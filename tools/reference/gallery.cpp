@@ -45,11 +45,11 @@ GalleryScenario const& need_in_gallery(std::string_view name)
             ambiguous.push_back(scenario.name);
     }
     if (!ambiguous.empty())
-        throw usage_error(fmt::format("there is more than one scenario \"{}\"", name),
+        throw usage_error(fmt::format("more than one built-in example is named \"{}\"", name),
                           kafka::listed("known", ambiguous));
     std::string const hint = kafka::did_you_mean(kafka::nearest_names(name, names));
-    throw usage_error(fmt::format("there is no scenario \"{}\"", name),
-                      hint.empty() ? "`odradek examples list` lists them" : hint);
+    throw usage_error(fmt::format("unknown example \"{}\"", name),
+                      hint.empty() ? "`odradek examples list` lists all examples" : hint);
 }
 
 }  // namespace odradek::cli

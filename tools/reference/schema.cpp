@@ -19,7 +19,7 @@ static ExitCode schema(OutputArguments const& /*none*/)
 
 Verb schema_verb()
 {
-    return {"schema", "Print the JSON schema of scenario files, for editors.",
+    return {"schema", "Print the JSON schema of scenario files.",
             +[](Options&, OutputArguments&) {}, schema};
 }
 

@@ -104,7 +104,7 @@ std::string version_table(std::vector<Switch> const& switches,
     std::string cells;
     for (KafkaVersion const version : versions)
         cells += fmt::format("{:<{}}", kafka::to_string(version), column);
-    std::string text = line("switch", cells, "read in");
+    std::string text = line("switch", cells, "Kafka source");
     for (Switch const& each : switches) {
         cells.clear();
         bool fits = true;
@@ -153,8 +153,8 @@ std::string in_full(Switch const& each, std::vector<FoundExhibit> const& exhibit
         version ? std::string{default_in(each, *version).name} : defaults_text(each);
     bool const one = !version && defaults.find(' ') == std::string::npos;
     text += paragraph("  default ", 10, defaults + (one ? ", in every version" : ""));
-    text += paragraph("  read in ", 10, each.read_in);
-    text += paragraph("  judge   ", 10, each.judge);
+    text += paragraph("  source  ", 10, each.read_in);
+    text += paragraph("  effect  ", 10, each.judge);
     if (!exhibits.empty())
         text += paragraph("  exhibit ", 10, names_of(exhibits));
     return text;
@@ -194,8 +194,8 @@ std::vector<Switch> chosen_switches(std::string const& name)
     for (Switch const& each : kafka::all_switches())
         names.push_back(each.name);
     std::string const hint = kafka::did_you_mean(kafka::nearest_names(name, names));
-    throw usage_error(fmt::format("there is no switch \"{}\"", name),
-                      hint.empty() ? "`odradek switches` lists them" : hint);
+    throw usage_error(fmt::format("unknown switch \"{}\"", name),
+                      hint.empty() ? "`odradek switches` lists all switches" : hint);
 }
 
 }  // namespace
@@ -234,16 +234,17 @@ static ExitCode switches(SwitchesArguments const& arguments)
 
 static void switches_options(Options& options, SwitchesArguments& a)
 {
-    options.value("NAME", a.word, "NAME", "One switch in full; without it, a table of all.");
-    options.value("--kafka", a.kafka, "VERSION", "Say what this version does by default.");
+    options.value("NAME", a.word, "NAME",
+                  "Describe this switch. Omit it to list all switches with their defaults in each "
+                  "Kafka version.");
+    options.value("--kafka", a.kafka, "VERSION", "Show only the defaults of this Kafka version.");
     options.format(a, "text|json|tsv");
 }
 
 Verb switches_verb()
 {
-    return {"switches",
-            "Protocol rules that a scenario can turn back, and which version of Kafka has them.",
-            switches_options, switches};
+    return {"switches", "List the protocol rules a scenario can change.", switches_options,
+            switches};
 }
 
 }  // namespace odradek::cli

@@ -104,18 +104,18 @@ static ExitCode validate(ScenarioArguments const& arguments)
 
 static void validate_options(Options& options, ScenarioArguments& a)
 {
-    options.value("FILE", a.files, "FILE...", "The scenarios.");
+    options.value("FILE", a.files, "FILE...", "Scenarios to validate.");
     options.set(a);
     options.lenient_config(a);
     options.format(a);
-    options.flag("-q,--quiet", a.quiet, "Errors only, no warnings.");
+    options.flag("-q,--quiet", a.quiet, "Print errors only, without warnings.");
     options.color(a);
 }
 
 Verb validate_verb()
 {
-    return {"validate", "Say everything that is wrong or suspicious about scenarios.",
-            validate_options, validate};
+    return {"validate", "Check scenarios for errors without running them.", validate_options,
+            validate};
 }
 
 }  // namespace odradek::cli

@@ -29,7 +29,7 @@ struct DebugArguments : ScenarioArguments {
 // A mistake of somebody who types is answered, and he types again.
 void converse(DebugSession& session)
 {
-    fmt::print("`help` lists the commands; an empty line repeats the last.\n");
+    fmt::print("Type `help` to list the commands. An empty line repeats the last command.\n");
     std::string last;
     while (!session.ended()) {
         std::optional<std::string> const line = typed_line("(odradek) ");
@@ -77,15 +77,15 @@ ExitCode follow(DebugSession& session, std::istream& script, std::string const& 
 static ExitCode debug(DebugArguments const& arguments)
 {
     if (arguments.files.empty())
-        throw usage_error("debug needs a run", "a scenario, the folder of a run, or the line that "
-                                               "repeats one");
+        throw usage_error("debug needs a run",
+                          "pass a scenario, a run folder or a quoted `odradek run` command");
     if (arguments.files.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
-                          "put the line that repeats a run in quotes");
+                          "put the whole `odradek run` command in quotes");
     std::string const& script = arguments.script;
     if (arguments.files.front() == "-" && script.empty())
-        throw usage_error("stdin cannot be both the scenario and the commands",
-                          "--script FILE takes the commands from a file");
+        throw usage_error("the scenario and the commands cannot both come from stdin",
+                          "use --script FILE to read the commands from a file");
     std::ifstream file;
     if (!script.empty()) {
         file.open(script);
@@ -112,22 +112,22 @@ static ExitCode debug(DebugArguments const& arguments)
 
 static void debug_options(Options& options, DebugArguments& a)
 {
-    options.value("RUN", a.files, "RUN", "As replay takes it.");
-    options.value("--seed", a.seed, "N", "Another seed.");
+    options.value("RUN", a.files, "RUN",
+                  "Run to debug: a scenario, a run folder or a quoted `odradek run` command.");
+    options.value("--seed", a.seed, "N", "Use this seed instead of the run's own.");
     options.variant(a);
     options.set(a);
     options.value("--script", a.script, "FILE",
-                  "Take the commands from here, one a line, and not from stdin.");
+                  "Read commands from this file, one per line, instead of stdin.");
     options.value("--break-at-event", a.break_at, "N",
-                  "Stop a debugger such as gdb just before the event of this number is handled.");
-    options.flag("-v,--verbose", a.verbose, "Stop at routine too.");
+                  "Break into an attached debugger, such as gdb, just before event N.");
+    options.flag("-v,--verbose", a.verbose, "Also stop at routine events.");
     options.quiet(a, "warnings or hints");
 }
 
 Verb debug_verb()
 {
-    return {"debug", "Go through a run step by step, forwards and back, and look at what is there.",
-            debug_options, debug};
+    return {"debug", "Step forward and backward through a run.", debug_options, debug};
 }
 
 }  // namespace odradek::cli

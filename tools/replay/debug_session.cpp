@@ -36,7 +36,7 @@ std::uint64_t count_or(std::string const& text, std::uint64_t otherwise)
     std::uint64_t count = 0;
     auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
     if (error != std::errc{} || end != text.data() + text.size())
-        throw usage_error(fmt::format("\"{}\" is no number", text));
+        throw usage_error(fmt::format("\"{}\" is not a number", text));
     return count;
 }
 
@@ -72,33 +72,34 @@ struct DebugSession::Command {
 std::vector<DebugSession::Command> const& DebugSession::commands()
 {
     static std::vector<Command> const all{
-        {"step", "[N]", "to the next event at which somebody has something to say",
-         &DebugSession::step},
+        {"step", "[N]", "advance to the next event that appears in the trace", &DebugSession::step},
         {"next", "[NAME]",
-         "the same, about one node, partition, group or transactional id; without a name, of the "
-         "node of the event before",
+         "advance to the next traced event of a node, partition, group or transactional id "
+         "(default: the current node)",
          &DebugSession::next},
-        {"event", "[N]", "one event, whatever it is", &DebugSession::event},
-        {"run", "", "to the next violation of a law, or to the end", &DebugSession::run},
-        {"run", "TIME", "to a moment such as 20s, forwards or back", &DebugSession::run},
-        {"run", "#N", "to the event of this number, forwards or back", &DebugSession::run},
-        {"run", "CONDITION", "until LeaderElected, or {\"metric\":...} as in `when`",
+        {"event", "[N]", "advance one event, traced or not", &DebugSession::event},
+        {"run", "", "continue to the next violation, or to the end", &DebugSession::run},
+        {"run", "TIME", "go forward or back to a time such as 20s", &DebugSession::run},
+        {"run", "#N", "go forward or back to event N", &DebugSession::run},
+        {"run", "CONDITION",
+         "continue until an event such as LeaderElected, or a `when` condition such as "
+         "{\"metric\":...}",
          &DebugSession::run},
-        {"back", "[N]", "to where somebody had something to say before", &DebugSession::back},
-        {"why", "[N|#N]", "what led to this event, or to that one: N causes at most",
+        {"back", "[N]", "go back to the previous traced event", &DebugSession::back},
+        {"why", "[N|#N]", "list up to N causes of the current event, or the causes of event #N",
          &DebugSession::why},
-        {"show", "", "everybody at a glance", &DebugSession::show},
+        {"show", "", "show an overview of all processes", &DebugSession::show},
         {"show", "WHAT [NAME]",
-         "node, partition, segments, group, quorum, transaction, clients, disks, violations",
+         "show one of: node, partition, segments, group, quorum, transaction, clients, disks, "
+         "violations",
          &DebugSession::show},
-        {"show", "event", "all that was said at this event, where it was too much to tell at once",
-         &DebugSession::show},
-        {"do", "STEP", "from here on this too: {\"do\":\"crash\",\"target\":\"broker:2\"}",
+        {"show", "event", "show the complete trace of the current event", &DebugSession::show},
+        {"do", "STEP", "inject a step now, such as {\"do\":\"crash\",\"target\":\"broker:2\"}",
          &DebugSession::add_step},
-        {"gdb", "[#N]", "stop the debugger just before that event, or say how to start one",
+        {"gdb", "[#N]", "break into the debugger before event N, or print how to start one",
          &DebugSession::gdb},
-        {"help", "", "this list", &DebugSession::help},
-        {"quit", "", "as Ctrl-D does", &DebugSession::quit},
+        {"help", "", "show this list", &DebugSession::help},
+        {"quit", "", "exit (same as Ctrl-D)", &DebugSession::quit},
     };
     return all;
 }
@@ -128,7 +129,7 @@ std::string DebugSession::perform(std::string const& line)
         }
         names.push_back(command.name);
     }
-    throw usage_error(fmt::format("there is no command \"{}\"", name),
+    throw usage_error(fmt::format("unknown command \"{}\"", name),
                       kafka::did_you_mean(kafka::nearest_names(name, names)));
 }
 
@@ -147,7 +148,7 @@ std::string DebugSession::what_happened()
     if (walk_.over()) {
         RunRecord record;
         conclude(cluster, {}, record);
-        return fmt::format("the run is over at {}: {}\n", sim::to_string(cluster.now()),
+        return fmt::format("the run ended at {}: {}\n", sim::to_string(cluster.now()),
                            to_string(record.outcome)) +
                view_of_violations(cluster);
     }
@@ -155,9 +156,8 @@ std::string DebugSession::what_happened()
         return "before the first event\n";
     std::string text = numbered_lines(walk_.in_words());
     if (text.empty())
-        text =
-            fmt::format("{:>14}  internal bookkeeping: `step` goes on to the next decision  #{}\n",
-                        sim::to_string(cluster.engine().last().event.time), walk_.last_event());
+        text = fmt::format("{:>14}  internal event; `step` advances to the next decision  #{}\n",
+                           sim::to_string(cluster.engine().last().event.time), walk_.last_event());
     return text;
 }
 
@@ -184,8 +184,8 @@ std::string DebugSession::next(std::string const& rest)
     if (!rest.empty() && std::find(known.begin(), known.end(), rest) == known.end()) {
         std::string const meant =
             kafka::did_you_mean(kafka::nearest_names(rest, {known.begin(), known.end()}));
-        throw usage_error(fmt::format("there is no \"{}\" now", rest),
-                          meant.empty() ? "`show` names them all" : meant);
+        throw usage_error(fmt::format("\"{}\" does not exist at this time", rest),
+                          meant.empty() ? "`show` lists the names" : meant);
     }
     go_on([&] {
         return std::any_of(
@@ -224,7 +224,7 @@ std::string DebugSession::run(std::string const& rest)
         go_on([&] { return violations_in(walk_.cluster()) != before; });
         if (walk_.over() || violations_in(walk_.cluster()) == before)
             return what_happened();
-        return "stopped, as a law is broken\n" + what_happened() +
+        return "stopped at an invariant violation\n" + what_happened() +
                view_of_violations(walk_.cluster());
     }
     if (rest.starts_with('#')) {
@@ -235,16 +235,16 @@ std::string DebugSession::run(std::string const& rest)
         walk_.go_to(read_time("run", rest));
         std::string const last = what_happened();
         return walk_.over() ? last
-                            : fmt::format("{}; what happened last\n{}",
+                            : fmt::format("{}; last event:\n{}",
                                           sim::to_string(walk_.cluster().now()), last);
     }
     conditions_.push_back(read_condition(walk_.scenario(), rest, "run"));
     std::size_t const number = walk_.cluster().watch(*conditions_.back());
     if (walk_.cluster().seen(number) != 0)
-        return "that is so already\n";
+        return "the condition is already true\n";
     go_on([&] { return walk_.cluster().seen(number) != 0; });
-    return (walk_.cluster().seen(number) != 0 ? "stopped, as this has happened: "
-                                              : "this has not happened: ") +
+    return (walk_.cluster().seen(number) != 0 ? "stopped, condition reached: "
+                                              : "condition not reached: ") +
            rest + "\n" + what_happened();
 }
 
@@ -263,10 +263,10 @@ std::string DebugSession::why(std::string const& rest)
     std::uint64_t const number = names_event ? read_event("why", rest) : walk_.last_event();
     if (!walk_.place_of(number))
         throw usage_error(fmt::format("event {} has not happened yet", number),
-                          fmt::format("`run #{}` goes there", number));
+                          fmt::format("use `run #{}` to advance to it", number));
     std::uint64_t const count = count_or(names_event ? std::string{} : rest, reasons_at_most);
     Walk::Reasons const reasons = walk_.why(number, count + 1);
-    return (reasons.all ? "" : "  and more before that; `why 50` tells more\n") +
+    return (reasons.all ? "" : "  earlier causes are omitted; `why 50` shows more\n") +
            numbered_lines(reasons.events);
 }
 
@@ -311,8 +311,8 @@ std::string DebugSession::show(std::string const& rest)
             return view.all(cluster);
         std::string const text = view.one(cluster, name);
         if (text.empty())
-            throw usage_error(fmt::format("there is no {} \"{}\" now", view.what, name),
-                              fmt::format("`show {}` names them all", view.what));
+            throw usage_error(fmt::format("{} \"{}\" does not exist at this time", view.what, name),
+                              fmt::format("`show {}` lists the names", view.what));
         return text;
     }
     // `show orders-0`, `show broker-1`
@@ -323,11 +323,10 @@ std::string DebugSession::show(std::string const& rest)
     std::vector<std::string> const known = names_so_far(cluster);
     names.insert(names.end(), known.begin(), known.end());
     std::string const meant = kafka::did_you_mean(kafka::nearest_names(rest, names));
-    throw usage_error(fmt::format("there is no \"{}\" to show", rest),
-                      meant.empty() ? fmt::format("there is {}, and everything by its name, such "
-                                                  "as broker-1 or orders-0",
-                                                  kinds)
-                                    : meant);
+    throw usage_error(fmt::format("cannot show \"{}\"", rest),
+                      meant.empty()
+                          ? fmt::format("choose {}, or a name such as broker-1 or orders-0", kinds)
+                          : meant);
 }
 
 std::string DebugSession::add_step(std::string const& rest)
@@ -335,8 +334,9 @@ std::string DebugSession::add_step(std::string const& rest)
     if (rest.empty())
         throw usage_error("do needs a step", R"(such as {"do":"crash","target":"broker:2"})");
     walk_.add_steps(with_more_steps(walk_.scenario(), rest, walk_.cluster().now(), "do"));
-    return fmt::format("from {} on, also for who goes back and comes here again\n",
-                       sim::to_string(walk_.cluster().now()));
+    return fmt::format(
+        "step added at {}; it also applies if you go back and pass this time again\n",
+        sim::to_string(walk_.cluster().now()));
 }
 
 std::string DebugSession::gdb_command(std::uint64_t event) const
@@ -357,10 +357,9 @@ std::string DebugSession::break_at(std::uint64_t event)
     go_to_event(event);
     if (!is_traced())
         return what_happened() +
-               fmt::format(
-                   "no debugger is attached; this starts one, which stops in the handler of "
-                   "that event (and shows the source in a debug build):\n  {}\n",
-                   gdb_command(event));
+               fmt::format("no debugger is attached; this command starts gdb and stops in the "
+                           "event's handler (a debug build also shows the source):\n  {}\n",
+                           gdb_command(event));
     walk_.go_to(walk_.place() - 1);
     std::raise(SIGTRAP);  // The event is handled next.
     walk_.step();

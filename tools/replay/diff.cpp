@@ -192,20 +192,21 @@ std::string difference_text(Side const& left, Side const& right, Difference cons
     std::string text =
         fmt::format("left   {}{}\nright  {}{}\n\n", left.run.title(), left.run.alone.settings,
                     right.run.title(), right.run.alone.settings);
-    text += fmt::format("{} events are the same", found.divergence.position);
-    text +=
-        found.causes.empty() ? "\n" : "; what led to the next one\n" + numbered_lines(found.causes);
-    text += "\nthe first event that differs\n";
-    text += side("left", found.divergence.left, "  the run is over\n");
-    text += side("right", found.divergence.right, "  the run is over\n");
+    text += fmt::format("{} events are identical", found.divergence.position);
+    text += found.causes.empty() ? "\n"
+                                 : "; causes of the next event:\n" + numbered_lines(found.causes);
+    text += "\nfirst event that differs:\n";
+    text += side("left", found.divergence.left, "  the run has ended\n");
+    text += side("right", found.divergence.right, "  the run has ended\n");
     if (says_the_same(found.divergence.left, found.divergence.right))
-        text += "both in the same words; what it carries, or what is under way besides, differs\n";
+        text += "both events have the same description, but their payloads or other pending events "
+                "differ\n";
     if (found.left.empty() && found.right.empty()) {
-        text += "\nneither run takes a decision that the other never takes\n";
+        text += "\nboth runs make the same decisions\n";
     } else {
-        text += "\nthe first decision that the other run never takes\n";
-        text += side("left", found.left, "  there is none\n");
-        text += side("right", found.right, "  there is none\n");
+        text += "\nfirst decision that only one run makes:\n";
+        text += side("left", found.left, "  none\n");
+        text += side("right", found.right, "  none\n");
     }
     return text + "\n" + figures_text(found.figures, "left", "right");
 }
@@ -219,8 +220,7 @@ report::RunToRecord to_record(Side const& side, Difference const* found,
         .scenario = side.run.scenario, .seed = side.run.seed, .known = &side.record};
     if (found == nullptr || event.empty())
         return run;
-    report::FoundOut parting{.text = "From here on the other run is another one.",
-                             .at = event.front().time};
+    report::FoundOut parting{.text = "The two runs diverge here.", .at = event.front().time};
     for (std::vector<StoryEvent> const* events : {&found->causes, &event, &decision})
         for (StoryEvent const& one : *events)
             parting.events.push_back({one.number});
@@ -258,11 +258,11 @@ void print_json(Side const& left, Side const& right, std::optional<Difference> c
 std::string summary_of(std::optional<Difference> const& found)
 {
     if (!found)
-        return "It is the same run.";
+        return "The two runs are identical.";
     Divergence const& parting = found->divergence;
     std::vector<StoryEvent> const& event = parting.left.empty() ? parting.right : parting.left;
-    return event.empty() ? "The two runs part in what is under way."
-                         : fmt::format("The two runs part at {}, behind {} events.",
+    return event.empty() ? "The two runs differ in their pending events."
+                         : fmt::format("The two runs diverge at {}, after {} events.",
                                        sim::to_string(event.front().time), parting.position);
 }
 
@@ -313,13 +313,13 @@ void write_runs(std::vector<ReportFile> const& reports, std::string command, Sid
 static ExitCode diff(DiffArguments const& arguments)
 {
     if (arguments.files.empty() || arguments.files.size() > 2)
-        throw usage_error(fmt::format("diff takes one run or two, not {}", arguments.files.size()),
-                          "as in `odradek diff x.json --seed 7 --seed 8`");
+        throw usage_error(fmt::format("diff takes one or two runs, not {}", arguments.files.size()),
+                          "try `odradek diff x.json --seed 7 --seed 8`");
     for (auto const& [option, values] :
          {std::pair{"--seed", &arguments.seeds}, std::pair{"--variant", &arguments.variants}})
         if (values->size() > 2)
             throw usage_error(fmt::format("{} is given {} times", option, values->size()),
-                              "there are two runs");
+                              "give it at most twice, once for each run");
     bool const json = is_json(arguments.format);
     std::vector<ReportFile> const reports = read_reports(arguments.reports);
     std::optional<sim::Instant> until;
@@ -371,7 +371,7 @@ static ExitCode diff(DiffArguments const& arguments)
     }
     std::string const text =
         found ? difference_text(left, right, *found)
-              : fmt::format("the same run: {} events, digest {}\n", left.record.result.events,
+              : fmt::format("identical runs: {} events, digest {}\n", left.record.result.events,
                             left.record.result.digest);
     if (json)
         print_json(left, right, found);
@@ -385,16 +385,21 @@ static ExitCode diff(DiffArguments const& arguments)
 static void diff_options(Options& options, DiffArguments& a)
 {
     options.value("RUN", a.files, "RUN...",
-                  "Two runs, each as replay takes it; or one, and options that say how the other "
-                  "differs.");
-    options.value("--seed", a.seeds, "N", "For both; given twice, for left and right.");
-    options.value("--variant", a.variants, "N|NAME", "For both; given twice, for left and right.");
+                  "Runs to compare: scenarios, run folders or quoted `odradek run` commands. If "
+                  "you give only one, use the options to define the second.");
+    options.value(
+        "--seed", a.seeds, "N",
+        "Use this seed for both runs. Give it twice to set the left and right seeds separately.");
+    options.value("--variant", a.variants, "N|NAME",
+                  "Use this variant for both runs. Give it twice to set the left and right "
+                  "variants separately.");
     options.value("--set", a.set, "/POINTER=VALUE",
-                  "Put a value into both scenarios first. May be repeated.");
-    options.value("--set-left", a.set_left, "/POINTER=VALUE", "The same for the left run alone.");
+                  "Override a field in both scenarios. May be repeated.");
+    options.value("--set-left", a.set_left, "/POINTER=VALUE",
+                  "Override a field in the left scenario only.");
     options.value("--set-right", a.set_right, "/POINTER=VALUE",
-                  "The same for the right run alone.");
-    options.value("--until", a.until, "TIME", "Look no further than this virtual time.");
+                  "Override a field in the right scenario only.");
+    options.value("--until", a.until, "TIME", "Stop comparing at this virtual time.");
     options.format(a);
     add_reports(options, a.reports);
     options.quiet(a, "warnings or hints");
@@ -402,10 +407,7 @@ static void diff_options(Options& options, DiffArguments& a)
 
 Verb diff_verb()
 {
-    return {"diff",
-            "Find the first event in which two runs differ, and show both sides, what led to "
-            "it and what came of it.",
-            diff_options, diff};
+    return {"diff", "Find the first event where two runs diverge.", diff_options, diff};
 }
 
 }  // namespace odradek::cli

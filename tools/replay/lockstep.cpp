@@ -21,7 +21,7 @@ std::vector<sim::StoryEvent> words_of_last(kafka::Cluster const& cluster, Hearin
                          sim::cause_of(event),
                          event.time,
                          {},
-                         fmt::format("internal bookkeeping, which no process sees ({})",
+                         fmt::format("internal simulator event ({})",
                                      to_string(static_cast<sim::EventKind>(event.kind))),
                          {}});
     return words;

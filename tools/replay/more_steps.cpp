@@ -29,8 +29,8 @@ std::vector<Json> steps_of(std::string const& given, std::string_view option)
     try {
         json = Json::parse(is_json ? given : read_file(given), nullptr, true, true);
     } catch (Json::parse_error const& error) {
-        throw UserError{ExitCode::invalid, name,
-                        fmt::format("is no JSON from byte {} on", error.byte), such_as};
+        throw UserError{ExitCode::invalid, name, fmt::format("invalid JSON at byte {}", error.byte),
+                        such_as};
     }
     if (json.is_object() && json.contains("timeline"))
         json = Json(json["timeline"]);
@@ -81,9 +81,9 @@ std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& sc
 {
     if (now >= sim::Instant{} + scenario.run.duration)
         throw UserError{ExitCode::invalid, std::string{option},
-                        fmt::format("nothing is done to a run any more after its duration, {}",
+                        fmt::format("steps cannot be added after the run's duration of {}",
                                     sim::to_string(scenario.run.duration)),
-                        "choose an earlier moment"};
+                        "choose an earlier time"};
     std::size_t number = scenario.timeline.size();
     std::string const first = fmt::format("/timeline/{}", number);
     std::vector<std::string> set;
@@ -102,7 +102,7 @@ read_condition(kafka::Scenario const& scenario, std::string const& given, std::s
     if (given.starts_with('{')) {
         sometimes["when"] = Json::parse(given, nullptr, false);
         if (sometimes["when"].is_discarded())
-            throw UserError{ExitCode::invalid, std::string{option}, "this is no JSON",
+            throw UserError{ExitCode::invalid, std::string{option}, "invalid JSON",
                             R"(such as {"event":"LeaderElected"})"};
     }
     std::string const place = fmt::format("/expect/sometimes/{}", scenario.expect.sometimes.size());

@@ -49,7 +49,7 @@ struct Moment {
 Moment moment_of(ReplayArguments const& arguments, NamedRun const& run)
 {
     if (!arguments.until.empty() && !arguments.event.empty())
-        throw usage_error("--until and --event exclude each other");
+        throw usage_error("--until and --event cannot be used together");
     if (!arguments.until.empty())
         return {read_time("--until", arguments.until), {}, "--until"};
     if (!arguments.event.empty())
@@ -76,8 +76,9 @@ bool run_to(Cluster& cluster, Moment const& moment)
         });
         if (goes_on && cluster.over())
             throw usage_error(
-                fmt::format("--event {}: the run is over, and had no such event", *moment.event),
-                "violations in --format json and `odradek debug` name events");
+                fmt::format("--event {}: the run ended without an event of that number",
+                            *moment.event),
+                "find event numbers with `odradek debug`, or in the violations of --format json");
         return goes_on;
     }
     if (!moment.time)
@@ -110,7 +111,7 @@ bool run_as_saved(Cluster& cluster, SavedRun const& saved)
 void conclude_run(Cluster& cluster, bool finished, Moment const& moment, RunRecord& record)
 {
     if (finished) {
-        conclude(cluster, moment.given() ? moment.option : "what stopped the saved run", record);
+        conclude(cluster, moment.given() ? moment.option : "the end of the saved run", record);
         return;
     }
     record.result = cluster.stop("interrupted");
@@ -163,7 +164,7 @@ public:
                                                         : repeat();
         std::fflush(stdout);
         if (!arguments_.quiet && stopped_)
-            fmt::print(stderr, "to look around there: odradek debug {}{}, and then `run {}`\n",
+            fmt::print(stderr, "to inspect this state: odradek debug {}{}, and then `run {}`\n",
                        shell_word(run_.given), run_.over_name, place_in_debug());
         fmt::print(stderr, "repeat: {}\n", command());
         return code;
@@ -212,15 +213,15 @@ private:
         if (saved.digest.empty()) {
             if (!arguments_.quiet)
                 fmt::print(stderr,
-                           "odradek: {} was not written to its end, so there is nothing to "
-                           "compare with\n",
+                           "odradek: {} is incomplete, so the replay cannot be compared with it\n",
                            run_.given);
         } else if (digest != saved.digest) {
             std::fflush(stdout);
-            throw UserError{ExitCode::nondeterminism, run_.given,
-                            fmt::format("the run does not repeat: digest {}, saved was {}", digest,
-                                        saved.digest),
-                            cause_of_difference(saved)};
+            throw UserError{
+                ExitCode::nondeterminism, run_.given,
+                fmt::format("the replay differs from the saved run: digest {}, saved digest {}",
+                            digest, saved.digest),
+                cause_of_difference(saved)};
         } else {
             same_ = true;
         }
@@ -263,8 +264,9 @@ private:
     ExitCode branch()
     {
         if (!arguments_.set.empty())
-            throw usage_error("--then and --set exclude each other",
-                              "--set changes a run from its beginning");
+            throw usage_error(
+                "--then and --set cannot be used together",
+                "--set changes the run from the start, while --then changes it midway");
         RunRecord as_it_was = new_record(run_);
         RunRecord with_it = new_record(run_);
         std::string where;
@@ -350,7 +352,7 @@ private:
             fmt::print("{}", dump(json));
         } else {
             fmt::print("{}\n{}\n{}", report_text(report, arguments_.verbose, paint()), what,
-                       figures_text(figures, "as it was", "with it"));
+                       figures_text(figures, "original", "changed"));
         }
         return report.code;
     }
@@ -372,12 +374,11 @@ private:
 static ExitCode replay(ReplayArguments const& arguments)
 {
     if (arguments.files.empty())
-        throw usage_error(
-            "replay needs a run",
-            "a folder of `odradek run FILE --out DIR`, or the line that repeats a run");
+        throw usage_error("replay needs a run", "pass a folder written by `odradek run FILE --out "
+                                                "DIR`, or a quoted `odradek run` command");
     if (arguments.files.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
-                          "put the line that repeats a run in quotes");
+                          "put the whole `odradek run` command in quotes");
     ExitCodeStyle const style = read_exit_code_style(arguments.exit_code_style);
     choose("--color", arguments.color, {"auto", "always", "never"});
     catch_interrupts();
@@ -387,25 +388,26 @@ static ExitCode replay(ReplayArguments const& arguments)
 
 static void replay_options(Options& options, ReplayArguments& a)
 {
-    options.value(
-        "RUN", a.files, "RUN",
-        "A folder that `run --out` has written; a `repeat:` line, in quotes; or a scenario.");
-    options.value("--until", a.until, "TIME", "Stop at this virtual time, as in 9.5s.");
-    options.value("--event", a.event, "N", "Stop when the event of this number has been handled.");
+    options.value("RUN", a.files, "RUN",
+                  "Run to replay: a folder written by `run --out`, a quoted `odradek run` command, "
+                  "or a scenario.");
+    options.value("--until", a.until, "TIME", "Stop at this virtual time, such as 9.5s.");
+    options.value("--event", a.event, "N", "Stop after event N.");
     options.json_value(
         "--then", a.then, "STEP|FILE",
-        "From there on do this too: a step as in a timeline, such as "
-        "{\"do\":\"crash\",\"target\":\"broker:2\"}, or a file of steps. Without a moment of "
-        "its own it is done at once. May be repeated.");
+        "Inject a timeline step, such as {\"do\":\"crash\",\"target\":\"broker:2\"}, or a file of "
+        "steps at the --until or --event point, then continue. A step without a trigger runs "
+        "immediately. May be repeated.");
     options.value(
         "--set", a.set, "/POINTER=VALUE",
-        "Put a value into the scenario first, and compare what comes of it with the run as "
-        "it was. May be repeated.");
-    options.value("--seed", a.seed, "N", "Another seed.");
+        "Override a scenario field and compare the result with the original run. May be repeated.");
+    options.value("--seed", a.seed, "N", "Use this seed instead of the run's own.");
     options.variant(a);
-    options.flag("--story", a.story, "Tell what was decided and why, before the verdict.");
+    options.flag("--story", a.story,
+                 "Print a trace of each process's decisions before the result.");
     options.format(a);
-    options.flag("-v,--verbose", a.verbose, "Routine in the story, and every number.");
+    options.flag("-v,--verbose", a.verbose,
+                 "Print the full result, and include routine events in the --story trace.");
     options.quiet(a, "warnings or hints");
     options.color(a);
     options.exit_code_style(a);
@@ -413,9 +415,7 @@ static void replay_options(Options& options, ReplayArguments& a)
 
 Verb replay_verb()
 {
-    return {"replay",
-            "Run a saved run again: check that it is identical, or change something and compare.",
-            replay_options, replay};
+    return {"replay", "Repeat a saved run, exactly or with a change.", replay_options, replay};
 }
 
 }  // namespace odradek::cli

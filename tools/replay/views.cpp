@@ -72,7 +72,7 @@ std::string aligned(std::vector<std::vector<std::string>> const& rows)
 std::string state_of(Cluster const& cluster, NodeId node)
 {
     if (!cluster.engine().has_power(cluster.engine().host_of(node)))
-        return "without power";
+        return "powered off";
     switch (cluster.engine().state(node)) {
     case sim::ProcessState::down:
         return cluster.engine().incarnation(node) == 0 ? "not started" : "down";
@@ -97,7 +97,7 @@ std::string broker_text(Cluster const& cluster, BrokerId id)
 
 std::string head(Cluster const& cluster)
 {
-    return fmt::format("{}, {} events so far, {} under way\n", sim::to_string(cluster.now()),
+    return fmt::format("{}, {} events so far, {} pending\n", sim::to_string(cluster.now()),
                        cluster.engine().events_handled(), cluster.engine().events_pending());
 }
 
@@ -128,7 +128,7 @@ std::string controller_text(kafka::Controller const& controller)
 {
     return controller.is_active()
                ? fmt::format("active controller, epoch {}", controller.epoch().value)
-               : std::string{"controller, standing by"};
+               : std::string{"standby controller"};
 }
 
 std::string client_text(kafka::Process const& process)
@@ -146,7 +146,8 @@ std::string client_text(kafka::Process const& process)
         text += fmt::format("{}{} records consumed", text.empty() ? "" : ", ",
                             reader->statistics().records);
     if (auto const* admin = process.as<kafka::Admin>())
-        text = fmt::format("{} calls done, {} to do", admin->results().size(), admin->waiting());
+        text = fmt::format("{} calls completed, {} remaining", admin->results().size(),
+                           admin->waiting());
     return text;
 }
 
@@ -209,7 +210,7 @@ std::string view_of_node(Cluster& cluster, std::string const& name)
             return;
         kafka::Process const& process = cluster.engine().process(node);
         sim::Clock const& clock = cluster.engine().clock(cluster.engine().host_of(node));
-        text = fmt::format("{} is {}, life {}\n", name, state_of(cluster, node),
+        text = fmt::format("{} is {}, incarnation {}\n", name, state_of(cluster, node),
                            cluster.engine().incarnation(node));
         std::string const does = what_it_does(cluster, node);
         if (!does.empty())
@@ -221,9 +222,9 @@ std::string view_of_node(Cluster& cluster, std::string const& name)
                                 broker->replicas().delayed_produces(),
                                 broker->replicas().delayed_fetches());
         if (clock.error(cluster.now()) != sim::Duration{} || clock.is_frozen())
-            text +=
-                fmt::format("  its clock is {} off{}\n", sim::to_string(clock.error(cluster.now())),
-                            clock.is_frozen() ? " and stands still" : "");
+            text += fmt::format("  its clock is off by {}{}\n",
+                                sim::to_string(clock.error(cluster.now())),
+                                clock.is_frozen() ? " and is frozen" : "");
     });
     return text;
 }
@@ -242,8 +243,8 @@ std::string view_of_partition(Cluster& cluster, std::string const& name)
             rows.push_back(
                 {broker_text(cluster, replica->broker),
                  !replica->running ? "down"
-                 : replica->leads  ? fmt::format("leads, {}", replica->leader_epoch.value)
-                                   : fmt::format("follows, {}", replica->leader_epoch.value),
+                 : replica->leads  ? fmt::format("leader, {}", replica->leader_epoch.value)
+                                   : fmt::format("follower, {}", replica->leader_epoch.value),
                  offset_text(replica->log_start), offset_text(replica->log_end),
                  offset_text(replica->high_watermark), offset_text(replica->last_stable_offset)});
         return text + aligned(rows);
@@ -267,12 +268,12 @@ std::string view_of_segments(Cluster& cluster, std::string const& partition)
     for (kafka::check::PartitionEnd const& each : cluster.state().partitions) {
         if (cluster.names().partition(each.partition) != partition)
             continue;
-        std::vector<std::vector<std::string>> rows{{"", "offsets", "bytes", "not flushed yet"}};
+        std::vector<std::vector<std::string>> rows{{"", "offsets", "bytes", "unflushed"}};
         for (BrokerId const broker : each.replicas) {
             std::string const name = broker_text(cluster, broker);
             kafka::Log const* const log = log_on(cluster, each.partition, broker);
             if (log == nullptr) {
-                rows.push_back({name, "no log now", "", ""});
+                rows.push_back({name, "no log", "", ""});
                 continue;
             }
             sim::Disk const& disk =
@@ -280,7 +281,7 @@ std::string view_of_segments(Cluster& cluster, std::string const& partition)
             auto const& segments = log->segments();
             std::size_t const first = segments.size() - std::min(segments.size(), most);
             if (first != 0)
-                rows.push_back({name, fmt::format("{} before", first), "", ""});
+                rows.push_back({name, fmt::format("{} earlier", first), "", ""});
             for (std::size_t i = first; i < segments.size(); ++i) {
                 std::uint64_t const bytes = segments[i].size_bytes();
                 std::uint64_t const durable =
@@ -308,7 +309,7 @@ std::string view_of_segments(Cluster& cluster)
                 counts += fmt::format("{}{} on {}", counts.empty() ? "" : ", ",
                                       log->segments().size(), broker_text(cluster, broker));
         rows.push_back({cluster.names().partition(each.partition),
-                        counts.empty() ? "on no broker that runs" : counts});
+                        counts.empty() ? "not on any running broker" : counts});
     }
     return rows.empty() ? "there are no partitions yet\n" : aligned(rows);
 }
@@ -338,7 +339,7 @@ std::string view_of_group(Cluster& cluster, std::string const& name)
         for (kafka::TopicPartition const each : member.assignment)
             partitions += (partitions.empty() ? "" : ", ") + cluster.names().partition(each);
         rows.push_back(
-            {member.client_id, partitions.empty() ? "has nothing" : "has " + partitions});
+            {member.client_id, partitions.empty() ? "no assignment" : "assigned " + partitions});
     }
     text += aligned(rows);
     rows.clear();
@@ -370,8 +371,8 @@ static std::string view_of_ensemble(Cluster& cluster)
     for (NodeId const node : cluster.situation().roster.zookeepers()) {
         auto const& server = *cluster.engine().process(node).as<zookeeper::Server>();
         rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
-                        !server.serves() ? "does not serve"
-                        : server.leads() ? "leads the ensemble"
+                        !server.serves() ? "not serving"
+                        : server.leads() ? "ensemble leader"
                                          : "follows",
                         fmt::format("zxid {:#x}", server.tree().last()),
                         fmt::format("{} znodes", server.tree().size())});
@@ -415,13 +416,13 @@ std::string view_of_transactions(Cluster& cluster, std::string const& id)
         std::string partitions;
         for (kafka::TopicPartition const partition : each.is.partitions)
             partitions += (partitions.empty() ? "" : ", ") + cluster.names().partition(partition);
-        rows.push_back(
-            {each.transactional_id,
-             fmt::format("{}{}", to_string(each.is.state), each.pending ? ", about to change" : ""),
-             fmt::format("producer id {}, epoch {}", each.is.producer_id.value,
-                         each.is.producer_epoch),
-             "coordinated by " + broker_text(cluster, each.broker),
-             partitions.empty() ? "" : "of " + partitions});
+        rows.push_back({each.transactional_id,
+                        fmt::format("{}{}", to_string(each.is.state),
+                                    each.pending ? ", transition pending" : ""),
+                        fmt::format("producer id {}, epoch {}", each.is.producer_id.value,
+                                    each.is.producer_epoch),
+                        "coordinated by " + broker_text(cluster, each.broker),
+                        partitions.empty() ? "" : "partitions " + partitions});
     }
     if (rows.empty())
         return id.empty() ? "there are no transactional ids\n" : "";
@@ -439,7 +440,7 @@ std::string view_of_clients(Cluster& cluster)
 
 std::string view_of_disks(Cluster& cluster)
 {
-    std::vector<std::vector<std::string>> rows{{"", "files", "bytes", "not flushed yet"}};
+    std::vector<std::vector<std::string>> rows{{"", "files", "bytes", "unflushed"}};
     for_each_node(cluster, [&](NodeId node) {
         if (cluster.engine().process(node).image() == nullptr)
             return;
@@ -465,13 +466,13 @@ std::string view_of_violations(Cluster& cluster)
 {
     std::string text;
     for (kafka::check::Violation const& violation : cluster.violations()) {
-        text += fmt::format("{}{}, noticed at {}\n    {}\n", violation.name,
+        text += fmt::format("{}{}, detected at {}\n    {}\n", violation.name,
                             extent_text(violation.count, violation.unit),
                             sim::to_string(violation.time), violation.what);
         for (std::string const& fact : violation.because)
             text += fmt::format("      {}\n", fact);
     }
-    return text.empty() ? "no law has been broken so far\n" : text;
+    return text.empty() ? "no invariant has been violated so far\n" : text;
 }
 
 }  // namespace odradek::cli

@@ -29,9 +29,9 @@ struct Harm {
     Hits RiskRow::*hits;
 };
 constexpr std::array<Harm, 3> harms{{
-    {"loss", "loses records", "lost acknowledged records", &RiskRow::loss},
-    {"duplicates", "has them twice", "had records twice", &RiskRow::duplicates},
-    {"outage", "not writable for", "had a partition that nobody could write to for",
+    {"loss", "data loss", "lost acknowledged records", &RiskRow::loss},
+    {"duplicates", "duplicates", "had duplicate records", &RiskRow::duplicates},
+    {"outage", "not writable for", "had a partition that was unavailable for writes for",
      &RiskRow::outage},
 }};
 
@@ -67,17 +67,17 @@ Table risk_table(Risks const& risks)
     return table;
 }
 
-// "None of 200 runs lost acknowledged records: below 1.8 % would."
+// "None of 200 runs lost acknowledged records: the probability is below 1.8 %."
 std::string answer(Risks const& risks, RiskRow const& row, Harm const& harm)
 {
     std::uint64_t const hits = (row.*harm.hits).runs;
     std::string const what = with_bound(harm, harm.sentence, risks.bound);
     Interval const interval = interval_of(hits, row.runs);
     if (hits == 0)
-        return fmt::format("None of {} runs {}: so fewer than {} do.", row.runs, what,
+        return fmt::format("None of {} runs {}: the probability is below {}.", row.runs, what,
                            percentage(interval.high));
     return fmt::format("{} of {} runs {}: {}.", hits, row.runs, what,
-                       hits == row.runs ? "so more than " + percentage(interval.low) + " do"
+                       hits == row.runs ? "the probability is above " + percentage(interval.low)
                                         : share_words(hits, row.runs));
 }
 
@@ -85,11 +85,11 @@ std::string what_runs_are(Risks const& risks)
 {
     std::string const faults =
         risks.faults.empty()
-            ? std::string{"its own faults"}
-            : "the faults of the chaos profile \"moderate\", for it has none itself";
+            ? std::string{"the scenario's own faults"}
+            : "the chaos profile \"moderate\", because the scenario defines no faults";
     return fmt::format(
-        "A run is {} of this cluster with {}. In brackets is where the share of all such runs lies "
-        "(95 %). Against the first row, - is surely worse and + surely better.",
+        "Each run simulates {} with {}. Ranges and bounds are 95 % confidence intervals. Compared "
+        "with the first row, - is significantly worse and + significantly better.",
         kafka::words::brief(risks.scenario->run.duration), faults);
 }
 
@@ -125,14 +125,14 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound)
     outage.add(run.result.availability.outages.unwritable.longest > bound, run.seed);
 }
 
-std::string Risks::name(RiskRow const& row) const
+std::string Risks::name(RiskRow const& row, char const* baseline) const
 {
     std::string text;
     for (std::size_t i = 0; i < grid.keys.size(); ++i)
         if (!row.trial.values[i].empty())
             text +=
                 fmt::format("{}{}={}", text.empty() ? "" : ", ", grid.keys[i], row.trial.values[i]);
-    return text.empty() ? "as it is" : sim::one_line(text);
+    return text.empty() ? baseline : sim::one_line(text);
 }
 
 std::string Risks::command(RiskRow const& row, std::uint64_t seed) const
@@ -146,7 +146,7 @@ std::string Risks::command(RiskRow const& row, std::uint64_t seed) const
 std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
 {
     if (risks.rows.empty() || risks.rows.front().runs == 0)
-        return "no run was done\n";
+        return "no run was completed\n";
     RiskRow const& first = risks.rows.front();
     std::string text = fmt::format("{}, {}\n\n", paint.strong(sim::one_line(risks.scenario->name)),
                                    risks.name(first));
@@ -199,7 +199,7 @@ std::string risks_csv(Risks const& risks)
         text += fmt::format(",{0},{0}Low,{0}High", harm.key);
     text += "\n";
     for (RiskRow const& row : risks.rows) {
-        text += fmt::format("{},{}", csv_cell(risks.name(row)), row.runs);
+        text += fmt::format("{},{}", csv_cell(risks.name(row, "as it is")), row.runs);
         for (Harm const& harm : harms) {
             Interval const interval = interval_of((row.*harm.hits).runs, row.runs);
             text += fmt::format(",{},{:.5f},{:.5f}", (row.*harm.hits).runs, interval.low,

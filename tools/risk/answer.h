@@ -50,7 +50,7 @@ struct Risks {
     Grid grid;
     std::vector<RiskRow> rows;
 
-    std::string name(RiskRow const& row) const;  // "acks=1"
+    std::string name(RiskRow const& row, char const* baseline = "baseline") const;  // "acks=1"
     std::string command(RiskRow const& row, std::uint64_t seed) const;
 };
 

@@ -63,7 +63,7 @@ std::string percentage(double share)
 std::string share_words(std::uint64_t hits, std::uint64_t runs)
 {
     if (runs == 0)
-        return "no run";
+        return "no runs";
     Interval const interval = interval_of(hits, runs);
     if (hits == 0)
         return "none: below " + percentage(interval.high);

@@ -58,7 +58,7 @@ void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> 
     constexpr std::size_t most = 1'000'000;
     if (seeds.count == 0 || seeds.count > most / std::max<std::size_t>(configurations, 1))
         throw usage_error(
-            fmt::format("--seeds: more than {} runs at a time", most),
+            fmt::format("--seeds: the limit is {} runs per command", most),
             fmt::format("each seed is run in {} configurations; use fewer seeds", configurations));
     std::size_t const count = configurations * seeds.count;
     shown.runs = count;
@@ -103,7 +103,7 @@ static ExitCode risk(RiskArguments const& typed)
         throw usage_error(typed.files.empty()
                               ? std::string{"risk needs a scenario file"}
                               : fmt::format("unexpected argument \"{}\"", typed.files[1]),
-                          "try odradek risk three-brokers --seeds 200");
+                          "try `odradek risk three-brokers --seeds 200`");
     choose("--format", typed.format, {"text", "json", "csv", "markdown"});
     RiskArguments arguments = typed;
     Risks risks;
@@ -117,7 +117,7 @@ static ExitCode risk(RiskArguments const& typed)
     if (!file)
         return ExitCode::invalid;
     if (!has_writers(*file))
-        throw usage_error(fmt::format("{}: nobody writes in it, so nothing can be lost",
+        throw usage_error(fmt::format("{}: the scenario has no producer, so no records can be lost",
                                       sim::one_line(file->name)),
                           "add a workload of type producer");
     if (!seeds.has_first && seeds.chosen.empty())
@@ -162,36 +162,39 @@ static ExitCode risk(RiskArguments const& typed)
         unfinished += row.unfinished;
     if (unfinished != 0)
         fmt::print(stderr,
-                   "runs that used up run.maxEvents are not counted: {}; raise that limit\n",
+                   "runs excluded because they reached run.maxEvents: {}; raise that limit\n",
                    unfinished);
     return broken ? ExitCode::internal : unfinished != 0 ? ExitCode::inconclusive : ExitCode::held;
 }
 
 static void risk_options(Options& options, RiskArguments& a)
 {
-    options.value("FILE", a.files, "FILE", "The scenario: a file or a name of the gallery.");
-    options.value("--seeds", a.seeds, "N|A..B|A,B,...",
-                  "Run each configuration with N seeds (default: 100), or with those.");
+    options.value("FILE", a.files, "FILE",
+                  "Scenario to assess: a file or the name of a built-in example.");
+    options.value(
+        "--seeds", a.seeds, "N|A..B|A,B,...",
+        "Run each configuration with N seeds (default: 100), a range or a list of seeds.");
     options.value("--outage", a.outage, "TIME",
-                  "For how long a partition may take no write (default: 10s).");
+                  "Count an outage when a partition is unavailable for writes for longer than this "
+                  "(default: 10s).");
     options.value("--try", a.tries, "KEY=V1,V2,...",
-                  "A setting and what it may be, as for tune; of several, every combination is "
-                  "run. Without it acks, min.insync.replicas, the replication factor, unclean "
-                  "elections and racks are changed one at a time.");
+                  "Try these values of a setting, as in `odradek tune`. Repeat the option to run "
+                  "every combination. By default, acks, min.insync.replicas, the replication "
+                  "factor, unclean elections and racks are varied one at a time.");
     options.set(a);
     options.format(a, "text|json|csv|markdown");
-    options.value("--jobs", a.jobs, "N",
-                  "Run N at a time (default: one for each core). Changes no output.");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
     options.lenient_config(a);
     options.quiet(a);
-    options.flag("-v,--verbose", a.verbose, "For each finding the command that shows it.");
+    options.flag("-v,--verbose", a.verbose, "Print a command that reproduces each finding.");
     options.color(a);
 }
 
 Verb risk_verb()
 {
-    return {"risk", "How likely is loss, or an outage: as it is, and with other settings.",
-            risk_options, risk};
+    return {"risk", "Estimate the risk of data loss and outages.", risk_options, risk};
 }
 
 }  // namespace odradek::cli

@@ -176,11 +176,11 @@ void find_missing_violations(Report& report)
                 continue;
             std::string const where =
                 variant.scenario->variant.empty() ? std::string{} : " of " + variant_text(variant);
-            report.findings.push_back(
-                {require[i].violation,
-                 fmt::format("at least {} required in some seed{}, and no seed of {} had it",
-                             require[i].min, where, runs.size()),
-                 true});
+            report.findings.push_back({require[i].violation,
+                                       fmt::format("the scenario requires at least {} in some "
+                                                   "seed{}, but none of the {} seeds had that many",
+                                                   require[i].min, where, runs.size()),
+                                       true});
         }
     }
 }
@@ -192,7 +192,7 @@ void find_unreached(Report& report)
     for (std::string const& name : unreached(report.runs))
         report.findings.push_back(
             {name,
-             fmt::format("was to be seen sometimes, and none of {} runs reached it",
+             fmt::format("this `sometimes` condition was not reached in any of the {} runs",
                          report.runs.size()),
              false});
 }

@@ -27,15 +27,16 @@ std::vector<std::size_t> chosen_variants(std::vector<kafka::Scenario> const& all
     bool const is_number = error == std::errc{} && end == wanted.data() + wanted.size();
     if (is_number && number < all.size())
         return {number};
-    std::string suggestion = fmt::format("there are {}, numbered from 0", all.size());
+    std::string suggestion =
+        fmt::format("the scenario has {} variants, numbered from 0", all.size());
     if (names.empty())
-        suggestion = "the scenario has no sweep, and so variant 0 only";
+        suggestion = "the scenario has no sweep, so its only variant is 0";
     else if (!is_number) {
         suggestion += ":";
         for (std::string_view name : names)
             suggestion += fmt::format(" {}", name);
     }
-    throw usage_error(fmt::format("--variant: there is no variant \"{}\"", wanted), suggestion);
+    throw usage_error(fmt::format("--variant: unknown variant \"{}\"", wanted), suggestion);
 }
 
 }  // namespace odradek::cli

@@ -51,9 +51,9 @@ void check_log_dirs(kafka::Scenario const& scenario, std::string const& file)
         for (std::string const& directory : directories)
             if (!stays_below(directory))
                 throw UserError{ExitCode::invalid, file,
-                                fmt::format("log.dirs of {}: \"{}\" cannot be kept below --data",
+                                fmt::format("log.dirs of {}: \"{}\" cannot be stored under --data",
                                             node, directory),
-                                "name each directory without . and .., such as /var/lib/kafka"};
+                                "use a path without . or .. components, such as /var/lib/kafka"};
     };
     for (std::int32_t i = 0; i < scenario.cluster.brokers.count; ++i) {
         std::int32_t const id = scenario.cluster.brokers.first_id + i;
@@ -85,7 +85,7 @@ DataPlan plan_data(RunArguments const& arguments, Sweep const& sweep, unsigned j
         if (plan.backend.empty())
             plan.backend = asked;
         else if (!typed && plan.backend != asked)
-            throw usage_error("the variants ask for different storage backends",
+            throw usage_error("the variants use different storage backends",
                               "choose one with --backend");
     }
     plan.directory = arguments.data;
@@ -94,24 +94,23 @@ DataPlan plan_data(RunArguments const& arguments, Sweep const& sweep, unsigned j
     plan.jobs = jobs;
     bool const plugin = plan.backend.starts_with(plugin_prefix);
     if (plan.backend != "memory" && plan.backend != "posix" && !plugin)
-        throw usage_error(fmt::format("--backend: \"{}\" is no storage backend", plan.backend),
-                          "memory, posix or plugin:PATH/TO/LIB.so");
+        throw usage_error(fmt::format("--backend: unknown storage backend \"{}\"", plan.backend),
+                          "use memory, posix or plugin:PATH/TO/LIB.so");
     if (plan.backend == "memory") {
         if (!plan.directory.empty())
-            throw usage_error("--data: the backend memory keeps no files",
-                              "add --backend posix, or leave --data out");
+            throw usage_error("--data: the memory backend writes no files",
+                              "add --backend posix, or remove --data");
         if (arguments.no_fsync)
-            throw usage_error("--no-fsync: the backend memory keeps no files",
-                              "add --backend posix --data DIR, or leave it out");
+            throw usage_error("--no-fsync: the memory backend writes no files",
+                              "add --backend posix --data DIR, or remove --no-fsync");
         return plan;
     }
     for (Variant const& variant : sweep.variants)
         check_log_dirs(*variant.scenario, sweep.file);
     if (plan.directory.empty())
         throw usage_error(fmt::format("the storage backend {} needs a directory{}", plan.backend,
-                                      typed ? "" : ", and the scenario asks for it"),
-                          typed ? "say where with --data DIR"
-                                : "say where with --data DIR, or run it with --backend memory");
+                                      typed ? "" : " (the scenario selects this backend)"),
+                          typed ? "add --data DIR" : "add --data DIR, or use --backend memory");
     if (plugin) {
         try {
             static_cast<void>(sim::load_backend(plan.backend.substr(plugin_prefix.size())));
@@ -122,8 +121,8 @@ DataPlan plan_data(RunArguments const& arguments, Sweep const& sweep, unsigned j
     if (plan.several &&
         std::filesystem::exists(std::filesystem::path(plan.directory) / sim::data_marker))
         throw io_error(plan.directory,
-                       "holds the files of one run, and several runs need a directory around "
-                       "theirs; choose another --data");
+                       "already contains the files of a single run, and several runs need one "
+                       "subdirectory each; choose another --data directory");
     return plan;
 }
 

@@ -55,7 +55,7 @@ private:
 
 std::string lines_of(std::vector<sim::StoryEvent> const& events)
 {
-    return events.empty() ? "    the run was over\n" : numbered_lines(events);
+    return events.empty() ? "    the run had already ended\n" : numbered_lines(events);
 }
 
 // The first event that was another one the second time, both in words. Empty: there is none.
@@ -74,14 +74,13 @@ std::string find_nondeterminism(RunRequest const& request, std::atomic<bool> con
     keep_failure(
         both, [&] { found = find_divergence(first, second, Compared::also_under_way, between); });
     if (both.outcome == Outcome::broken)
-        return fmt::format("one of two runs broke: {}\n", both.error);
+        return fmt::format("one of the two runs ended with an internal error: {}\n", both.error);
     if (!found)
         return {};
     if (says_the_same(found->left, found->right))
-        return fmt::format(
-            "after event {} of the run something else was under way the second time\n{}",
-            found->position + 1, lines_of(found->left));
-    return fmt::format("event {} of the run is another one the second time\n{}  and then\n{}",
+        return fmt::format("after event {}, the second run had different events pending\n{}",
+                           found->position + 1, lines_of(found->left));
+    return fmt::format("event {} differs between the two runs; first run:\n{}  second run:\n{}",
                        found->position + 1, lines_of(found->left), lines_of(found->right));
 }
 
@@ -93,8 +92,8 @@ sim::Ratio read_share(std::string_view option, std::string_view text)
 {
     std::optional<std::int64_t> const share = parsed_share(text);
     if (!share)
-        throw usage_error(fmt::format("{}: \"{}\" is no share", option, text),
-                          "write it as 5% or 0.05; without one, every run is run twice");
+        throw usage_error(fmt::format("{}: \"{}\" is not a valid fraction", option, text),
+                          "use a value such as 5% or 0.05, or omit the value to check every run");
     return {static_cast<std::uint64_t>(*share), share_scale};
 }
 

@@ -42,16 +42,15 @@ void make_empty(fs::path const& folder)
     std::error_code error;
     fs::create_directories(folder, error);
     if (error)
-        fail(folder, "cannot be made", error);
+        fail(folder, "cannot be created", error);
     bool const empty = fs::is_empty(folder, error);
     if (error)
         fail(folder, "cannot be read", error);
     if (empty)
         return;
     if (!is_run_folder(folder.string()))
-        throw io_error(
-            folder.string(),
-            "is not empty and holds no run of ours, so it is left alone; choose another --out");
+        throw io_error(folder.string(), "is not empty and is not a run folder, so it was not "
+                                        "overwritten; choose another --out directory");
     for (char const* name : our_files) {
         fs::remove(folder / name, error);
         if (error)
@@ -126,7 +125,8 @@ void RunFolder::finish(std::string const& result_json, RunRecord const& record)
 {
     std::fflush(story_.get());
     if (std::ferror(story_.get()) != 0)
-        throw io_error(path_ + "/story.txt", "cannot be written: the device is full or gone");
+        throw io_error(path_ + "/story.txt",
+                       "cannot be written: the device is full or unavailable");
     story_.reset();
     if (!history_failure_.empty())
         throw io_error(path_ + "/history.ndjson", "cannot be written: " + history_failure_);
@@ -170,17 +170,17 @@ void RunFolder::point_latest(std::string const& out, kafka::Scenario const& scen
     std::error_code error;
     fs::file_status const status = fs::symlink_status(link, error);
     if (fs::exists(status) && !fs::is_symlink(status))
-        throw io_error(link.string(),
-                       "is no link of ours, so it is left alone; choose another --out");
+        throw io_error(link.string(), "is not a link that odradek created, so it was not "
+                                      "overwritten; choose another --out directory");
     fs::remove(link, error);
     fs::create_directory_symlink(target, link, error);
     if (error)
-        fail(link, "cannot be made", error);
+        fail(link, "cannot be created", error);
 }
 
 namespace {
 
-constexpr char const* how_to_write = "give a folder that `odradek run FILE --out DIR` has written";
+constexpr char const* how_to_write = "pass a folder written by `odradek run FILE --out DIR`";
 
 std::string text_of(Json const& json, char const* key)
 {
@@ -212,9 +212,10 @@ Json read_run_json(fs::path const& folder)
     std::string const file = (folder / "run.json").string();
     if (!fs::exists(file, error)) {
         std::vector<std::string> const below = runs_below(folder);
-        throw UserError{ExitCode::io, folder.string(), "has no run.json, so it is no run",
-                        below.empty() ? how_to_write
-                                      : "runs are below it, such as " + below.front()};
+        throw UserError{ExitCode::io, folder.string(), "is not a run folder (it has no run.json)",
+                        below.empty()
+                            ? how_to_write
+                            : "pass one of the run folders inside it, such as " + below.front()};
     }
     std::string const text = read_file(file);
     Json json;
@@ -223,8 +224,8 @@ Json read_run_json(fs::path const& folder)
     } catch (Json::parse_error const& problem) {
         throw UserError{ExitCode::io, file,
                         problem.byte > text.size()
-                            ? fmt::format("is cut off after {} bytes", text.size())
-                            : fmt::format("is damaged at byte {}", problem.byte),
+                            ? fmt::format("is truncated after {} bytes", text.size())
+                            : fmt::format("is corrupt at byte {}", problem.byte),
                         "run the scenario again with --out"};
     }
     std::string const schema = text_of(json, "schema");
@@ -233,9 +234,9 @@ Json read_run_json(fs::path const& folder)
     if (schema.starts_with("odradek/run/"))
         throw UserError{
             ExitCode::io, file,
-            fmt::format("is written as {}, and this build reads {}", schema, run_schema),
-            fmt::format("odradek {} (build {}) wrote it, and repeats it", text_of(json, "version"),
-                        text_of(json, "build"))};
+            fmt::format("has the format {}, but this build reads {}", schema, run_schema),
+            fmt::format("replay it with odradek {} (build {}), which wrote it",
+                        text_of(json, "version"), text_of(json, "build"))};
     throw UserError{ExitCode::io, file, "does not describe a run", how_to_write};
 }
 
@@ -259,7 +260,7 @@ SavedRun read_run_folder(std::string const& path)
     fs::path const folder(path);
     std::error_code error;
     if (!fs::is_directory(folder, error))
-        throw UserError{ExitCode::io, path, "is no folder", how_to_write};
+        throw UserError{ExitCode::io, path, "is not a folder", how_to_write};
     Json const json = read_run_json(folder);
     std::string const run_file = (folder / "run.json").string();
     SavedRun saved;
@@ -267,7 +268,8 @@ SavedRun read_run_folder(std::string const& path)
     try {
         saved.seed = std::stoull(seed);
     } catch (std::exception const&) {
-        throw io_error(run_file, seed.empty() ? "says no seed" : "\"" + seed + "\" is no seed");
+        throw io_error(run_file,
+                       seed.empty() ? "has no seed" : "\"" + seed + "\" is not a valid seed");
     }
     saved.complete = json.contains("complete") && json["complete"] == true;
     saved.digest = text_of(json, "digest");
@@ -280,7 +282,7 @@ SavedRun read_run_folder(std::string const& path)
     saved.scenario_path = (folder / "scenario.json").string();
     if (!fs::exists(saved.scenario_path, error))
         throw UserError{ExitCode::io, path,
-                        "has no scenario.json, without which nothing repeats it", how_to_write};
+                        "has no scenario.json, which is needed to replay the run", how_to_write};
     saved.scenario_text = read_file(saved.scenario_path);
     return saved;
 }
@@ -303,11 +305,10 @@ std::optional<std::string> newest_run(std::string const& out)
 void refuse_real_run(SavedRun const& saved, std::string const& given)
 {
     if (saved.real)
-        throw usage_error(
-            fmt::format("{} is a run on a real Kafka {}, and cannot be repeated event by event",
-                        given, saved.real->release),
-            fmt::format("its scenario is {}: simulate that, or run it again with --real {}",
-                        saved.scenario_path, saved.real->release));
+        throw usage_error(fmt::format("{} is a run on real Kafka {} and cannot be replayed", given,
+                                      saved.real->release),
+                          fmt::format("simulate its scenario, {}, or run that again with --real {}",
+                                      saved.scenario_path, saved.real->release));
 }
 
 bool is_of_this_build(SavedRun const& saved) { return saved.build == build; }
@@ -315,20 +316,19 @@ bool is_of_this_build(SavedRun const& saved) { return saved.build == build; }
 std::string cause_of_difference(SavedRun const& saved)
 {
     return is_of_this_build(saved)
-               ? "the same build wrote it, so this is a bug of odradek"
-               : fmt::format(
-                     "build {} wrote it, and this is build {}, whose rules may differ; what "
-                     "the run was then is in result.json, history.ndjson and story.txt "
-                     "there",
-                     saved.build, build);
+               ? "this build saved the run, so this is a bug in odradek"
+               : fmt::format("build {} saved the run, and this build ({}) may behave differently; "
+                             "result.json, history.ndjson and story.txt in the run folder have the "
+                             "original results",
+                             saved.build, build);
 }
 
 void warn_of_todays_rules(SavedRun const& saved, std::string const& given)
 {
     if (!is_of_this_build(saved))
         fmt::print(stderr,
-                   "odradek: {}: build {} wrote it; this answer is worked out anew, by the rules "
-                   "of build {}\n",
+                   "odradek: {}: saved by build {}; this output comes from a new simulation with "
+                   "build {}\n",
                    given, saved.build, build);
 }
 

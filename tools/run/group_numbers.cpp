@@ -84,20 +84,19 @@ std::string groups_text(std::vector<RunRecord const*> const& runs, bool verbose)
     std::string text;
     for (auto const& [given, sum] : sums_of(runs)) {
         std::string const name = sim::one_line(given);
-        text +=
-            fmt::format("    group {}: {}, the longest {}; {} changed hands; without a consumer "
-                        "{}, added up over {}\n",
-                        name, counted(sum.rebalances, "rebalance"), seconds(sum.longest),
-                        counted(sum.moved, "partition"), seconds(sum.idle),
-                        counted(sum.partitions, "partition"));
-        text += fmt::format("    group {}: {} worked on, {} of them again; lag, behind what it has "
-                            "committed: {} at most, {} at the end\n",
+        text += fmt::format(
+            "    group {}: {}, longest {}; {} moved; unassigned for {} in total across {}\n", name,
+            counted(sum.rebalances, "rebalance"), seconds(sum.longest),
+            counted(sum.moved, "partition"), seconds(sum.idle),
+            counted(sum.partitions, "partition"));
+        text += fmt::format("    group {}: {} processed, {} of them reprocessed; lag of the "
+                            "committed offsets: max {}, final {}\n",
                             name, counted(sum.records, "record"), sum.repeated, sum.most_behind,
                             sum.behind);
         kafka::check::Delivery const& delivery = sum.delivery;
         text += fmt::format("    group {}: {} committed; {} {} once, {} repeated, {} lost\n", name,
                             counted(delivery.once + delivery.repeated + delivery.lost, "record"),
-                            delivery.by_results ? "in its results" : "worked on", delivery.once,
+                            delivery.by_results ? "in the output:" : "processed:", delivery.once,
                             delivery.repeated, delivery.lost);
     }
     if (!verbose || runs.size() != 1)
@@ -106,9 +105,9 @@ std::string groups_text(std::vector<RunRecord const*> const& runs, bool verbose)
     for (GroupResult const& group : result.groups) {
         std::string const name = sim::one_line(group.name);
         for (auto const& [client, time] : group.stopped)
-            text += fmt::format("    group {}: {} had to stop for {}\n", name,
+            text += fmt::format("    group {}: {} was paused by rebalances for {}\n", name,
                                 result.clients[client].name, seconds(time));
-        text += fmt::format("    group {}: behind, over time:", name);
+        text += fmt::format("    group {}: lag over time:", name);
         for (GroupResult::Lag const& lag : group.lag)
             text += fmt::format(" {}", lag.records);
         text += "\n";
@@ -134,8 +133,8 @@ std::string groups_table(Report const& report)
         width = std::max(width, name.size());
     constexpr char const* row = "  {:<{}}  {:>10}  {:>8}  {:>11}  {:>8}  {:>13}  {:>8}  {:>8}\n";
     std::string text = fmt::format(
-        fmt::runtime(row), lines.front().second.runs == 1 ? "groups" : "groups, in a run", width,
-        "rebalances", "longest", "no consumer", "stopped", "changed hands", "repeated", "lost");
+        fmt::runtime(row), lines.front().second.runs == 1 ? "groups" : "groups, per run", width,
+        "rebalances", "longest", "unassigned", "stopped", "moved", "repeated", "lost");
     for (auto const& [name, sum] : lines)
         text += fmt::format(
             fmt::runtime(row), name, width, in_a_run(sum.rebalances, sum.runs),

@@ -29,7 +29,7 @@ Outcome outcome_named(std::string_view name)
                                   Outcome::inconclusive, Outcome::broken, Outcome::interrupted})
         if (to_string(outcome) == name)
             return outcome;
-    throw std::runtime_error(fmt::format("\"{}\" is no outcome", name));
+    throw std::runtime_error(fmt::format("unknown outcome \"{}\"", name));
 }
 
 Kind kind_named(std::string_view name)
@@ -37,7 +37,7 @@ Kind kind_named(std::string_view name)
     for (Kind const kind : {Kind::allow, Kind::require, Kind::metric, Kind::final_state})
         if (kind_name(kind) == name)
             return kind;
-    throw std::runtime_error(fmt::format("\"{}\" is no kind of expectation", name));
+    throw std::runtime_error(fmt::format("unknown expectation kind \"{}\"", name));
 }
 
 // ---- Expectations: of `sometimes` the names that were missed; of the others those that say more
@@ -295,7 +295,7 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     line.run = json.at("run");
     if (line.run >= campaign.run_count() ||
         json.at("seed") != std::to_string(campaign.seed_of(line.run)))
-        throw std::runtime_error(fmt::format("run {} is none of this sweep", line.run));
+        throw std::runtime_error(fmt::format("run {} is not part of this sweep", line.run));
     Campaign::Part const& part = campaign.parts()[campaign.part_of(line.run)];
     RunRecord& record = line.record;
     record.variant = part.variant;

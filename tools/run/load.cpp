@@ -45,8 +45,8 @@ ScenarioText find_scenario(std::string const& file)
     if (file == "-")
         return {"<stdin>", read_stdin()};
     if (is_of_saved_run(file + "/scenario.json"))
-        throw UserError{ExitCode::io, file, "cannot be read: it is a folder, that of a saved run",
-                        fmt::format("`odradek replay {}` repeats the run", shell_word(file))};
+        throw UserError{ExitCode::io, file, "is a run folder, not a scenario file",
+                        fmt::format("use `odradek replay {}` to repeat the run", shell_word(file))};
     try {
         return {file, read_file(file)};
     } catch (UserError const& error) {
@@ -86,12 +86,11 @@ void tell_version(std::string const& file, kafka::ReadResult const& read,
                   ScenarioArguments const& arguments)
 {
     if (!read.names_kafka && !arguments.quiet)
-        fmt::print(
-            stderr,
-            "odradek: {} does not say \"run\": {{ \"kafka\": ... }}, so this is Kafka {}; the "
-            "newest is \"{}\"\n",
-            sim::one_line(file), to_string(kafka::default_version),
-            to_string(kafka::simulated_versions().back()));
+        fmt::print(stderr,
+                   "odradek: {} does not set \"run\": {{ \"kafka\": ... }}, so Kafka {} is "
+                   "simulated; the latest version is \"{}\"\n",
+                   sim::one_line(file), to_string(kafka::default_version),
+                   to_string(kafka::simulated_versions().back()));
 }
 
 }  // namespace odradek::cli

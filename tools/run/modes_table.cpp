@@ -116,7 +116,7 @@ std::string modes_table(Report const& report)
     std::vector<std::vector<std::string>> rows{{"", "no controller", "no leader"}};
     rows.front().insert(rows.front().end(), requests.begin(), requests.end());
     if (any_sends)
-        rows.front().insert(rows.front().end(), {"mean send", "longest send"});
+        rows.front().insert(rows.front().end(), {"avg latency", "max latency"});
     rows.front().emplace_back("messages");
     for (std::size_t v = 0; v < variants.size(); ++v) {
         std::vector<RunRecord const*> const runs = report.of_variant(v);

@@ -27,8 +27,8 @@ ScenarioArguments arguments_of(std::vector<std::string> const& words, std::strin
         if (!arguments.files.empty() || !arguments.exhibit.empty())
             return arguments;
     }
-    throw usage_error(fmt::format("\"{}\" repeats no run", line),
-                      "copy the line behind \"repeat:\", such as `odradek run x.json --seed 7`");
+    throw usage_error(fmt::format("\"{}\" is not an `odradek run` command with a scenario", line),
+                      "copy the command after \"repeat:\", such as `odradek run x.json --seed 7`");
 }
 
 bool is_command(std::vector<std::string> const& words)
@@ -44,7 +44,7 @@ kafka::Scenario read_one(std::string const& file, ScenarioArguments const& argum
                read.has_errors() || !quiet ? kafka::render(read.diagnostics)
                                            : text_of_left_out(read.diagnostics));
     if (read.has_errors())
-        throw UserError{ExitCode::invalid, file, "cannot be run as it is"};
+        throw UserError{ExitCode::invalid, file, "is not a valid scenario"};
     std::vector<std::size_t> const chosen = chosen_variants(read.variants, arguments.variant);
     if (chosen.size() > 1)
         throw usage_error(fmt::format("{} has {} variants", file, chosen.size()),
@@ -62,16 +62,17 @@ std::uint64_t seed_of(ScenarioArguments const& arguments, kafka::Scenario const&
     if (!arguments.seeds.empty()) {
         SeedRange const seeds = read_seeds(arguments.seeds);
         if (seeds.count != 1)
-            throw usage_error(fmt::format("--seeds {} means {} runs", arguments.seeds, seeds.count),
-                              "choose one of them with --seed");
+            throw usage_error(
+                fmt::format("--seeds {} selects {} runs", arguments.seeds, seeds.count),
+                "choose one of them with --seed");
         if (seeds.has_first)
             return seeds.first;
     }
     if (!arguments.seed.empty() && arguments.seed != "random")
         return read_seed("--seed", arguments.seed);
     if (!scenario.run.seed || arguments.seed == "random")
-        throw usage_error(fmt::format("{} is run with a random seed", file),
-                          "say which one, as in --seed 7");
+        throw usage_error(fmt::format("{} uses a random seed", file),
+                          "choose a seed, as in --seed 7");
     return *scenario.run.seed;
 }
 
@@ -102,7 +103,7 @@ std::vector<std::string> shell_words(std::string const& line)
             words.back() += c;
     }
     if (quote != 0)
-        throw usage_error(fmt::format("a {} without an end in: {}", quote, line));
+        throw usage_error(fmt::format("missing closing {} in: {}", quote, line));
     return words;
 }
 
@@ -134,8 +135,10 @@ void NamedRun::warn_of_other_build() const
 void NamedRun::warn_of_other_digest(std::string const& digest) const
 {
     if (saved && saved->complete && is_of_this_build(*saved) && digest != saved->digest)
-        fmt::print(stderr, "odradek: {}: the run does not repeat: digest {}, saved was {}; {}\n",
-                   given, digest, saved->digest, cause_of_difference(*saved));
+        fmt::print(
+            stderr,
+            "odradek: {}: the replay differs from the saved run: digest {}, saved digest {}; {}\n",
+            given, digest, saved->digest, cause_of_difference(*saved));
 }
 
 NamedRun find_run(std::string const& given, RunChoice const& choice)
@@ -157,9 +160,8 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     } else if (!std::filesystem::exists(given, error) && line.find(' ') != std::string::npos) {
         std::vector<std::string> const words = shell_words(line);
         if (!is_command(words))
-            throw usage_error(
-                fmt::format("\"{}\" is neither a file nor a line that repeats a run", given),
-                "such a line begins with `odradek run`");
+            throw usage_error(fmt::format("\"{}\" is neither a file nor a repeat command", given),
+                              "a repeat command begins with `odradek run`");
         arguments = arguments_of(words, line);
         file = arguments.files.empty() ? need_exhibit(arguments.exhibit).file
                                        : arguments.files.front();

@@ -164,7 +164,7 @@ void run_into(RunRecord& record, RunRequest const& request, Watch& watch)
             leave_files(cluster, request, record);
             return;
         }
-        conclude(cluster, request.until ? "--until" : "the first catch", record);
+        conclude(cluster, request.until ? "--until" : "the first violation", record);
         if (request.history)
             request.history(cluster.history());
         leave_files(cluster, request, record);
@@ -200,10 +200,10 @@ void name_outcome(kafka::Scenario const& scenario, kafka::Names const& names, Ru
 void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& record)
 {
     bool const stopped = !cluster.over();
-    record.result = stopped
-                        ? cluster.stop(fmt::format("stopped at {} by {}; the end was not judged",
-                                                   sim::to_string(cluster.now()), stopped_by))
-                        : cluster.run();
+    record.result =
+        stopped ? cluster.stop(fmt::format("stopped at {} by {}; the final state was not checked",
+                                           sim::to_string(cluster.now()), stopped_by))
+                : cluster.run();
     if (stopped)
         judge_as_stopped(record.result);
     name_outcome(cluster.scenario(), cluster.names(), record);

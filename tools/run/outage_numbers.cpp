@@ -49,16 +49,17 @@ std::string kinds_text(OutageResult const& outages)
     add("not writable", outages.unwritable);
     add("no leader", outages.leaderless);
     add("below min.insync.replicas", outages.under_min_isr);
-    return text.empty() ? "no time at all" : text;
+    return text.empty() ? "no outage" : text;
 }
 
 std::string fault_line(AvailabilityResult::OfFault const& fault)
 {
-    std::string what = fault.what.empty() ? "by itself" : sim::one_line(fault.what);
+    std::string what = fault.what.empty() ? "without a fault" : sim::one_line(fault.what);
     if (fault.times > 1)
         what += fmt::format(", {} times", fault.times);
-    return fmt::format("      {}, from {} on: {}; {}\n", what, brief(fault.first - sim::Instant{}),
-                       kinds_text(fault.outages), counted(fault.partitions, "partition"));
+    return fmt::format("      {}, starting at {}: {}; {}\n", what,
+                       brief(fault.first - sim::Instant{}), kinds_text(fault.outages),
+                       counted(fault.partitions, "partition"));
 }
 
 std::string faults_text(AvailabilityResult const& availability, bool verbose)
@@ -72,7 +73,8 @@ std::string faults_text(AvailabilityResult const& availability, bool verbose)
     for (std::size_t i = 0; i < faults.size() && (verbose || i < told); ++i)
         text += fault_line(faults[i]);
     if (faults.size() > told && !verbose)
-        text += fmt::format("      {} came of less; -v tells all\n", faults.size() - told);
+        text += fmt::format("      {} more with shorter outages (-v lists them)\n",
+                            faults.size() - told);
     return text;
 }
 
@@ -105,7 +107,7 @@ std::string outages_text(std::vector<RunRecord const*> const& runs, bool verbose
     if (std::max({longest.leaderless.longest, longest.under_min_isr.longest,
                   longest.unwritable.longest}) == sim::Duration{})
         return {};
-    std::string text = fmt::format("    partitions, the longest: {}\n", kinds_text(longest));
+    std::string text = fmt::format("    longest partition outages: {}\n", kinds_text(longest));
     if (runs.size() != 1)
         return text;
     AvailabilityResult const& availability = runs.front()->result.availability;

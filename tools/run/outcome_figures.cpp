@@ -65,7 +65,7 @@ std::vector<Figure> figures_of(RunRecord const& run)
         figures.push_back({law.name, counted(law.count, law.unit)});
     for (ExpectationResult const& each : run.result.expectations)
         figures.push_back({each.name, each.held             ? "held"
-                                      : each.detail.empty() ? "not so"
+                                      : each.detail.empty() ? "not met"
                                                             : each.detail});
     for (Figure& figure : counts_of(run.result))
         figures.push_back(std::move(figure));
@@ -117,7 +117,7 @@ std::string figures_text(std::vector<FigurePair> const& figures, std::string con
 Table figures_table(std::vector<FigurePair> const& figures)
 {
     using Is = TableColumn::Is;
-    Table table{.title = "What came of both, where it differs",
+    Table table{.title = "Differences between the two results",
                 .columns = {{"", "figure", Is::text},
                             {"left", "left", Is::text},
                             {"right", "right", Is::text}},

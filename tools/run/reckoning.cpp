@@ -68,15 +68,15 @@ std::string first_other_fact(RunRequest const& request, sim::Instant from, sim::
     auto const [one, other] = std::mismatch(reckoned.words().begin(), reckoned.words().end(),
                                             made.words().begin(), made.words().end());
     if (one == reckoned.words().end() && other == made.words().end())
-        return fmt::format("event by event the run comes to something else before {}, and not "
-                           "again when it is repeated\n",
+        return fmt::format("without fast-forwarding the outcome differed before {}, but a rerun "
+                           "did not reproduce the difference\n",
                            sim::to_string(to));
     auto const line = [](DigestedRun const& run, auto at) {
         return at == run.words().end() ? std::string("nothing") : sim::one_line(at->second);
     };
-    return fmt::format("event by event the run comes to something else; reckoned\n    {}\n"
-                       "  and event by event\n    {}\n",
-                       line(reckoned, one), line(made, other));
+    return fmt::format(
+        "fast-forwarding changes the outcome; with it:\n    {}\n  without it:\n    {}\n",
+        line(reckoned, one), line(made, other));
 }
 
 void compare_outcomes(RunRecord& record, RunRequest const& request,
@@ -108,7 +108,8 @@ void check_reckoning(RunRecord& record, RunRequest const& request,
     RunRecord both;
     keep_failure(both, [&] { compare_outcomes(record, request, interrupted); });
     if (both.outcome == Outcome::broken)
-        record.divergence += fmt::format("event by event the run broke: {}\n", both.error);
+        record.divergence += fmt::format(
+            "without fast-forwarding the run ended with an internal error: {}\n", both.error);
 }
 
 }  // namespace odradek::cli

@@ -27,17 +27,16 @@ std::string line_of(WorkloadSum const& workload, bool many_seeds)
     if (workload.consumer)
         text = fmt::format("    {}: {} records consumed\n", workload.name, sum.consumed);
     if (sum.end_to_end_max_us != 0)
-        text += fmt::format("    {}: end-to-end delay p99 {}, max {}\n", workload.name,
+        text += fmt::format("    {}: end-to-end latency p99 {}, max {}\n", workload.name,
                             latency(sum.end_to_end_p99_us), latency(sum.end_to_end_max_us));
     if (sum.throttled != sim::Duration{})
-        text += fmt::format("    {}: {} throttled, by the {}\n", workload.name,
+        text += fmt::format("    {}: throttled for {} by the {}\n", workload.name,
                             sim::to_string(sum.throttled), sim::one_line(sum.quota));
     if (!workload.producer)
         return text;
-    text += fmt::format(
-        "    {}: {} records sent, {} acknowledged, {} failed, {} unknown{}\n", workload.name,
-        sum.sent, sum.acknowledged, sum.failed, sum.unknown,
-        sum.unsettled == 0 ? "" : fmt::format(", {} without an outcome yet", sum.unsettled));
+    text += fmt::format("    {}: {} records sent, {} acknowledged, {} failed, {} unknown{}\n",
+                        workload.name, sum.sent, sum.acknowledged, sum.failed, sum.unknown,
+                        sum.unsettled == 0 ? "" : fmt::format(", {} still pending", sum.unsettled));
     if (sum.acknowledged == 0)
         return text;
     text += fmt::format("    {}: latency avg {}, p99 {}{}, max {}\n", workload.name,
@@ -99,10 +98,11 @@ std::string sometimes_text(std::vector<RunRecord const*> const& runs)
     for (kafka::ExpectationResult const& expectation : first) {
         if (expectation.kind != kafka::ExpectationResult::Kind::sometimes)
             continue;
-        text += runs.size() == 1
-                    ? fmt::format("    sometimes, {}: {}\n", expectation.name, expectation.detail)
-                    : fmt::format("    sometimes, {}: in {} of {} seeds\n", expectation.name,
-                                  times_reached(runs, expectation.name), runs.size());
+        text +=
+            runs.size() == 1
+                ? fmt::format("    condition \"{}\": {}\n", expectation.name, expectation.detail)
+                : fmt::format("    condition \"{}\": reached in {} of {} seeds\n", expectation.name,
+                              times_reached(runs, expectation.name), runs.size());
     }
     return text;
 }
@@ -131,10 +131,10 @@ std::string vacuous_text(std::vector<RunRecord const*> const& runs, bool verbose
         verbose ? untested_laws(runs) : std::vector<std::string>{};
     std::string text;
     if (!states.empty())
-        text += fmt::format("    expected of the end, and nothing to look at: {}\n",
-                            fmt::join(states, ", "));
+        text +=
+            fmt::format("    expectations with nothing to check: {}\n", fmt::join(states, ", "));
     if (!laws.empty())
-        text += fmt::format("    checks that did not apply: {}\n", fmt::join(laws, ", "));
+        text += fmt::format("    invariants that did not apply: {}\n", fmt::join(laws, ", "));
     return text;
 }
 
@@ -150,10 +150,11 @@ std::string outcome_digest_text(std::vector<RunRecord const*> const& runs)
         made += run->unreckoned->events;
         digest.add(std::string_view{run->unreckoned->outcome_digest});
     }
-    return fmt::format("    outcome digest {}{}, the same in {} events as reckoned in {}\n",
-                       runs.size() == 1 ? "" : "of all ",
-                       runs.size() == 1 ? runs.front()->unreckoned->outcome_digest : digest.text(),
-                       made, reckoned);
+    return fmt::format(
+        "    outcome digest {}{}, identical without fast-forwarding ({} events) and with it ({})\n",
+        runs.size() == 1 ? "" : "of all runs ",
+        runs.size() == 1 ? runs.front()->unreckoned->outcome_digest : digest.text(), made,
+        reckoned);
 }
 
 std::string digest_text(std::vector<RunRecord const*> const& runs)
@@ -163,7 +164,7 @@ std::string digest_text(std::vector<RunRecord const*> const& runs)
     sim::Digest digest;
     for (RunRecord const* run : runs)
         digest.add(std::string_view{run->result.digest});
-    return fmt::format("    digest of all {} digests {}\n", runs.size(), digest.text());
+    return fmt::format("    combined digest of {} runs {}\n", runs.size(), digest.text());
 }
 
 }  // namespace
@@ -201,9 +202,9 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
             total += run->result.*counter;
         return total;
     };
-    std::string title = variant.scenario->variant.empty() ? "what happened" : variant_text(variant);
+    std::string title = variant.scenario->variant.empty() ? "metrics" : variant_text(variant);
     if (runs.size() > 1)
-        title += fmt::format(", {} seeds together", runs.size());
+        title += fmt::format(", totals of {} seeds", runs.size());
     std::string text = fmt::format("  {}\n", title) + outages_text(runs, verbose);
     text += fmt::format(
         "    elections {} ({} unclean; internal topics included), ISR shrinks {}, ISR expansions "
@@ -215,9 +216,9 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
         fmt::format("    crashes {}, power losses {}, faults {}", sum(&RunResult::process_crashes),
                     sum(&RunResult::power_losses), sum(&RunResult::faults));
     if (std::uint64_t const halts = sum(&RunResult::process_halts); halts != 0)
-        text += fmt::format(", servers that halted by themselves {}", halts);
+        text += fmt::format(", server halts {}", halts);
     if (variant.scenario->chaos)
-        text += fmt::format("; {} random faults left out to stay within the limits",
+        text += fmt::format("; {} random faults skipped to stay within the chaos budget",
                             sum(&RunResult::faults_skipped));
     text += "\n";
     return text + records_line(runs) + clients_text(runs) + perf_text(runs, verbose) +

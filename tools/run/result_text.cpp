@@ -133,8 +133,8 @@ std::string summary(Report const& report, bool verbose, Paint const& paint)
     text += fmt::format("  {}", counted(report.runs.size(), "run"));
     std::size_t const done = report.sweep->run_count();
     if (report.runs.size() < done)
-        text += fmt::format(" of {}, the next is seed {}", done,
-                            report.sweep->seed_of(report.runs.size()));
+        text +=
+            fmt::format(" of {} (next seed: {})", done, report.sweep->seed_of(report.runs.size()));
     text += fmt::format("  {} violated", report.count(Outcome::violated));
     text += fmt::format("  {} s virtual, {} events", virtual_ns / 1'000'000'000, events);
     // A law that had nothing to judge holds, and says nothing.
@@ -143,13 +143,13 @@ std::string summary(Report const& report, bool verbose, Paint const& paint)
         runs.push_back(&run);
     std::size_t const untested = untested_laws(runs).size();
     if (untested != 0)
-        text += fmt::format("  {} of {} checks did not apply{}", untested,
+        text += fmt::format("  {} of {} invariants did not apply{}", untested,
                             report.runs.front().result.properties.size(),
                             verbose ? "" : " (-v names them)");
     auto const twice = std::count_if(report.runs.begin(), report.runs.end(),
                                      [](RunRecord const& run) { return run.run_twice; });
     if (twice != 0)
-        text += fmt::format("  {} run twice, event by event", twice);
+        text += fmt::format("  {} checked for determinism", twice);
     return text + "\n";
 }
 

@@ -60,8 +60,7 @@ RunOptions read_run_options(RunArguments const& arguments)
     if (arguments.with_fix && arguments.exhibit.empty())
         throw usage_error("--with-fix needs --exhibit", "`odradek museum list` lists exhibits");
     if (arguments.files.empty() && arguments.exhibit.empty())
-        throw usage_error("run needs a scenario file",
-                          "try odradek run scenarios/replication/leader-crash.json");
+        throw usage_error("run needs a scenario file", "try `odradek run first-failure`");
     if (arguments.files.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
                           "run takes one scenario file");
@@ -70,7 +69,7 @@ RunOptions read_run_options(RunArguments const& arguments)
     options.style = read_exit_code_style(arguments.exit_code_style);
     choose("--color", arguments.color, {"auto", "always", "never"});
     if (!arguments.seed.empty() && !arguments.seeds.empty())
-        throw usage_error("--seed and --seeds exclude each other");
+        throw usage_error("--seed and --seeds cannot be used together");
     options.random_seed = arguments.seed == "random";
     if (!arguments.seed.empty() && !options.random_seed)
         options.seed = read_seed("--seed", arguments.seed);
@@ -83,8 +82,8 @@ RunOptions read_run_options(RunArguments const& arguments)
         options.run_twice = read_share("--check-determinism", arguments.check_determinism.front());
     options.check_reckoning = arguments.check_reckoning;
     if (!arguments.real.empty() && !arguments.reports.empty())
-        throw usage_error("--report is of simulated runs; --real has none",
-                          "leave one of them out");
+        throw usage_error("--report cannot be used with --real",
+                          "reports are only available for simulated runs");
     options.reports = read_reports(arguments.reports);
     options.story =
         read_story_choice(arguments.from, arguments.to, arguments.about, arguments.story);
@@ -135,12 +134,12 @@ Sweep plan(std::string const& file, RunArguments const& arguments, RunOptions co
     std::uint64_t runs = 0;
     for (Variant const& variant : sweep.variants) {
         if (variant.seeds == 0 || variant.seeds > most - runs)
-            throw usage_error(fmt::format("--seeds: more than {} runs at a time", most),
-                              "split them, as in --seeds 1..1000000");
+            throw usage_error(fmt::format("--seeds: the limit is {} runs per command", most),
+                              "use smaller ranges, as in --seeds 1..1000000");
         runs += variant.seeds;
     }
     if (drawn && !arguments.quiet)
-        fmt::print(stderr, "odradek: drew the random seed {}\n", *drawn);
+        fmt::print(stderr, "odradek: using random seed {}\n", *drawn);
     sweep.settings = settings_of(arguments);
     if (arguments.lenient_config)
         sweep.options += " --lenient-config";
@@ -330,10 +329,10 @@ void print_storage_failures(Report const& report)
 {
     for (RunRecord const& run : report.runs)
         if (!run.storage_failure.empty())
-            fmt::print(stderr,
-                       "odradek: {}; the run went on and its result holds, but its files are not "
-                       "complete\n",
-                       run.storage_failure);
+            fmt::print(
+                stderr,
+                "odradek: {}; the result is valid, but the files of the run are incomplete\n",
+                run.storage_failure);
 }
 
 void print_tail(Report const& report, RunArguments const& arguments, std::int64_t virtual_ns,
@@ -421,69 +420,67 @@ static ExitCode run(RunArguments const& arguments)
 static void run_options(Options& options, RunArguments& a)
 {
     options.value("FILE", a.files, "FILE",
-                  "The scenario: a file, a name of the gallery, or - for stdin.");
+                  "Scenario to run: a file, the name of a built-in example, or - for stdin.");
     options.value("--seed", a.seed, "N|random",
-                  "Run this seed instead of the scenario's; decimal or 0x...");
+                  "Use this seed (decimal, or hexadecimal with 0x) instead of the scenario's.");
     options.value("--seeds", a.seeds, "N|A..B|A,B,...",
-                  "Run N seeds from the first one on, all from A to B, or those: 2,5,9..12.");
-    options.value("--variant", a.variant, "N|NAME",
-                  "Run one variant of the sweep, by number from 0 or name.");
+                  "Run N consecutive seeds starting at the scenario's seed, the range A to B, or a "
+                  "list such as 2,5,9..12.");
     options.value(
-        "--set", a.set, "/POINTER=VALUE",
-        "Put a value into the scenario first, as in --set /run/duration=10s. May be repeated.");
+        "--variant", a.variant, "N|NAME",
+        "Run only this variant of the scenario's sweep, given by name or zero-based index.");
+    options.value("--set", a.set, "/POINTER=VALUE",
+                  "Override a scenario field, as in --set /run/duration=10s. May be repeated.");
     options.value("--exhibit", a.exhibit, "NAME",
-                  "Put in the flaw of an exhibit of the museum; FILE may then be left out.");
-    options.flag("--with-fix", a.with_fix, "With --exhibit: as it is compared, without the flaw.");
-    options.flag(
-        "--story", a.story,
-        "Tell what was decided and why, event by event, before the verdict; with -v routine "
-        "too.");
-    options.value("--from", a.from, "TIME", "With --story: what happened before is not told.");
-    options.value("--to", a.to, "TIME",
-                  "With --story: nor what happened later. The run goes on to its end.");
+                  "Enable a known bug (see `odradek museum list`). FILE is then optional.");
+    options.flag("--with-fix", a.with_fix, "Run the --exhibit scenario with its bug fixed.");
+    options.flag("--story", a.story,
+                 "Print a trace of each process's decisions before the result. Add -v to include "
+                 "routine events.");
+    options.value("--from", a.from, "TIME", "Start the --story trace at this virtual time.");
+    options.value(
+        "--to", a.to, "TIME",
+        "End the --story trace at this virtual time. The run still continues to its end.");
     options.value("--about", a.about, "NAME",
-                  "With --story: only what is about this partition, group, transactional id or "
-                  "process, such as orders-0 or broker-1.");
+                  "Limit the --story trace to one partition, group, transactional id or process, "
+                  "such as orders-0 or broker-1.");
     options.format(a);
     options.value("--out", a.out, "DIR",
-                  "Write DIR/<name>/<variant>/<seed>/ with result, story and what repeats the run. "
-                  "Without it "
-                  "no file is written.");
+                  "Save the result, trace and scenario in DIR/<name>/<variant>/<seed>/ for later "
+                  "replay. By default nothing is saved.");
     add_reports(options, a.reports);
-    options.value(
-        "--backend", a.backend, "memory|posix|plugin:LIB",
-        "Who keeps what the disks hold: memory (default), real files, or a shared library. "
-        "The run is the same.");
-    options.value(
-        "--data", a.data, "DIR",
-        "Where posix or a plugin keeps it: a directory that is new or empty. Of several runs "
-        "each gets DIR/<variant>/<seed>/.");
-    options.flag(
-        "--no-fsync", a.no_fsync,
-        "With posix or a plugin: do not wait for this machine's disk. A killed process still "
-        "loses nothing.");
+    options.value("--backend", a.backend, "memory|posix|plugin:LIB",
+                  "Store the simulated disks in memory (default), in real files, or through a "
+                  "shared library. The backend does not affect the result.");
+    options.value("--data", a.data, "DIR",
+                  "Write the files of the posix or plugin backend to this new or empty directory. "
+                  "With several runs, each uses DIR/<variant>/<seed>/.");
+    options.flag("--no-fsync", a.no_fsync,
+                 "Skip fsync in the posix or plugin backend. Written data still survives if "
+                 "odradek is killed.");
     options.value("--real", a.real, "RELEASE|FOLDER",
-                  "Also run it on a real Kafka on this machine, such as 4.4.0, in real time, and "
-                  "compare.");
+                  "Also run the scenario in real time on a local Kafka release, such as 4.4.0, and "
+                  "compare the results.");
     options.value("--until", a.until, "TIME",
-                  "Stop at this virtual time, as in 9.5s, and do not judge the end.");
-    options.value("--jobs", a.jobs, "N",
-                  "Run N at a time (default: one for each core). Changes no output.");
+                  "Stop at this virtual time, such as 9.5s, without checking the final state.");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
     options.flag("--print-resolved", a.print_resolved,
-                 "Print the scenario with every default filled in, and do not run it.");
+                 "Print the scenario with all defaults filled in, without running it.");
     options.lenient_config(a);
     options.quiet(a);
     options.flag("-v,--verbose", a.verbose,
-                 "Every seed and every line of Kafka's performance summary.");
+                 "Print the full result: every seed, every violation with its evidence, all "
+                 "metrics and the digest.");
     options.color(a);
     options.exit_code_style(a);
-    options.optional_value(
-        "--check-determinism", a.check_determinism, "[SHARE]",
-        "Run twice at the same time, with memory laid out otherwise, and compare each "
-        "event: every run, or a share of them such as 5%.");
+    options.optional_value("--check-determinism", a.check_determinism, "[SHARE]",
+                           "Run each seed twice with different memory layouts and compare every "
+                           "event. Give a fraction such as 5% to check only some runs.");
     options.flag("--check-reckoning", a.check_reckoning,
-                 "Run it also with every idle fetch made and an event for every record, and "
-                 "compare the digests of what came of both.");
+                 "Rerun without fast-forwarding, simulating every idle fetch and every record, and "
+                 "verify that the outcomes match.");
 }
 
 RunArguments run_arguments_of(std::vector<std::string> const& words)
@@ -500,10 +497,6 @@ RunArguments run_arguments_of(std::vector<std::string> const& words)
     return typed;
 }
 
-Verb run_verb()
-{
-    return {"run", "Run a scenario, every variant of its sweep, and judge what happened.",
-            run_options, run};
-}
+Verb run_verb() { return {"run", "Run a scenario and check its invariants.", run_options, run}; }
 
 }  // namespace odradek::cli

@@ -73,21 +73,21 @@ void print_remarks(std::string_view title, std::vector<DataReport::Remark> const
 void print_text(std::string const& directory, DataReport const& report, bool every_file)
 {
     std::string const variant = fact(report, "variant");
-    fmt::print("{}: {}{}{}, seed {}, by build {}\n", directory, fact(report, "scenario"),
+    fmt::print("{}: {}{}{}, seed {}, written by build {}\n", directory, fact(report, "scenario"),
                variant.empty() ? "" : ", ", variant, fact(report, "seed"), fact(report, "build"));
     if (report.closed)
-        fmt::print("  the run ended in order at {}, after {} steps\n", sim::to_string(report.now),
+        fmt::print("  the run ended cleanly at {}, after {} steps\n", sim::to_string(report.now),
                    report.steps);
     else if (report.steps == 0)
-        fmt::print("  the run did not end in order, and no step of it is whole\n");
+        fmt::print("  the run did not end cleanly, and no step was written completely\n");
     else
-        fmt::print("  the run did not end in order; whole to step {}, at {}\n", report.steps,
-                   sim::to_string(report.now));
+        fmt::print("  the run did not end cleanly; the files are complete up to step {}, at {}\n",
+                   report.steps, sim::to_string(report.now));
     fmt::print("  {} files, {} bytes\n", report.files, report.bytes);
     if (every_file)
         for (std::string const& path : report.paths)
             fmt::print("    {}\n", path);
-    print_remarks("of the step after it, there is:", report.partial);
+    print_remarks("partial writes of the next step:", report.partial);
     print_remarks("damaged:", report.damaged);
     fmt::print("{}\n", report.good() ? "GOOD" : "DAMAGED");
 }
@@ -97,21 +97,21 @@ void print_text(std::string const& directory, DataReport const& report, bool eve
 static ExitCode storage(StorageArguments const& arguments)
 {
     if (arguments.action.empty())
-        throw usage_error("storage needs an action", "odradek storage verify DIR");
+        throw usage_error("storage needs an action", "use `odradek storage verify DIR`");
     choose("ACTION", arguments.action, {"verify"});
     if (arguments.names.size() != 1)
         throw usage_error("storage verify takes one directory",
-                          "what was given to `odradek run` as --data");
+                          "pass the --data directory of a run");
     bool const json = is_json(arguments.format);
     std::string const& path = arguments.names.front();
     try {
         sim::DataDirectory const directory = sim::DataDirectory::open(path);
         std::string const backend = directory.fact("backend");
         if (backend != "posix")
-            throw sim::StorageError(path,
-                                    fmt::format("was written by the backend {}; verify reads what "
-                                                "posix has written",
-                                                backend));
+            throw sim::StorageError(
+                path,
+                fmt::format("was written by the {} backend; only the posix backend can be verified",
+                            backend));
         DataReport const report = sim::verify_data(directory);
         if (json)
             fmt::print("{}", dump(json_of(path, report, arguments.verbose)));
@@ -125,17 +125,17 @@ static ExitCode storage(StorageArguments const& arguments)
 
 static void storage_options(Options& options, StorageArguments& a)
 {
-    options.value("ACTION", a.action, "verify", "Check every file against the journal.");
-    options.value("DIR", a.names, "DIR", "What was given as --data.");
+    options.value("ACTION", a.action, "verify",
+                  "Check every file against the backend's write journal.");
+    options.value("DIR", a.names, "DIR", "Directory that was passed to `odradek run --data`.");
     options.format(a);
     options.quiet(a, "hints");
-    options.flag("-v,--verbose", a.verbose, "Every file that is there.");
+    options.flag("-v,--verbose", a.verbose, "List every file.");
 }
 
 Verb storage_verb()
 {
-    return {"storage", "What a run with --backend posix has left on this machine.", storage_options,
-            storage};
+    return {"storage", "Verify the files written by --backend posix.", storage_options, storage};
 }
 
 }  // namespace odradek::cli

@@ -84,7 +84,7 @@ StoryChoice read_story_choice(std::string const& from, std::string const& to,
          {std::pair("--from", &from), std::pair("--to", &to), std::pair("--about", &about)})
         if (!value->empty() && !tells_story)
             throw usage_error(fmt::format("{} needs --story", option),
-                              "it says which part of the story is told");
+                              "this option filters the trace that --story prints");
     StoryChoice choice;
     choice.about = about;
     if (!from.empty())
@@ -107,9 +107,9 @@ void check_choice(StoryChoice const& choice, std::vector<Variant> const& variant
     if (until)
         end = std::min(end, *until);
     if (choice.from && *choice.from > end)
-        throw usage_error(
-            fmt::format("--from {}: the run is over by then", sim::to_string(*choice.from)),
-            fmt::format("it ends at {}", sim::to_string(end)));
+        throw usage_error(fmt::format("--from {}: the run has already ended at that time",
+                                      sim::to_string(*choice.from)),
+                          fmt::format("it ends at {}", sim::to_string(end)));
     if (choice.about.empty())
         return;
     std::vector<std::string> others;
@@ -120,10 +120,11 @@ void check_choice(StoryChoice const& choice, std::vector<Variant> const& variant
         return;
     std::string const meant =
         kafka::did_you_mean(kafka::nearest_names(choice.about, {others.begin(), others.end()}));
-    throw usage_error(fmt::format("--about: this run has no \"{}\"", choice.about),
-                      meant.empty() ? "partitions are called as in orders-0, processes as in "
-                                      "broker-1 and payments[0]"
-                                    : meant);
+    throw usage_error(
+        fmt::format("--about: nothing in this run is named \"{}\"", choice.about),
+        meant.empty()
+            ? "use a partition such as orders-0, or a process such as broker-1 or payments[0]"
+            : meant);
 }
 
 std::vector<std::string> names_so_far(kafka::Cluster const& cluster)

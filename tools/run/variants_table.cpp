@@ -87,7 +87,7 @@ std::array<Criterion, 13> const& criteria()
          [](VariantFigures const& row) { return count_cell(row.sums.clients.failed); }},
         {{"lost", "lost", Is::count, Better::less},
          [](VariantFigures const& row) { return account_cell(row, row.sums.records.lost); }},
-        {{"doubled", "doubled", Is::count, Better::less},
+        {{"duplicated", "doubled", Is::count, Better::less},
          [](VariantFigures const& row) { return account_cell(row, row.sums.records.duplicated); }},
         {{"p50", "latencyP50", Is::time, Better::less},
          [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
@@ -103,11 +103,11 @@ std::array<Criterion, 13> const& criteria()
          [](VariantFigures const& row) {
              return group_cell(row, static_cast<std::int64_t>(row.sums.groups.rebalances));
          }},
-        {{"no owner", "withoutOwner", Is::time, Better::less},
+        {{"unassigned", "withoutOwner", Is::time, Better::less},
          [](VariantFigures const& row) {
              return group_cell(row, row.sums.groups.without_owner.ns);
          }},
-        {{"worked twice", "repeated", Is::count, Better::less},
+        {{"processed twice", "repeated", Is::count, Better::less},
          [](VariantFigures const& row) {
              return group_cell(row, static_cast<std::int64_t>(row.sums.groups.repeated));
          }},
@@ -124,7 +124,7 @@ void add_pipeline_columns(Table& table, std::vector<VariantSums> const& rows)
     table.columns.insert(
         table.columns.begin() + 1,
         {TableColumn{"results lost", "resultsLost", Is::count, Better::less},
-         TableColumn{"results doubled", "resultsDoubled", Is::count, Better::less}});
+         TableColumn{"results duplicated", "resultsDoubled", Is::count, Better::less}});
     for (std::size_t i = 0; i < rows.size(); ++i) {
         auto const cell = [&](std::uint64_t count) {
             return rows[i].groups.has_pipelines ? count_cell(count) : TableCell{};
@@ -165,7 +165,7 @@ Table variants_table(std::vector<VariantRuns> const& variants)
     }
     add_pipeline_columns(table, sums);
     if (most > 1)
-        table.title = "Of all runs of a variant: counts together, times the longest.";
+        table.title = "Counts are totals and times are maximums over all runs of a variant.";
     return table;
 }
 
@@ -178,7 +178,7 @@ Table variants_table(Report const& report)
         for (std::size_t run = 0; run < report.runs.size() && !first; ++run)
             if (report.runs[run].variant == v)
                 first = run;
-        variants.push_back({name.empty() ? "as it is" : name, report.of_variant(v), 0, first});
+        variants.push_back({name.empty() ? "baseline" : name, report.of_variant(v), 0, first});
     }
     return variants_table(variants);
 }

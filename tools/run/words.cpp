@@ -105,11 +105,11 @@ char const* complaint(ExpectationResult::Kind kind)
 {
     switch (kind) {
     case ExpectationResult::Kind::require:
-        return " is required and did not occur";
+        return " is required but did not occur";
     case ExpectationResult::Kind::allow:
-        return " occurred more often than is allowed";
+        return " occurred more often than allowed";
     default:
-        return " does not hold";
+        return " is not met";
     }
 }
 

@@ -7,12 +7,12 @@
 
 #include "model/cluster/cluster.h"
 #include "model/scenario/concise.h"
-#include "tools/text/counted.h"
 #include "tools/explain/question.h"
 #include "tools/explain/report.h"
+#include "tools/shrink/words.h"
+#include "tools/text/counted.h"
 #include "tools/text/json_text.h"
 #include "tools/text/paragraph.h"
-#include "tools/shrink/words.h"
 #include "tools/text/values.h"
 
 namespace odradek::cli {
@@ -50,8 +50,9 @@ std::string shrunk_text(Shrunk const& shrunk, Paint const& paint)
     std::string text = shrunk.breach.kind == Breach::Kind::bug
                            ? fmt::format("{}\n", paint.bad(shrunk.breach.what))
                            : why(shrunk, paint);
-    text += fmt::format("\n{} of {}, {} of {}, {} of {}, {} instead of {}\n", after.timeline.size(),
-                        counted(before.timeline.size(), "step"), after.cluster.brokers.count,
+    text += fmt::format("\nreduced to {} of {}, {} of {}, {} of {}, {} instead of {}\n",
+                        after.timeline.size(), counted(before.timeline.size(), "step"),
+                        after.cluster.brokers.count,
                         counted(static_cast<std::size_t>(before.cluster.brokers.count), "broker"),
                         partitions_of(after), counted(partitions_of(before), "partition"),
                         sim::to_string(after.run.duration), sim::to_string(before.run.duration));

@@ -58,8 +58,8 @@ struct Beginning {
 Beginning read_beginning(ShrinkArguments const& arguments)
 {
     if (arguments.files.empty() && arguments.exhibit.empty())
-        throw usage_error("shrink needs what fails: a scenario, or the folder of a run",
-                          "try odradek shrink --exhibit chaos-finds-truncation-high-watermark");
+        throw usage_error("shrink needs a failing scenario or run folder",
+                          "try `odradek shrink --exhibit chaos-finds-truncation-high-watermark`");
     if (arguments.files.size() > 1)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
                           "shrink takes one scenario or run");
@@ -94,8 +94,8 @@ void find_failure(Beginning& start, ShrinkArguments const& arguments, unsigned j
 {
     constexpr std::uint64_t most = 10'000'000;
     if (start.seeds > most)
-        throw usage_error(fmt::format("run.seeds: more than {} runs at a time", most),
-                          "name a failing seed with --seed");
+        throw usage_error(fmt::format("run.seeds: the limit is {} runs per command", most),
+                          "choose a failing seed with --seed");
     std::vector<std::unique_ptr<RunRecord>> records(start.seeds);
     std::atomic<bool> stop{false};
     Watch watch{interrupted_flag()};
@@ -126,7 +126,7 @@ void find_failure(Beginning& start, ShrinkArguments const& arguments, unsigned j
         },
         [&] {
             progress.say(
-                fmt::format("looking for a seed that fails: {} of {}", tried, records.size()));
+                fmt::format("searching for a failing seed: {} of {}", tried, records.size()));
             if (interrupted_flag())
                 stop = true;
         },
@@ -162,12 +162,11 @@ UserError nothing_to_shrink(Beginning const& start, std::string const& wanted)
                                    ? fmt::format("seed {} of {}", start.run.seed, start.run.given)
                                    : fmt::format("{} seeds of {}", start.seeds, start.run.given);
     std::vector<std::string_view> const others(start.others.begin(), start.others.end());
-    std::string hint = "`odradek sweep` looks for a seed that fails";
+    std::string hint = "use `odradek sweep` to find a failing seed";
     if (!others.empty())
-        hint = fmt::format("what there is can be chosen with --violation: {}",
-                           kafka::quoted_list(others));
+        hint = fmt::format("choose one of these with --violation: {}", kafka::quoted_list(others));
     return {ExitCode::inconclusive, "",
-            wanted.empty() ? fmt::format("nothing fails in {}", looked)
+            wanted.empty() ? fmt::format("no failure in {}", looked)
                            : fmt::format("no {} in {}", wanted, looked),
             std::move(hint)};
 }
@@ -247,7 +246,7 @@ void run_to_the_end(Scenario& scenario, Breach const& breach)
         return std::any_of(all.begin(), all.end(),
                            [&](Breach const& one) { return one.name == name; });
     };
-    ENSURE(happens(breach.name), "what was found to fail fails when it is run to its end");
+    ENSURE(happens(breach.name), "the reduced scenario still fails when it runs to the end");
     for (kafka::Allow const& one : allowed)
         if (happens(one.violation))
             scenario.expect.allow.push_back(one);
@@ -308,7 +307,8 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     std::fflush(stdout);
     if (shrinking.out_of_time() && !arguments.quiet)
         fmt::print(stderr,
-                   "odradek: the budget of {} is used up; with more it may become smaller\n",
+                   "odradek: the time budget of {} expired; a larger --budget may give a smaller "
+                   "scenario\n",
                    arguments.budget);
     return interrupted_flag() ? ExitCode::interrupted : ExitCode::held;
 }
@@ -316,26 +316,27 @@ static ExitCode shrink(ShrinkArguments const& arguments)
 static void shrink_options(Options& options, ShrinkArguments& a)
 {
     options.value("RUN", a.files, "FILE|FOLDER",
-                  "What fails: a scenario, the folder of a run, or the line that repeats it.");
+                  "Failing run: a scenario, a run folder or a quoted `odradek run` command.");
     options.value("--seed", a.seed, "N",
-                  "The seed that fails. Without it, the first of the scenario's that does.");
+                  "Shrink the run with this seed (default: the scenario's first failing seed).");
     options.variant(a);
     options.set(a);
     options.value("--exhibit", a.exhibit, "NAME",
-                  "Put in the flaw of an exhibit of the museum; FILE may then be left out.");
+                  "Enable a known bug (see `odradek museum list`). FILE is then optional.");
     options.value("--violation", a.violation, "NAME",
-                  "What must still be broken, of several (default: what was broken first).");
+                  "Preserve this violation if the run has several (default: the first one).");
     options.value("-o,--output", a.output, "FILE",
-                  "Write the scenario to this file; without it, it is printed.");
+                  "Write the reduced scenario to this file instead of stdout.");
     options.value("--doctest", a.doctest, "FILE",
-                  "Write a C++ test too that runs it and fails as long as this can happen.");
-    options.flag(
-        "--as-it-was", a.as_it_was,
-        "Only write the run out: what chance did to it, as steps with a time and a target.");
+                  "Also write a C++ regression test that fails while the violation occurs.");
+    options.flag("--as-it-was", a.as_it_was,
+                 "Convert the run's random faults to explicit timeline steps, without shrinking.");
     options.value("--budget", a.budget, "TIME",
-                  "Stop looking after so much time, as in 60s, with the smallest found so far.");
-    options.value("--jobs", a.jobs, "N",
-                  "Run N at a time (default: one for each core). Changes no output.");
+                  "Stop after this much wall-clock time, such as 60s, and keep the smallest "
+                  "scenario so far.");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
     options.lenient_config(a);
     options.format(a);
     options.quiet(a);
@@ -344,8 +345,7 @@ static void shrink_options(Options& options, ShrinkArguments& a)
 
 Verb shrink_verb()
 {
-    return {"shrink", "Make the smallest scenario that still fails in the same way.",
-            shrink_options, shrink};
+    return {"shrink", "Reduce a failure to a minimal scenario.", shrink_options, shrink};
 }
 
 }  // namespace odradek::cli

@@ -46,11 +46,11 @@ std::string otherwise(Scenario const& scenario)
             continue;
         kafka::SwitchValue const& value = each.values[is];
         std::string const as =
-            value.name == "on"    ? "mended"
+            value.name == "on"    ? "with the fix"
             : value.name == "off" ? fmt::format("as before {}", first(each.values[1].source))
             : value.source.starts_with("before") ? fmt::format("as {}", first(value.source))
                                                  : fmt::format("as in {}", first(value.source));
-        text += fmt::format("{} Here, {}: {}. ", each.doc, as, value.rule);
+        text += fmt::format("{} In this scenario ({}): {}. ", each.doc, as, value.rule);
     }
     return text;
 }
@@ -67,13 +67,12 @@ std::string sentence(std::string text)
 std::string outcome(Breach const& breach)
 {
     if (breach.kind == Breach::Kind::bug)
-        return sentence(fmt::format("Then a law of the simulator is broken: {}", breach.name));
+        return sentence(fmt::format("Then a simulator assertion fails: {}", breach.name));
     for (auto const* words :
          {&kafka::known_anomalies(), &kafka::known_invariants(), &kafka::known_final_states()})
         if (kafka::Word const* law = find_word(*words, breach.name))
-            return sentence(
-                fmt::format("After that this does not hold: {} ({})", law->doc, law->name));
-    return sentence(fmt::format("In the end {} does not hold", breach.name));
+            return sentence(fmt::format("The run then violates {} ({})", law->name, law->doc));
+    return sentence(fmt::format("At the end, the expectation {} is not met", breach.name));
 }
 
 // " after crash and pause", in the order of the steps.
@@ -122,7 +121,7 @@ std::string name_of(Scenario const& scenario, Breach const& breach)
 std::string promise_in_words(Scenario const& scenario, Breach const& breach)
 {
     return fmt::format("{}{}",
-                       breach.kind == Breach::Kind::bug ? "the simulator keeps its own laws"
+                       breach.kind == Breach::Kind::bug ? "no simulator assertion fails"
                        : is_anomaly(breach)             ? "no " + breach.name
                                                         : breach.name + " holds",
                        after_steps(scenario));

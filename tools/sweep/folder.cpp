@@ -176,12 +176,14 @@ std::string difference(Json const& there, Json const& wanted)
 {
     for (char const* key : {"version", "build", "program"})
         if (there.value(key, "") != wanted.value(key, ""))
-            return fmt::format("the sweep there was begun by another build ({}, this is {})",
-                               there.value("build", "unknown"), wanted.value("build", "unknown"));
+            return fmt::format(
+                "contains a sweep started by a different build ({}; this build is {})",
+                there.value("build", "unknown"), wanted.value("build", "unknown"));
     if (there.value("shard", "") == wanted.value("shard", "") &&
         there.value("dealt", "") != wanted.value("dealt", ""))
-        return "an earlier release has dealt out the shards there in another way";
-    return fmt::format("the sweep there is another one: {}", there.value("command", "unknown"));
+        return "contains a sweep from an earlier release, which assigned runs to shards "
+               "differently";
+    return fmt::format("contains a different sweep: {}", there.value("command", "unknown"));
 }
 
 // Left in a folder of an older sweep by one that was refused: else who puts the shards together
@@ -220,15 +222,15 @@ SweepPlan read_plan(std::string const& folder)
 {
     std::string const file = (fs::path(folder) / "sweep.json").string();
     if (!holds_sweep(folder))
-        throw UserError{ExitCode::io, folder, "holds no sweep",
-                        "give a folder that `odradek sweep FILE --out DIR` has written"};
+        throw UserError{ExitCode::io, folder, "does not contain a sweep",
+                        "pass a folder written by `odradek sweep FILE --out DIR`"};
     Json const json = Json::parse(read_file(file), nullptr, false);
     if (!json.is_object() || json.value("schema", "") != plan_schema)
         throw io_error(file, "does not describe a sweep");
     try {
         return plan_of(json);
     } catch (std::exception const& error) {
-        throw io_error(file, fmt::format("cannot be understood: {}", error.what()));
+        throw io_error(file, fmt::format("cannot be parsed: {}", error.what()));
     }
 }
 
@@ -280,10 +282,11 @@ void check_not_refused(std::string const& folder)
     std::string wanted = read_file(mark.string());
     while (wanted.ends_with('\n'))
         wanted.pop_back();
-    throw UserError{
-        ExitCode::io, folder,
-        fmt::format("holds an older sweep, in whose place another was refused: {}", wanted),
-        "run that with --replace, or into another folder"};
+    throw UserError{ExitCode::io, folder,
+                    fmt::format("contains stale results, because this later sweep was not allowed "
+                                "to overwrite them: {}",
+                                wanted),
+                    "run that sweep with --replace, or with another --out directory"};
 }
 
 SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse const& use)
@@ -292,27 +295,28 @@ SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse c
     std::error_code error;
     fs::create_directories(path_, error);
     if (error)
-        throw io_error(path_, "cannot be made: " + error.message());
+        throw io_error(path_, "cannot be created: " + error.message());
     Json const plan = plan_json(campaign, use);
     fs::path const plan_file = fs::path(path_) / "sweep.json";
     std::optional<Json> replaced;
     if (holds_sweep(path_)) {
         Json there = Json::parse(read_file(plan_file.string()), nullptr, false);
         if (!there.is_object() || there.value("schema", "") != plan_schema)
-            throw UserError{ExitCode::io, path_, "holds no sweep of ours", "choose another --out"};
+            throw UserError{ExitCode::io, path_, "does not contain an odradek sweep",
+                            "choose another --out directory"};
         bool const same = identity_of(there) == identity_of(plan) &&
                           there.value("shard", "") == plan.value("shard", "") &&
                           there.value("dealt", "") == plan.value("dealt", "");
         if (!same && !use.replace) {
             note_refusal(path_, campaign.command());
             throw UserError{ExitCode::io, path_, difference(there, plan),
-                            "--replace puts this one in its place; or choose another --out"};
+                            "overwrite it with --replace, or choose another --out directory"};
         }
         if (!same)
             replaced = std::move(there);
     } else if (!fs::is_empty(path_, error)) {
-        throw UserError{ExitCode::io, path_, "is not empty and holds no sweep",
-                        "choose another --out"};
+        throw UserError{ExitCode::io, path_, "is not empty and does not contain a sweep",
+                        "choose another --out directory"};
     }
     std::string const runs = (fs::path(path_) / "runs.ndjson").string();
     runs_ = ::open(runs.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
@@ -322,7 +326,7 @@ SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse c
     lock.l_type = F_WRLCK;
     lock.l_whence = SEEK_SET;
     if (fcntl(runs_, F_SETLK, &lock) != 0 && (errno == EACCES || errno == EAGAIN))
-        throw io_error(path_, "another sweep is writing into it");
+        throw io_error(path_, "is in use by another sweep");
     fs::remove(fs::path(path_) / refused_mark, error);
     if (replaced) {
         if (ftruncate(runs_, 0) != 0)

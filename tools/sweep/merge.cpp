@@ -59,8 +59,8 @@ Shards read_shards(std::vector<std::string> const& folders)
                    plan.shard.dealt != shards.plan.shard.dealt) {
             throw UserError{
                 ExitCode::io, folder,
-                fmt::format("is no shard of the sweep in {}", shards.parts.front().folder),
-                "shards are of one build, and have the same files, seeds and settings"};
+                fmt::format("is not a shard of the sweep in {}", shards.parts.front().folder),
+                "all shards must use the same build, files, seeds and settings"};
         } else {
             shards.plan.keep_going = shards.plan.keep_going && plan.keep_going;
         }
@@ -95,11 +95,11 @@ bool check_complete(Shards const& shards, std::size_t last)
             shards.parts.begin(), shards.parts.end(),
             [wanted = number](Part const& each) { return each.shard.number == wanted; });
         if (part == shards.parts.end())
-            fmt::print(stderr, "odradek: shard {} of {} is missing, and with it {} run{}\n", number,
-                       of, runs, runs == 1 ? "" : "s");
+            fmt::print(stderr, "odradek: shard {} of {} is missing ({} run{})\n", number, of, runs,
+                       runs == 1 ? "" : "s");
         else
             fmt::print(stderr,
-                       "odradek: {}: shard {} of {} is not complete: {} run{} missing; to go on: "
+                       "odradek: {}: shard {} of {} is incomplete: {} run{} missing; to resume: "
                        "odradek sweep --out {}\n",
                        part->folder, number, of, runs, runs == 1 ? " is" : "s are",
                        shell_word(part->folder));
@@ -135,8 +135,8 @@ static ExitCode merge(SweepArguments const& arguments)
 {
     read_output_options(arguments);
     if (arguments.files.empty())
-        throw usage_error("merge needs the folders of the shards",
-                          "those that `odradek sweep --shard I/N --out DIR` has written");
+        throw usage_error("merge needs the shard folders",
+                          "pass the folders written by `odradek sweep --shard I/N --out DIR`");
     Shards shards = read_shards(arguments.files);
     Campaign const& campaign = *shards.plan.campaign;
     std::size_t const last = last_turn(shards);
@@ -161,21 +161,17 @@ static ExitCode merge(SweepArguments const& arguments)
 
 static void merge_options(Options& options, SweepArguments& a)
 {
-    options.value("DIR", a.files, "DIR...", "What the shards were given as --out.");
-    options.value(
-        "--out", a.out, "DIR",
-        "Write the whole sweep there: what one machine would have written. Shards of another "
-        "sweep than the folder holds are refused.");
-    options.flag("--replace", a.replace, "If --out holds another sweep, remove it first.");
+    options.value("DIR", a.files, "DIR...", "Output folders of the shards.");
+    options.value("--out", a.out, "DIR",
+                  "Write the merged sweep to this folder. The command fails if the folder contains "
+                  "a different sweep.");
+    options.flag("--replace", a.replace, "Overwrite a different sweep in the --out folder.");
     add_result(options, a);
 }
 
 Verb merge_verb()
 {
-    return {"merge",
-            "Put the results of a sweep's shards together, as if one machine "
-            "had run them all.",
-            merge_options, merge};
+    return {"merge", "Combine the results of a sharded sweep.", merge_options, merge};
 }
 
 }  // namespace odradek::cli

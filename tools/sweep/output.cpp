@@ -34,16 +34,15 @@ std::string campaign_in_format(CampaignResult const& result, std::string_view fo
 void add_result(Options& options, SweepArguments& a)
 {
     options.value("--format", a.format, "text|json|csv|variants|junit|tap|markdown",
-                  "Form of the result on stdout (default: text); csv has a row for each run, "
-                  "variants for each variant.");
+                  "Set the output format (default: text). `csv` has one row per run, and "
+                  "`variants` has one row per variant.");
     options.value(
         "--report", a.reports, "FORMAT=FILE",
-        "Write the result into a file too, as in --report junit=sweep.xml; html=sweep.html is a "
-        "page for the browser, with the runs that failed first. May be repeated.");
+        "Also write the result to a file, as in --report junit=sweep.xml. html=sweep.html writes a "
+        "web page that lists failed runs first. May be repeated.");
     options.quiet(a);
-    options.flag(
-        "-v,--verbose", a.verbose,
-        "Every failure in full, what happened in numbers, and the laws that nothing tested.");
+    options.flag("-v,--verbose", a.verbose,
+                 "Print every failure, all metrics, and the invariants that did not apply.");
     options.color(a);
     options.exit_code_style(a);
 }

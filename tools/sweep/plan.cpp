@@ -38,8 +38,8 @@ void add_folder(std::vector<std::string>& files, std::string const& folder)
     if (error)
         throw io_error(folder, "cannot be read: " + error.message());
     if (found.empty())
-        throw usage_error(fmt::format("there is no scenario in the folder {}", folder),
-                          "scenarios are files that end in .json");
+        throw usage_error(fmt::format("the folder {} contains no scenarios", folder),
+                          "scenario files must end in .json");
     std::sort(found.begin(), found.end());
     files.insert(files.end(), found.begin(), found.end());
 }
@@ -133,9 +133,9 @@ std::vector<Axis> axes_of(std::vector<std::string> const& sets, std::vector<std:
         for (std::string const& item : items_of(value))
             axis.push_back({last_step(pointer) + "=" + item, pointer + "=" + item});
         if (axis.empty())
-            throw usage_error(fmt::format("--set {}: there is no value in it", set),
-                              "a list of values makes a variant of each; for an empty array write "
-                              "[[]]");
+            throw usage_error(
+                fmt::format("--set {}: the list of values is empty", set),
+                "each value in a list creates a variant; to set an empty array, write [[]]");
         if (axis.size() == 1)  // Nothing varies.
             fixed.push_back(axis.front().set);
         else
@@ -151,7 +151,7 @@ std::vector<std::vector<Setting>> combinations(std::vector<Axis> const& axes)
     std::vector<std::vector<Setting>> all{{}};
     for (Axis const& axis : axes) {
         if (all.size() * axis.size() > most)
-            throw usage_error(fmt::format("--set: more than {} variants", most));
+            throw usage_error(fmt::format("--set: the limit is {} variants", most));
         std::vector<std::vector<Setting>> longer;
         for (std::vector<Setting> const& head : all)
             for (Setting const& setting : axis) {
@@ -182,7 +182,7 @@ public:
         for (std::string const& file : files_of(arguments_.files))
             sweeps.push_back(sweep_of(file));
         if (!invalid_ && drawn_ && !arguments_.quiet)
-            fmt::print(stderr, "odradek: drew the random seed {}\n", *drawn_);
+            fmt::print(stderr, "odradek: using random seed {}\n", *drawn_);
         return sweeps;
     }
     bool invalid() const { return invalid_; }
@@ -243,9 +243,9 @@ private:
             return *scenario.run.seed;
         if (!arguments_.shard.empty())
             throw usage_error(
-                fmt::format("{} begins with a random seed, and each shard would draw its own",
+                fmt::format("{} uses a random seed, so each shard would run different seeds",
                             scenario.name),
-                "say where to begin, as in --seeds 1..1000");
+                "give an explicit range, as in --seeds 1..1000");
         if (!drawn_)
             drawn_ = std::random_device{}();
         return *drawn_;
@@ -283,11 +283,12 @@ void check_names(std::vector<Sweep> const& sweeps)
             auto const [known, is_new] = files.emplace(title_of(variant), sweep.file);
             if (is_new)
                 continue;
-            throw usage_error(known->second == sweep.file
-                                  ? fmt::format("{} has \"{}\" twice", sweep.file, known->first)
-                                  : fmt::format("{} and {} are both called \"{}\"", known->second,
-                                                sweep.file, known->first),
-                              "results are told apart by name");
+            throw usage_error(
+                known->second == sweep.file
+                    ? fmt::format("{} contains \"{}\" twice", sweep.file, known->first)
+                    : fmt::format("{} and {} are both named \"{}\"", known->second, sweep.file,
+                                  known->first),
+                "names must be unique because they identify the results");
         }
 }
 
@@ -298,8 +299,8 @@ void check_size(std::vector<Sweep> const& sweeps)
         for (Variant const& variant : sweep.variants) {
             if (variant.seeds > left)
                 throw usage_error(
-                    fmt::format("--seeds: more than {} runs in one sweep", Campaign::most_runs),
-                    "split them, as in --seeds 1..1000000");
+                    fmt::format("--seeds: the limit is {} runs per sweep", Campaign::most_runs),
+                    "use smaller ranges, as in --seeds 1..1000000");
             left -= variant.seeds;
         }
 }
@@ -341,13 +342,14 @@ Shard read_shard(std::string const& text)
 {
     std::size_t const slash = text.find('/');
     if (slash == std::string::npos)
-        throw usage_error(fmt::format("--shard: \"{}\" is no part of a whole", text),
-                          "the third of eight is 3/8");
+        throw usage_error(fmt::format("--shard: \"{}\" is not of the form I/N", text),
+                          "for example, 3/8 is the third of eight shards");
     Shard const shard{read_count("--shard", text.substr(0, slash)),
                       read_count("--shard", text.substr(slash + 1))};
     if (shard.number > shard.of)
-        throw usage_error(fmt::format("--shard: there is no part {} of {}", shard.number, shard.of),
-                          fmt::format("they are numbered from 1/{0} to {0}/{0}", shard.of));
+        throw usage_error(
+            fmt::format("--shard: shard {} of {} is out of range", shard.number, shard.of),
+            fmt::format("shards are numbered from 1/{0} to {0}/{0}", shard.of));
     return shard;
 }
 

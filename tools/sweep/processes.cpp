@@ -151,12 +151,12 @@ void Processes::start(Child& child)
     std::array<int, 2> orders{};
     std::array<int, 2> answers{};
     if (pipe(orders.data()) != 0 || pipe(answers.data()) != 0)
-        fail("no pipe to another process");
+        fail("cannot create a pipe to a worker process");
     child.said = nameless_file();
     std::fflush(nullptr);  // Or both would print it.
     child.pid = fork();
     if (child.pid < 0)
-        fail("no other process can be started");
+        fail("cannot start a worker process");
     if (child.pid == 0) {
         // An end that is held here as well would keep others from noticing that it is closed.
         for (Child& other : children_)
@@ -213,8 +213,9 @@ Processes::Done Processes::bury(Child& child)
     while (waitpid(child.pid, &status, 0) < 0 && errno == EINTR) {
     }
     Done done{child.order, {}};
-    done.death = WIFSIGNALED(status) ? fmt::format("was ended by {}", signal_name(WTERMSIG(status)))
-                                     : fmt::format("ended with exit code {}", WEXITSTATUS(status));
+    done.death = WIFSIGNALED(status)
+                     ? fmt::format("was killed by {}", signal_name(WTERMSIG(status)))
+                     : fmt::format("exited with code {}", WEXITSTATUS(status));
     constexpr off_t kept = 1 << 16;
     off_t const size = child.said < 0 ? 0 : lseek(child.said, 0, SEEK_END);
     if (size > 0) {

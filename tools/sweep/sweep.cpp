@@ -264,18 +264,18 @@ private:
         line.record.seed = line.record.result.seed = campaign_.seed_of(line.run);
         line.record.outcome = Outcome::broken;
         line.record.error =
-            took_too_long(done)
-                ? fmt::format("it needed more than {} s of CPU time", *options_.run_limit_s)
+            took_too_long(done) ? fmt::format("the run exceeded the limit of {} s of CPU time",
+                                              *options_.run_limit_s)
             : done.death.ends_with(fmt::format(" {}", static_cast<int>(ExitCode::memory)))
                 ? too_little_memory
             : done.death.ends_with("SIGKILL") && done.last_words.empty()
-                ? "its process was ended by SIGKILL, as systems do when memory runs out; fewer "
-                  "--jobs need less"
-                : "its process " + done.death + gist_of(done.last_words);
+                ? "the worker process was killed by SIGKILL, possibly because memory ran out; try "
+                  "fewer --jobs"
+                : "the worker process " + done.death + gist_of(done.last_words);
         if (!done.last_words.empty() && !arguments_.quiet) {
             progress_.clear();
-            fmt::print(stderr, "odradek: {}: its process {}:\n{}\n", campaign_.title(line.run),
-                       done.death, done.last_words);
+            fmt::print(stderr, "odradek: {}: the worker process {}:\n{}\n",
+                       campaign_.title(line.run), done.death, done.last_words);
         }
         return line;
     }
@@ -336,12 +336,12 @@ private:
         if (!done.death.empty()) {
             // With its story a run takes longer: that it was too long now says nothing of it.
             if (first.outcome != Outcome::broken && !took_too_long(done))
-                first.divergence = fmt::format("a second run of it {}\n", done.death);
+                first.divergence = fmt::format("a rerun {}\n", done.death);
             return;
         }
         RunRecord const second = read_run_line(done.answer, campaign_).record;
         if (first.outcome != Outcome::broken && second.result.digest != first.result.digest)
-            first.divergence = fmt::format("its digest was {}, and that of a second run {}\n",
+            first.divergence = fmt::format("the digest was {}, but a rerun produced {}\n",
                                            first.result.digest, second.result.digest);
     }
 
@@ -399,12 +399,13 @@ std::unique_ptr<Campaign> read_or_refuse(SweepArguments const& arguments)
 SweepPlan plan_in_folder(SweepArguments const& arguments)
 {
     if (arguments.out.empty())
-        throw usage_error("sweep needs a scenario file, a folder of them or a name of the gallery",
-                          "try odradek sweep chaos --seeds 20");
+        throw usage_error(
+            "sweep needs a scenario file, a folder of scenarios or the name of a built-in example",
+            "try `odradek sweep chaos --seeds 20`");
     if (!arguments.seeds.empty() || !arguments.set.empty() || !arguments.variant.empty() ||
         !arguments.shard.empty())
-        throw usage_error("without a file, the sweep in --out goes on as it was begun",
-                          "--keep-going, --jobs, --time-budget and --run-limit may be given");
+        throw usage_error("a sweep resumed from --out keeps its original settings",
+                          "you can change --keep-going, --jobs, --time-budget and --run-limit");
     return read_plan(arguments.out);
 }
 
@@ -426,7 +427,7 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
         Progress const& shown = conductor.shown();
         std::int64_t const ms = conductor.milliseconds();
         if (conductor.taken_up() != 0)
-            fmt::print(stderr, "{} runs had been done before\n", conductor.taken_up());
+            fmt::print(stderr, "{} runs were already complete\n", conductor.taken_up());
         if (shown.runs_done != 0)
             fmt::print(stderr, "{} run{} in {}.{:03} s ({}x real time), {} ms of CPU time each\n",
                        shown.runs_done, shown.runs_done == 1 ? "" : "s", ms / 1000, ms % 1000,
@@ -439,13 +440,14 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
         bool const stopped = !keep_going && result.code != ExitCode::interrupted &&
                              !conductor.out_of_time() && left != 0;
         if (conductor.out_of_time() && left != 0)
-            fmt::print(stderr, "the time budget of {} was over after {} of {} runs\n",
+            fmt::print(stderr, "the time budget of {} expired after {} of {} runs\n",
                        arguments.time_budget, result.run_count(), result.planned_count());
         if (stopped)
-            fmt::print(stderr, "stopped at the first failure; --keep-going runs the other {}{}\n",
-                       left, out.empty() ? "" : out + " --keep-going");
+            fmt::print(stderr,
+                       "stopped at the first failure; --keep-going runs the remaining {}{}\n", left,
+                       out.empty() ? "" : out + " --keep-going");
         else if (left != 0 && !out.empty())
-            fmt::print(stderr, "to go on with the other {}{}\n", left, out);
+            fmt::print(stderr, "to resume the remaining {}{}\n", left, out);
     }
     fmt::print(stderr, "repeat: {}\n", result.repeat());
 }
@@ -489,7 +491,7 @@ static ExitCode sweep(SweepArguments const& arguments)
         result.code = ExitCode::io;
     put_out(result, arguments);
     if (!not_written.empty())
-        fmt::print(stderr, "odradek: {}; the result holds, but --out is not complete\n",
+        fmt::print(stderr, "odradek: {}; the result is valid, but the --out folder is incomplete\n",
                    not_written);
     print_tail(result, conductor, arguments, keep_going);
     return result.code;
@@ -498,49 +500,46 @@ static ExitCode sweep(SweepArguments const& arguments)
 static void sweep_options(Options& options, SweepArguments& a)
 {
     options.value("FILE", a.files, "FILE...",
-                  "Scenarios: files, folders, and names or folders of the gallery. Without one, "
-                  "--out goes on with what it holds.");
+                  "Scenarios to run: files, folders, or built-in examples by name or folder. Omit "
+                  "them to resume the sweep in --out.");
     options.value("--seeds", a.seeds, "N|A..B|A,B,...",
-                  "Run N seeds of each variant from its first one on, all from A to B, or those: "
-                  "2,5,9..12.");
-    options.value("--variant", a.variant, "N|NAME",
-                  "Run one variant of the files' own sweep, by number from 0 or name.");
+                  "Run each variant with N consecutive seeds starting at the scenario's seed, the "
+                  "range A to B, or a list such as 2,5,9..12.");
+    options.value(
+        "--variant", a.variant, "N|NAME",
+        "Run only this variant of each scenario's sweep, given by name or zero-based index.");
     options.value("--set", a.set, "/POINTER=VALUE",
-                  "Put a value into the scenarios first; with [A,B,...] a variant for each, as in "
+                  "Override a field in every scenario. A list creates one variant per value, as in "
                   "--set /run/kafka=[3.9,4.4]. May be repeated.");
-    options.value(
-        "--out", a.out, "DIR",
-        "Keep every result in DIR, so that an interruption loses nothing, and the story of "
-        "what failed.");
+    options.value("--out", a.out, "DIR",
+                  "Save every result, and the traces of failed runs, in DIR. An interrupted sweep "
+                  "can resume from there.");
     options.flag("--replace", a.replace,
-                 "If --out holds another sweep, remove it first; without this it is refused.");
-    options.flag("--plan", a.plan_only,
-                 "Run nothing: say what there is to run, and begin --out with it.");
-    options.flag("--keep-going", a.keep_going, "Run everything, also after a run has failed.");
-    options.value(
-        "--time-budget", a.time_budget, "TIME",
-        "Stop after this time, as in 10m, and judge what was run until then; what was not "
-        "tried leaves the sweep inconclusive.");
+                 "Overwrite a different sweep in the --out folder instead of failing.");
+    options.flag(
+        "--plan", a.plan_only,
+        "List the planned runs and initialize the --out folder, without running anything.");
+    options.flag("--keep-going", a.keep_going, "Continue after a run fails.");
+    options.value("--time-budget", a.time_budget, "TIME",
+                  "Stop after this much wall-clock time, such as 10m, and report the completed "
+                  "runs. An incomplete sweep without failures is inconclusive.");
     options.value("--run-limit", a.run_limit, "TIME",
-                  "End a run that needs more CPU time than this, as in 60s: it has failed.");
+                  "Fail any run that uses more CPU time than this, such as 60s.");
     options.value("--shard", a.shard, "I/N",
-                  "Run the I-th of N equal parts, from 1 on; `odradek merge` puts them together.");
-    options.value("--jobs", a.jobs, "N",
-                  "Run in N processes (default: one for each core). Changes no output.");
+                  "Run shard I of N, counting from 1. Combine the shards with `odradek merge`.");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Use N worker processes (default: one per core). The result does not depend on N.");
     options.lenient_config(a);
     add_result(options, a);
-    options.value(
-        "--check-determinism", a.check_determinism, "SHARE",
-        "Run this share of the runs, such as 5%, twice at the same time, with memory laid "
-        "out otherwise, and compare each event.");
+    options.value("--check-determinism", a.check_determinism, "SHARE",
+                  "Run this fraction of the seeds, such as 5%, twice with different memory layouts "
+                  "and compare every event.");
 }
 
 Verb sweep_verb()
 {
-    return {"sweep",
-            "Run many seeds, files and variants over all cores, and say what "
-            "failed, what was never reached, and how to repeat it.",
-            sweep_options, sweep};
+    return {"sweep", "Run many seeds and scenarios on all cores.", sweep_options, sweep};
 }
 
 }  // namespace odradek::cli

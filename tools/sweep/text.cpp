@@ -96,7 +96,7 @@ std::string failures(CampaignResult const& result, Paint const& paint)
         }
     }
     if (told > kinds_in_full)
-        text += fmt::format("  {} of other names or variants; -v tells every run\n\n",
+        text += fmt::format("  {} not shown (-v lists every run)\n\n",
                             counted(told - kinds_in_full, "more failure"));
     return text;
 }
@@ -128,7 +128,7 @@ std::string findings(CampaignResult const& result, Paint const& paint)
             each.counts ? paint.warning(sim::one_line(each.name)) : sim::one_line(each.name),
             each.counts ? "never reached in" : "not reached so far in", counted(each.runs, "run"));
     if (result.code == ExitCode::inconclusive && result.run_count() < result.planned_count())
-        text += fmt::format("  {} of {} not tried, so this is no pass\n",
+        text += fmt::format("  {} of {} did not run, so the sweep cannot pass\n",
                             result.planned_count() - result.run_count(),
                             counted(result.planned_count(), "run"));
     return text.empty() ? text : text + "\n";
@@ -154,7 +154,7 @@ std::string untested_names(CampaignResult const& result)
     for (TestedLaws::Law const& law : result.laws.of_all())
         if (!law.tested)
             names += (names.empty() ? "" : ", ") + law.name;
-    return names.empty() ? names : fmt::format("  checks that did not apply: {}\n\n", names);
+    return names.empty() ? names : fmt::format("  invariants that did not apply: {}\n\n", names);
 }
 
 struct Totals {
@@ -190,9 +190,9 @@ std::string summary(CampaignResult const& result)
     auto const untested = std::count_if(laws.begin(), laws.end(),
                                         [](TestedLaws::Law const& law) { return !law.tested; });
     if (untested != 0)
-        text += fmt::format("  {} of {} checks did not apply", untested, laws.size());
+        text += fmt::format("  {} of {} invariants did not apply", untested, laws.size());
     if (totals.run_twice != 0)
-        text += fmt::format("  {} run twice, event by event", totals.run_twice);
+        text += fmt::format("  {} checked for determinism", totals.run_twice);
     return text;
 }
 
@@ -276,8 +276,8 @@ std::string campaign_markdown(CampaignResult const& result)
         failures(result, Paint{}) + notices(result, Paint{}) + findings(result, Paint{});
     std::string const fence = longer_than_any_in(more, 3);
     if (!more.empty())
-        text += fmt::format("\n<details open><summary>What failed, and how to repeat it</summary>\n"
-                            "\n{}\n{}{}\n\n</details>\n",
+        text += fmt::format("\n<details open><summary>Failures and how to reproduce "
+                            "them</summary>\n\n{}\n{}{}\n\n</details>\n",
                             fence, more, fence);
     return text;
 }

@@ -95,7 +95,8 @@ std::string bash_positionals(VerbInfo const& verb, std::vector<VerbInfo> const& 
     for (OptionInfo const& option : verb.options) {
         if (!option.positional)
             continue;
-        std::string const words = option.value == "VERB" ? verb_names(commands) : words_of(option);
+        std::string const words =
+            option.value == "COMMAND" ? verb_names(commands) : words_of(option);
         std::string const among = takes_file(option)     ? "-f"
                                   : takes_folder(option) ? "-d"
                                   : option.value == "KEY"
@@ -164,7 +165,7 @@ std::string zsh_action(OptionInfo const& option, std::vector<VerbInfo> const& co
         return "_files";
     if (takes_folder(option))
         return "_files -/";
-    if (option.value == "VERB")
+    if (option.value == "COMMAND")
         return fmt::format("({})", verb_names(commands));
     if (option.value == "KEY")
         return "(${(f)\"$(odradek configs 2>/dev/null | cut -d\" \" -f1)\"})";
@@ -183,7 +184,7 @@ void print_zsh(std::vector<VerbInfo> const& commands)
             fmt::print("        {}\n", in_single_quotes(verb.name + ":" + zsh_doc(verb.doc)));
     fmt::print("    )\n"
                "    if (( CURRENT == 2 )); then\n"
-               "        _describe verb verbs\n"
+               "        _describe command verbs\n"
                "        return\n"
                "    fi\n"
                "    local verb=$words[2]\n"
@@ -231,7 +232,7 @@ void print_fish(std::vector<VerbInfo> const& commands)
         for (OptionInfo const& option : verb.options) {
             std::string line = "complete -c odradek -n " + when;
             std::string const words =
-                option.value == "VERB" ? verb_names(commands) : words_of(option);
+                option.value == "COMMAND" ? verb_names(commands) : words_of(option);
             if (!option.positional)
                 for (std::string const& name : option.names)
                     line +=
@@ -256,7 +257,7 @@ void print_fish(std::vector<VerbInfo> const& commands)
 static ExitCode completions(CompletionsArguments const& arguments)
 {
     if (arguments.shell.empty())
-        throw usage_error("completions needs a shell", "it is bash, zsh or fish");
+        throw usage_error("completions needs a shell", "choose bash, zsh or fish");
     std::string_view const shell = choose("SHELL", arguments.shell, {"bash", "zsh", "fish"});
     std::vector<VerbInfo> const commands = describe_commands();
     if (shell == "bash")
@@ -270,13 +271,12 @@ static ExitCode completions(CompletionsArguments const& arguments)
 
 static void completions_options(Options& options, CompletionsArguments& a)
 {
-    options.value("SHELL", a.shell, "bash|zsh|fish", "The shell.");
+    options.value("SHELL", a.shell, "bash|zsh|fish", "Shell to generate the script for.");
 }
 
 Verb completions_verb()
 {
-    return {"completions", "Print a completion script for a shell.", completions_options,
-            completions};
+    return {"completions", "Print a shell completion script.", completions_options, completions};
 }
 
 }  // namespace odradek::cli

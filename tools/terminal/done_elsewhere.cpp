@@ -9,51 +9,51 @@ struct OtherTool {
     std::string_view instead;
 };
 
-constexpr std::string_view by_running = "`odradek run FILE` starts a whole cluster, and ends it";
+constexpr std::string_view by_running = "`odradek run FILE` starts and stops a whole cluster";
 constexpr std::string_view by_workloads =
-    "clients are workloads of a scenario; `odradek kafka-producer-perf-test` and "
-    "`odradek kafka-consumer-perf-test` come with theirs";
+    "define clients under \"workloads\" in a scenario, or use `odradek kafka-producer-perf-test` "
+    "or `odradek kafka-consumer-perf-test`";
 
 constexpr OtherTool other_tools[] = {
-    {"kafka-storage", "a run formats its directories by itself; `odradek run FILE --backend posix "
-                      "--data DIR` leaves them as files, `odradek storage verify DIR` checks them"},
+    {"kafka-storage",
+     "log directories are formatted automatically; `odradek run FILE --backend posix --data DIR` "
+     "writes them as real files, and `odradek storage verify DIR` checks them"},
     {"kafka-metadata-shell",
      "`odradek kafka-dump-log --cluster-metadata-decoder --files FILE` prints the metadata log; "
-     "kafka-topics, kafka-configs and `odradek debug` say what it comes to at a moment"},
+     "kafka-topics, kafka-configs and `odradek debug` show the metadata at a given time"},
     {"kafka-server-start", by_running},
     {"zookeeper-server-start", by_running},
-    {"kafka-server-stop", "a step of the timeline does: {\"at\": \"20s\", \"do\": \"shutdown\", "
-                          "\"target\": \"broker:1\"}"},
+    {"kafka-server-stop", "add a step to the scenario's timeline: {\"at\": \"20s\", \"do\": "
+                          "\"shutdown\", \"target\": \"broker:1\"}"},
     {"zookeeper-server-stop", by_running},
     {"zookeeper-shell",
-     "what znodes hold is not shown; `odradek debug` tells who leads an ensemble"},
+     "the contents of znodes cannot be shown; `odradek debug` shows the leader of the ensemble"},
     {"kafka-console-producer", by_workloads},
-    {"kafka-console-consumer",
-     "`odradek kafka-dump-log --print-data-log` prints records; clients are workloads"},
+    {"kafka-console-consumer", "`odradek kafka-dump-log --print-data-log` prints records; define "
+                               "consumers under \"workloads\" in a scenario"},
     {"kafka-verifiable-producer", by_workloads},
     {"kafka-verifiable-consumer", by_workloads},
-    {"kafka-e2e-latency", "`odradek run` tells the latency of each workload"},
+    {"kafka-e2e-latency", "`odradek run -v` reports the latency of each workload"},
     {"kafka-groups", "`odradek kafka-consumer-groups --list --type` lists groups"},
-    {"kafka-cluster", "`odradek kafka-metadata-quorum describe --status` has the cluster's id"},
-    {"kafka-broker-api-versions", "`odradek kafka-features describe` tells the features' levels"},
-    {"kafka-replica-verification", "every run compares replicas; `odradek run` says how they "
-                                   "differ"},
-    {"kafka-run-class", "`odradek help` lists the tools that are verbs here"},
+    {"kafka-cluster", "`odradek kafka-metadata-quorum describe --status` prints the cluster id"},
+    {"kafka-broker-api-versions", "`odradek kafka-features describe` prints the feature levels"},
+    {"kafka-replica-verification",
+     "`odradek run` always compares the replicas and reports any differences"},
+    {"kafka-run-class", "`odradek help` lists the Kafka tools that are available as commands"},
     {"kafka-acls", "ACLs are not simulated"},
     {"kafka-delegation-tokens", "delegation tokens are not simulated"},
-    {"kafka-client-metrics", "subscriptions to clients' metrics are not simulated"},
+    {"kafka-client-metrics", "client metrics subscriptions are not simulated"},
     {"kafka-share-groups", "share groups are not simulated"},
     {"kafka-console-share-consumer", "share groups are not simulated"},
     {"kafka-streams-groups", "streams groups are not simulated"},
     {"kafka-streams-application-reset",
-     "`odradek kafka-consumer-groups --reset-offsets` tells "
-     "what offsets would become; a workload of type \"transform\" "
-     "is the application"},
-    {"kafka-mirror-maker", "one cluster is simulated at a time"},
-    {"kafka-jmx", "`odradek run --format json` has a run's figures"},
+     "`odradek kafka-consumer-groups --reset-offsets` previews an offset reset; a workload of type "
+     "\"transform\" models a stream processing application"},
+    {"kafka-mirror-maker", "only one cluster can be simulated at a time"},
+    {"kafka-jmx", "`odradek run --format json` prints the metrics of a run"},
     {"connect-standalone", "Kafka Connect is not simulated"},
     {"connect-distributed", "Kafka Connect is not simulated"},
-    {"connect-mirror-maker", "one cluster is simulated at a time"},
+    {"connect-mirror-maker", "only one cluster can be simulated at a time"},
 };
 
 struct OtherOption {
@@ -62,18 +62,17 @@ struct OtherOption {
     std::string_view instead;
 };
 
-constexpr std::string_view by_topics = "a run that is over does not change; topics are made under "
-                                       "\"topics\" of its scenario, or by a step of its timeline";
+constexpr std::string_view by_topics = "a saved run is read-only; define topics under \"topics\" "
+                                       "in the scenario, or change them with a timeline step";
 
 constexpr OtherOption other_options[] = {
     {"kafka-topics", "--create", by_topics},
     {"kafka-topics", "--delete", by_topics},
     {"kafka-topics", "--alter", by_topics},
-    {"kafka-topics", "--zookeeper", "Kafka has no such option since 3.0; --bootstrap-server"},
+    {"kafka-topics", "--zookeeper", "Kafka removed this option in 3.0; use --bootstrap-server"},
     {"kafka-configs", "--alter",
-     "a run that is over does not change; a step \"config\" of its "
-     "timeline does it"},
-    {"kafka-transactions", "--producer-id", "--start-offset names the transaction"},
+     "a saved run is read-only; add a \"config\" step to the scenario's timeline instead"},
+    {"kafka-transactions", "--producer-id", "identify the transaction with --start-offset"},
 };
 
 }  // namespace

@@ -62,15 +62,12 @@ std::string usage_of(VerbInfo const& verb)
 char const* examples_of(std::string_view verb)
 {
     if (verb == "run")
-        return "Examples:\n"
-               "  odradek run scenarios/replication/leader-crash.json --story\n"
-               "  odradek run scenarios/replication/leader-crash.json --seeds 1..200 --jobs 8\n"
-               "  odradek run x.json --set /run/duration=60s --out out\n"
-               "\n"
-               "stdout is the result, stderr everything else; its last line repeats the run.\n"
-               "Exit codes: 0 everything held; 1 something did not; 2 inconclusive;\n"
-               "3 not deterministic; 64 usage; 65 invalid scenario; 70 internal error;\n"
-               "71 too little memory; 74 a file cannot be read or written; 130 interrupted.\n";
+        return "Examples:\n  odradek run leader-crash --story\n  odradek run leader-crash --seeds "
+               "1..200 --jobs 8\n  odradek run x.json --set /run/duration=60s --out out\n\nThe "
+               "result goes to stdout and everything else to stderr. The last line on stderr\nis a "
+               "command that repeats the run.\nExit codes: 0 passed; 1 failed; 2 inconclusive; 3 "
+               "not deterministic;\n64 usage error; 65 invalid scenario; 70 internal error; 71 out "
+               "of memory;\n74 I/O error; 130 interrupted.\n";
     if (verb == "replay")
         return "Examples:\n"
                "  odradek replay out/x/latest\n"
@@ -79,74 +76,66 @@ char const* examples_of(std::string_view verb)
                "      --then '{\"do\":\"crash\",\"target\":\"leader:orders-0\",\"for\":\"5s\"}'\n"
                "  odradek replay out/x/latest --set /workloads/payments/config/acks=all\n"
                "\n"
-               "Exit codes are those of `run`; 3 when the run is not the one that was saved.\n";
+               "Exit codes: 3 the replay differs from the saved run; otherwise as for `run`.\n";
     if (verb == "diff")
         return "Examples:\n"
                "  odradek diff x.json --seed 7 --seed 8\n"
                "  odradek diff x.json --set-right /run/kafka=3.9\n"
                "  odradek diff out/x/latest 'odradek run x.json --seed 7'\n"
                "\n"
-               "Exit codes: 0 they are the same run; 1 they differ; others as of `run`.\n";
+               "Exit codes: 0 the runs are identical; 1 they differ; otherwise as for `run`.\n";
     if (verb == "debug")
         return "Examples:\n"
                "  odradek debug x.json --seed 7\n"
                "  printf 'run 20s\\nstep\\nwhy\\nshow orders-0\\n' | odradek debug x.json\n"
                "\n"
-               "`help` there lists the commands; the arrow keys bring earlier ones back.\n";
+               "Type `help` at the prompt to list commands. Arrow keys recall earlier ones.\n";
     if (verb == "sweep")
-        return "Examples:\n"
-               "  odradek sweep scenarios/chaos --seeds 1..1000 --out night\n"
-               "  odradek sweep x.json --set '/run/kafka=[3.9,4.4]' --seeds 50 --keep-going\n"
-               "  odradek sweep chaos --seeds 100000 --time-budget 10m --report junit=sweep.xml\n"
-               "  odradek sweep chaos --seeds 10000 --shard 3/8 --out shard-3\n"
-               "\n"
-               "Ends at the first run that fails, unless told to keep going. With --out the same\n"
-               "command again goes on where it was stopped; another one is refused, and takes the\n"
-               "place of what is there with --replace. Exit codes are those of `run`; runs that "
-               "were\n"
-               "not tried make it 2 at best.\n";
+        return "Examples:\n  odradek sweep scenarios/chaos --seeds 1..1000 --out night\n  odradek "
+               "sweep x.json --set '/run/kafka=[3.9,4.4]' --seeds 50 --keep-going\n  odradek sweep "
+               "chaos --seeds 100000 --time-budget 10m --report junit=sweep.xml\n  odradek sweep "
+               "chaos --seeds 10000 --shard 3/8 --out shard-3\n\nA sweep reports each failure with "
+               "a command that repeats it, and any `sometimes`\ncondition that no run reached. It "
+               "stops at the first failure unless you pass\n--keep-going. With --out, the same "
+               "command resumes an interrupted sweep; a\ndifferent sweep needs --replace to use "
+               "that folder.\nExit codes are the same as for `run`. An incomplete sweep never "
+               "exits with 0.\n";
     if (verb == "merge")
-        return "Example:\n"
-               "  odradek merge shard-1 shard-2 shard-3 --out all\n"
-               "\n"
-               "A shard that is missing or not complete is named; then everything that was run\n"
-               "is judged, and the exit code is 2 at best.\n";
+        return "Example:\n  odradek merge shard-1 shard-2 shard-3 --out all\n\nThe merged result "
+               "is the same as if one machine had run the whole sweep. If a\nshard is missing or "
+               "incomplete, the command names it, reports the available\nruns, and exits with 2 "
+               "unless one of them failed.\n";
     if (verb == "museum")
-        return "Examples:\n"
-               "  odradek museum list\n"
-               "  odradek museum run truncation-high-watermark --until-caught\n"
-               "  odradek museum run --all --seeds 100\n"
-               "\n"
-               "A flaw is a protocol switch turned back, a feature off, or a configuration. It is\n"
-               "caught when one of its judges speaks; the fix must hold over the same seeds.\n"
-               "Exit codes: 0 caught, and the fix holds; 1 it was not, or does not; others as of\n"
-               "`run`.\n";
+        return "Examples:\n  odradek museum list\n  odradek museum run truncation-high-watermark "
+               "--until-caught\n  odradek museum run --all --seeds 100\n\nAn exhibit is a scenario "
+               "that reproduces a bug by changing a protocol switch,\nfeature or setting. The bug "
+               "is caught when a run violates one of the exhibit's\ninvariants. With the fix, the "
+               "same seeds must pass.\nExit codes: 0 the bug is caught and the fix passes; 1 the "
+               "bug is missed or the\nfix fails; otherwise the same as for `run`.\n";
     if (verb == "check")
         return "Examples:\n"
                "  odradek check history.ndjson\n"
                "  odradek run leader-crash --out out && odradek check out/leader-crash/latest\n"
                "  odradek check history.ndjson --format json | jq .errors\n"
                "\n"
-               "An operation is invoked and completes, one JSON object a line each:\n"
+               "Each operation has two lines of JSON, its invocation and its completion:\n"
                "  {\"index\":0,\"time\":0,\"process\":0,\"type\":\"invoke\",\"f\":\"send\",\n"
                "   \"value\":[[\"send\",\"x\",\"a\"]]}\n"
                "  {\"index\":1,\"time\":9,\"process\":0,\"type\":\"ok\",\"f\":\"send\",\n"
                "   \"value\":[[\"send\",\"x\",[7,\"a\"]]]}\n"
-               "(here on two lines each); a poll has [\"poll\",{\"x\":[[7,\"a\"]]}].\n"
-               "Exit codes: 0 valid; 1 not; 65 malformed; 74 it cannot be read.\n";
+               "(The lines are wrapped here.) A poll is written as "
+               "[\"poll\",{\"x\":[[7,\"a\"]]}].\n"
+               "Exit codes: 0 valid; 1 anomalies found; 65 malformed history; 74 I/O error.\n";
     if (verb == "course")
-        return "Examples:\n"
-               "  odradek course\n"
-               "  odradek course 3 --terminal\n"
-               "\n"
-               "scenarios/course/your-own.md says how to write a lesson.\n";
+        return "Examples:\n  odradek course\n  odradek course 3 --terminal\n\nTo write your own "
+               "lesson, see scenarios/course/your-own.md.\n";
     if (verb == "examples")
         return "Examples:\n"
                "  odradek examples\n"
                "  odradek examples copy leader-crash\n"
                "  odradek run leader-crash --story\n";
     if (verb == "validate")
-        return "Exit codes: 0 no errors (perhaps warnings); 65 errors; 74 a file cannot be read.\n";
+        return "Exit codes: 0 valid, possibly with warnings; 65 invalid; 74 I/O error.\n";
     if (verb == "configs")
         return "Examples:\n"
                "  odradek configs min.insync.replicas\n"
@@ -156,7 +145,7 @@ char const* examples_of(std::string_view verb)
                "  odradek run x.json --out out\n"
                "  odradek kafka-topics --describe --run out/x/latest --at 10.2s\n"
                "\n"
-               "Runs the saved scenario again with its seed, up to that moment.\n";
+               "The command replays the saved run up to the --at time.\n";
     if (verb == "kafka-consumer-groups")
         return "Examples:\n"
                "  odradek kafka-consumer-groups --list --run out/x/latest\n"
@@ -183,16 +172,16 @@ char const* examples_of(std::string_view verb)
                "  odradek kafka-leader-election --election-type preferred \\\n"
                "      --all-topic-partitions --run out/x/latest --at 35s\n"
                "\n"
-               "Runs the saved scenario again up to that moment, asks the controller, and goes on\n"
-               "until it has answered. Nothing is written.\n";
+               "The command replays the saved run up to the --at time, sends the request to the\n"
+               "controller and waits for the response. The run folder is not modified.\n";
     if (verb == "kafka-get-offsets")
         return "Examples:\n"
                "  odradek kafka-get-offsets --topic orders --run out/x/latest --at 35s\n"
                "  odradek kafka-get-offsets --topic-partitions orders:0-2 --time earliest \\\n"
                "      --run out/x/latest\n"
                "\n"
-               "Runs the saved scenario again up to that moment and asks the leaders. A partition\n"
-               "without such an offset is left out.\n";
+               "The command replays the saved run up to the --at time and queries the leaders.\n"
+               "Partitions without a matching offset are omitted.\n";
     if (verb == "kafka-delete-records")
         return "Example:\n"
                "  echo "
@@ -202,8 +191,8 @@ char const* examples_of(std::string_view verb)
                "  odradek kafka-delete-records --offset-json-file offsets.json \\\n"
                "      --run out/x/latest --at 35s\n"
                "\n"
-               "Runs the saved scenario again up to that moment, asks the leaders, and goes on\n"
-               "until they have answered. Nothing is written.\n";
+               "The command replays the saved run up to the --at time, sends the request to the\n"
+               "leaders and waits for the responses. The run folder is not modified.\n";
     if (verb == "kafka-log-dirs")
         return "Example:\n"
                "  odradek kafka-log-dirs --describe --broker-list 1,2 --topic-list orders \\\n"
@@ -228,12 +217,10 @@ std::string verb_rows(std::vector<VerbInfo> const& commands)
 
 std::string short_help()
 {
-    return fmt::format("odradek: what would Kafka do?\n\n"
-                       "  odradek run scenarios/replication/leader-crash.json\n"
-                       "  odradek run scenarios/replication/leader-crash.json --seed 7 --story\n\n"
-                       "Verbs:\n{}\n"
-                       "`odradek help VERB` says more.\n",
-                       verb_rows(describe_commands()));
+    return fmt::format(
+        "odradek: what would Kafka do?\n\n  odradek run first-failure\n  odradek run leader-crash "
+        "--seed 7 --story\n\n{}Run `odradek help COMMAND` for options and examples.\n",
+        verb_rows(describe_commands()));
 }
 
 std::string help_of(std::string_view name)
@@ -243,9 +230,8 @@ std::string help_of(std::string_view name)
     for (VerbInfo const& verb : commands) {
         if (verb.name == name) {
             if (name.empty())
-                return fmt::format(
-                    "{}\n\nUsage: odradek VERB [OPTION]...\n\nVerbs:\n{}\nOptions:\n{}", verb.doc,
-                    verb_rows(commands), options_of(verb));
+                return fmt::format("{}\n\nUsage: odradek COMMAND [OPTION]...\n\n{}Options:\n{}",
+                                   verb.doc, verb_rows(commands), options_of(verb));
             std::string const examples = examples_of(name);
             std::string about;
             flow(about, 0, 0, verb.doc);
@@ -255,7 +241,7 @@ std::string help_of(std::string_view name)
         if (!verb.name.empty())
             names.push_back(verb.name);
     }
-    throw usage_error(fmt::format("there is no verb \"{}\"", name),
+    throw usage_error(fmt::format("unknown command \"{}\"", name),
                       kafka::did_you_mean(kafka::nearest_names(name, names)));
 }
 
@@ -275,12 +261,10 @@ static ExitCode help(HelpArguments const& arguments)
 
 static void help_options(Options& options, HelpArguments& a)
 {
-    options.value("VERB", a.verb, "VERB", "The verb.");
+    options.value("COMMAND", a.verb, "COMMAND",
+                  "Command to describe. Omit it to list all commands.");
 }
 
-Verb help_verb()
-{
-    return {"help", "Show the help of the program or of a verb.", help_options, help};
-}
+Verb help_verb() { return {"help", "Show help for a command.", help_options, help}; }
 
 }  // namespace odradek::cli

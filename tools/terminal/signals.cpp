@@ -43,7 +43,7 @@ void on_crash(int signal)
         : signal == SIGFPE  ? "SIGFPE"
         : signal == SIGBUS  ? "SIGBUS"
                             : "SIGILL");
-    say("; this is a bug of odradek, in one of these runs:\n");
+    say("; this is a bug in odradek, triggered by one of these runs:\n");
     say_notes();
     _exit(crash_exit_code);
 }
@@ -79,9 +79,7 @@ void catch_crashes(int exit_code)
 
 void end_for_want_of_memory()
 {
-    say("odradek: there is too little memory for this; fewer --jobs need less, and so does a "
-        "smaller "
-        "scenario\n");
+    say("odradek: out of memory; use fewer --jobs or a smaller scenario\n");
     say_notes();
     _exit(memory_exit_code);
 }

@@ -21,18 +21,19 @@ struct PartWords {
     std::string_view remedy;
 };
 constexpr std::array part_words{
-    PartWords{"request handlers", "request handlers", "larger batches, or more num.io.threads"},
-    PartWords{"network threads", "network threads", "larger batches, or more num.network.threads"},
+    PartWords{"request handlers", "request handlers", "use larger batches or raise num.io.threads"},
+    PartWords{"network threads", "network threads",
+              "use larger batches or raise num.network.threads"},
     PartWords{"replica fetchers", "replica fetchers",
-              "larger batches, or more num.replica.fetchers"},
-    PartWords{"cores", "cores", "larger batches, or more brokers"},
-    PartWords{"network in", "network card (in)", "compression, or a faster card"},
-    PartWords{"network out", "network card (out)", "compression, or a faster card"},
-    PartWords{"disk", "disk", "compression, or a faster disk"},
-    PartWords{"log", "log of one partition", "more partitions, or larger batches"},
-    PartWords{"sender", "sender thread", "larger batches, or more producers"},
-    PartWords{"send()", "application thread in send()", "more producers"},
-    PartWords{"poll()", "thread in poll()", "more consumers"},
+              "use larger batches or raise num.replica.fetchers"},
+    PartWords{"cores", "cores", "use larger batches or add brokers"},
+    PartWords{"network in", "network card (in)", "use compression or a faster network card"},
+    PartWords{"network out", "network card (out)", "use compression or a faster network card"},
+    PartWords{"disk", "disk", "use compression or a faster disk"},
+    PartWords{"log", "log of one partition", "add partitions or use larger batches"},
+    PartWords{"sender", "sender thread", "use larger batches or add producers"},
+    PartWords{"send()", "application thread in send()", "add producers"},
+    PartWords{"poll()", "thread in poll()", "add consumers"},
 };
 
 // From here on a part is short, and what comes queues for it.
@@ -93,7 +94,7 @@ std::string quota_in_the_way(kafka::Scenario const& scenario, kafka::RunResult c
     constexpr std::int64_t noticed = 10;  // Of its time: a tenth.
     if (longest == nullptr || longest->throttled * noticed < scenario.run.duration)
         return {};
-    return fmt::format("{}, for which {} waits: a higher quota", sim::one_line(longest->quota),
+    return fmt::format("{} throttles {}: raise the quota", sim::one_line(longest->quota),
                        sim::one_line(longest->name));
 }
 
@@ -111,9 +112,9 @@ std::string bottleneck_of(kafka::Scenario const& scenario, kafka::RunResult cons
         return words.remedy.empty() ? how_busy : fmt::format("{}: {}", how_busy, words.remedy);
     if (keeps_up(scenario, result))
         return busiest.machine.empty()
-                   ? std::string{"nothing: it gets what it sends"}
-                   : fmt::format("nothing: it gets what it sends (most: {})", how_busy);
-    return "waiting for answers, one connection at a time: larger batches, or more producers";
+                   ? std::string{"no bottleneck at this rate"}
+                   : fmt::format("no bottleneck at this rate (busiest: {})", how_busy);
+    return "waiting for responses on each connection: use larger batches or add producers";
 }
 
 }  // namespace odradek::cli

@@ -152,16 +152,15 @@ std::vector<std::string> places_of(std::string const& key, kafka::Scenario const
                           std::any_of(knob_words.begin(), knob_words.end(),
                                       [&](KnobWord const& one) { return one.name == key; });
     if (is_known)
-        throw usage_error(
-            fmt::format("--try {}: nobody in {} has such a setting", key, scenario.name));
+        throw usage_error(fmt::format("--try {}: this setting does not apply to anything in {}",
+                                      key, scenario.name));
     std::vector<std::string_view> const similar = kafka::suggest_keys(key);
-    throw usage_error(
-        fmt::format("--try: \"{}\" is no setting", key),
-        similar.empty()
-            ? "a key of Kafka's, as in linger.ms=0,5; partitions, replicationFactor, rate, "
-              "producers, brokers, racks, cores, memory, heap or gc; or a place in the file, as in "
-              "/run/duration=10s"
-            : fmt::format("did you mean {}?", similar.front()));
+    throw usage_error(fmt::format("--try: unknown setting \"{}\"", key),
+                      similar.empty()
+                          ? "use a Kafka configuration key, as in linger.ms=0,5; one of "
+                            "partitions, replicationFactor, rate, producers, brokers, racks, "
+                            "cores, memory, heap or gc; or a JSON pointer, as in /run/duration=10s"
+                          : fmt::format("did you mean {}?", similar.front()));
 }
 
 // A comma inside of braces, brackets or quotes is part of a value.
@@ -228,8 +227,8 @@ Knob read_knob(std::string const& text, kafka::Scenario const& scenario)
 {
     std::size_t const equals = text.find('=');
     if (equals == std::string::npos || equals == 0 || equals + 1 == text.size())
-        throw usage_error(fmt::format("--try {}: there is no value to try", text),
-                          "say several, as in --try linger.ms=0,5,50");
+        throw usage_error(fmt::format("--try {}: no values given", text),
+                          "list the values, as in --try linger.ms=0,5,50");
     Knob knob{text.substr(0, equals), values_in(text.substr(equals + 1))};
     if (places_of(knob.key, scenario).empty() ||
         (!knob.key.starts_with('/') && kafka::find_key(knob.key).empty() &&
@@ -246,7 +245,8 @@ Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& sc
     grid.trials.push_back({std::vector<std::string>(knobs.size()), {}});
     for (Knob const& knob : knobs) {
         if (grid.trials.size() * knob.values.size() > most)
-            throw usage_error(fmt::format("--try: more than {} rows", most), "try fewer values");
+            throw usage_error(fmt::format("--try: the limit is {} combinations", most),
+                              "try fewer values");
         std::vector<std::string> const places = places_of(knob.key, scenario);
         std::vector<Trial> longer;
         for (Trial const& head : grid.trials)

@@ -105,7 +105,7 @@ std::vector<std::string> heads_of(Tuning const& tuning, TunedRow const* row)
                 sim::one_line(row == nullptr ? tuning.grid.keys[i] : row->trial.values[i]));
         return heads;
     }
-    heads.emplace_back(row == nullptr ? "" : "as it is");
+    heads.emplace_back(row == nullptr ? "" : "baseline");
     for (std::size_t i = 0; row != nullptr && i < tuning.grid.keys.size(); ++i)
         if (!row->trial.values[i].empty())
             heads.front() = fmt::format("{}={}", tuning.grid.keys[i], row->trial.values[i]);
@@ -159,17 +159,17 @@ std::string tuning_text(Tuning const& tuning, bool verbose, Paint const& paint)
             text += cell(tune_columns()[i], extremes[i], row, paint);
         text += "\n" + paragraph("  ", 4, row.bottleneck);
         if (!row.broken.empty())
-            text += "  " + paint.warning("not kept: " + row.broken) + "\n";
+            text += "  " + paint.warning("violated: " + row.broken) + "\n";
         if (row.read_p50_us)
-            text += fmt::format("  read {} ms after it was sent, p99 {}\n",
+            text += fmt::format("  end-to-end latency p50 {} ms, p99 {} ms\n",
                                 ms_text(*row.read_p50_us), ms_text(*row.read_p99_us));
         if (verbose)
             text += hosts_text(row) + "    " + tuning.command(row) + "\n";
     }
     return text + "\n" +
            paragraph("", 0,
-                     "+ best, - worst. Latencies in ms, from send() to the acknowledgement; CPU, "
-                     "network card and disk of the busiest broker.");
+                     "+ best, - worst. Latencies are in ms, from send() to the acknowledgement. "
+                     "CPU, net and disk show the utilization of the busiest broker.");
 }
 
 }  // namespace odradek::cli

@@ -102,7 +102,7 @@ static ExitCode tune(TuneArguments const& typed)
         throw usage_error(typed.files.empty()
                               ? std::string{"tune needs a scenario file"}
                               : fmt::format("unexpected argument \"{}\"", typed.files[1]),
-                          "try odradek tune producer-perf-test --try acks=1,all");
+                          "try `odradek tune producer-perf-test --try acks=1,all`");
     choose("--format", typed.format, {"text", "json", "csv"});
     TuneArguments arguments = typed;
     arguments.set.emplace_back("/sweep={}");  // It would put its own values over those tried.
@@ -142,27 +142,31 @@ static ExitCode tune(TuneArguments const& typed)
 
 static void tune_options(Options& options, TuneArguments& a)
 {
-    options.value("FILE", a.files, "FILE", "The scenario: a file or a name of the gallery.");
+    options.value("FILE", a.files, "FILE",
+                  "Scenario to tune: a file or the name of a built-in example.");
     options.value("--try", a.tries, "KEY=V1,V2,...",
-                  "A setting and what it may be; of several, every combination is run. A key of "
-                  "Kafka's, or partitions, replicationFactor, rate, producers, brokers, racks, "
-                  "cores, memory, heap, gc, or a place in the file. Without it the usual ones are "
-                  "changed one at a time.");
-    options.value("--seed", a.seed, "N", "Decimal or 0x... (default: the scenario's, or 1).");
+                  "Try these values of a setting. Repeat the option to run every combination. KEY "
+                  "is a Kafka configuration key, a JSON pointer, or one of partitions, "
+                  "replicationFactor, rate, producers, brokers, racks, cores, memory, heap and gc. "
+                  "By default, common settings are varied one at a time.");
+    options.value(
+        "--seed", a.seed, "N",
+        "Use this seed, in decimal or hexadecimal with 0x (default: the scenario's seed, or 1).");
     options.set(a);
     options.format(a, "text|json|csv");
-    options.value("--jobs", a.jobs, "N",
-                  "Run N at a time (default: one for each core). Changes no output.");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
     options.lenient_config(a);
     options.quiet(a);
-    options.flag("-v,--verbose", a.verbose, "Each host, and the command that runs a row alone.");
+    options.flag("-v,--verbose", a.verbose,
+                 "Show the utilization of each host and the command that repeats each row.");
     options.color(a);
 }
 
 Verb tune_verb()
 {
-    return {"tune", "Try other settings: throughput, latency, and what holds it back.",
-            tune_options, tune};
+    return {"tune", "Compare throughput and latency across settings.", tune_options, tune};
 }
 
 }  // namespace odradek::cli
