@@ -17,6 +17,7 @@
 #include "tools/run/outcome_figures.h"
 #include "tools/run/result_json.h"
 #include "tools/run/result_text.h"
+#include "tools/run/summary.h"
 #include "tools/terminal/signals.h"
 #include "tools/terminal/terminal.h"
 #include "tools/text/json_text.h"
@@ -227,6 +228,12 @@ private:
         }
     }
 
+    std::string result_text(Report const& report) const
+    {
+        return arguments_.verbose ? report_text(report, true, paint())
+                                  : run_summary(report, {}, paint());
+    }
+
     ExitCode repeat()
     {
         RunRecord record = new_record(run_);
@@ -252,7 +259,7 @@ private:
                 json["sameAsSaved"] = true;
             fmt::print("{}", dump(json));
         } else {
-            fmt::print("{}", report_text(report, arguments_.verbose, paint()));
+            fmt::print("{}", result_text(report));
             check(digest, comparable);
             if (same_)
                 fmt::print("SAME  digest {}, as saved by build {}\n", digest, run_.saved->build);
@@ -351,7 +358,7 @@ private:
                     {{"name", figure.name}, {"asItWas", figure.left}, {"withIt", figure.right}});
             fmt::print("{}", dump(json));
         } else {
-            fmt::print("{}\n{}\n{}", report_text(report, arguments_.verbose, paint()), what,
+            fmt::print("{}\n{}\n{}", result_text(report), what,
                        figures_text(figures, "original", "changed"));
         }
         return report.code;

@@ -107,21 +107,6 @@ std::string sometimes_text(std::vector<RunRecord const*> const& runs)
     return text;
 }
 
-// What the end of a run should be like, where there was nothing to look at in any run.
-std::vector<std::string> untested_states(std::vector<RunRecord const*> const& runs)
-{
-    std::vector<std::string> names;
-    for (kafka::ExpectationResult const& each : runs.front()->result.expectations)
-        if (std::all_of(runs.begin(), runs.end(), [&](RunRecord const* run) {
-                auto const& all = run->result.expectations;
-                return std::any_of(all.begin(), all.end(), [&](auto const& other) {
-                    return other.name == each.name && other.vacuous;
-                });
-            }))
-            names.push_back(each.name);
-    return names;
-}
-
 // Most runs leave most laws alone: the last line says how many, and which ones is for those who
 // ask.
 std::string vacuous_text(std::vector<RunRecord const*> const& runs, bool verbose)
@@ -136,25 +121,6 @@ std::string vacuous_text(std::vector<RunRecord const*> const& runs, bool verbose
     if (!laws.empty())
         text += fmt::format("    invariants that did not apply: {}\n", fmt::join(laws, ", "));
     return text;
-}
-
-std::string outcome_digest_text(std::vector<RunRecord const*> const& runs)
-{
-    std::uint64_t reckoned = 0;
-    std::uint64_t made = 0;
-    sim::Digest digest;
-    for (RunRecord const* run : runs) {
-        if (!run->unreckoned)
-            return {};
-        reckoned += run->result.events;
-        made += run->unreckoned->events;
-        digest.add(std::string_view{run->unreckoned->outcome_digest});
-    }
-    return fmt::format(
-        "    outcome digest {}{}, identical without fast-forwarding ({} events) and with it ({})\n",
-        runs.size() == 1 ? "" : "of all runs ",
-        runs.size() == 1 ? runs.front()->unreckoned->outcome_digest : digest.text(), made,
-        reckoned);
 }
 
 std::string digest_text(std::vector<RunRecord const*> const& runs)
@@ -185,6 +151,40 @@ std::vector<std::string> untested_laws(std::vector<RunRecord const*> const& runs
             }))
             names.push_back(property.name);
     return names;
+}
+
+// What the end of a run should be like, where there was nothing to look at in any run.
+std::vector<std::string> untested_states(std::vector<RunRecord const*> const& runs)
+{
+    std::vector<std::string> names;
+    for (kafka::ExpectationResult const& each : runs.front()->result.expectations)
+        if (std::all_of(runs.begin(), runs.end(), [&](RunRecord const* run) {
+                auto const& all = run->result.expectations;
+                return std::any_of(all.begin(), all.end(), [&](auto const& other) {
+                    return other.name == each.name && other.vacuous;
+                });
+            }))
+            names.push_back(each.name);
+    return names;
+}
+
+std::string outcome_digest_text(std::vector<RunRecord const*> const& runs)
+{
+    std::uint64_t reckoned = 0;
+    std::uint64_t made = 0;
+    sim::Digest digest;
+    for (RunRecord const* run : runs) {
+        if (!run->unreckoned)
+            return {};
+        reckoned += run->result.events;
+        made += run->unreckoned->events;
+        digest.add(std::string_view{run->unreckoned->outcome_digest});
+    }
+    return fmt::format(
+        "    outcome digest {}{}, identical without fast-forwarding ({} events) and with it ({})\n",
+        runs.size() == 1 ? "" : "of all runs ",
+        runs.size() == 1 ? runs.front()->unreckoned->outcome_digest : digest.text(), made,
+        reckoned);
 }
 
 std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const& variant,

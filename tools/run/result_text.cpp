@@ -23,36 +23,6 @@ namespace odradek::cli {
 
 namespace {
 
-// Of a sweep with many failures these many are told in full; `-v` tells all.
-constexpr std::size_t failures_in_full = 5;
-
-std::string header(Report const& report, Paint const& paint)
-{
-    Sweep const& sweep = *report.sweep;
-    kafka::Scenario const& scenario = *sweep.variants.front().scenario;
-    bool const is_modified =
-        std::all_of(sweep.variants.begin(), sweep.variants.end(), [](Variant const& one) {
-            return one.scenario->protocol != kafka::default_switches(one.scenario->run.kafka);
-        });
-    auto const& zookeeper = scenario.cluster.zookeeper;
-    std::string text =
-        fmt::format("{}  kafka {}  {}, {}  {}", paint.strong(scenario.name),
-                    kafka::to_string(scenario.run.kafka) + (is_modified ? " (modified)" : ""),
-                    counted(static_cast<std::uint64_t>(scenario.cluster.brokers.count), "broker"),
-                    counted(static_cast<std::uint64_t>(
-                                zookeeper ? zookeeper->count : scenario.cluster.controllers.count),
-                            zookeeper ? "ZooKeeper server" : "KRaft controller"),
-                    seeds_text(sweep.variants.front()));
-    if (sweep.variants_in_file > 1)
-        text +=
-            sweep.variants.size() == sweep.variants_in_file
-                ? fmt::format("  {} variants", sweep.variants.size())
-                : fmt::format("  {} of {} variants", sweep.variants.size(), sweep.variants_in_file);
-    text += fmt::format("  {} + {} to settle", sim::to_string(scenario.run.duration),
-                        sim::to_string(scenario.run.settle));
-    return text + "\n";
-}
-
 std::string variant_line(Report const& report, std::size_t v, std::size_t width, Paint const& paint)
 {
     Variant const& variant = report.sweep->variants[v];
@@ -113,12 +83,41 @@ std::string explanations(Report const& report, bool verbose, Paint const& paint)
         text += explanation(run, whose.empty() ? whose : whose + ": ", paint);
     }
     if (untold != 0)
-        text += fmt::format("  {} more; -v tells all\n\n",
-                            untold == 1 ? "1 run failed" : fmt::format("{} runs failed", untold));
+        text += fmt::format("  {} not shown (-v lists every run)\n\n",
+                            counted(untold, "more failed run"));
     return text;
 }
 
-std::string summary(Report const& report, bool verbose, Paint const& paint)
+}  // namespace
+
+std::string result_header(Report const& report, Paint const& paint)
+{
+    Sweep const& sweep = *report.sweep;
+    kafka::Scenario const& scenario = *sweep.variants.front().scenario;
+    bool const is_modified =
+        std::all_of(sweep.variants.begin(), sweep.variants.end(), [](Variant const& one) {
+            return one.scenario->protocol != kafka::default_switches(one.scenario->run.kafka);
+        });
+    auto const& zookeeper = scenario.cluster.zookeeper;
+    std::string text =
+        fmt::format("{}  kafka {}  {}, {}  {}", paint.strong(scenario.name),
+                    kafka::to_string(scenario.run.kafka) + (is_modified ? " (modified)" : ""),
+                    counted(static_cast<std::uint64_t>(scenario.cluster.brokers.count), "broker"),
+                    counted(static_cast<std::uint64_t>(
+                                zookeeper ? zookeeper->count : scenario.cluster.controllers.count),
+                            zookeeper ? "ZooKeeper server" : "KRaft controller"),
+                    seeds_text(sweep.variants.front()));
+    if (sweep.variants_in_file > 1)
+        text +=
+            sweep.variants.size() == sweep.variants_in_file
+                ? fmt::format("  {} variants", sweep.variants.size())
+                : fmt::format("  {} of {} variants", sweep.variants.size(), sweep.variants_in_file);
+    text += fmt::format("  {} + {} to settle", sim::to_string(scenario.run.duration),
+                        sim::to_string(scenario.run.settle));
+    return text + "\n";
+}
+
+std::string result_footer(Report const& report, Paint const& paint)
 {
     std::string const verdict = verdict_word(report.code);
     std::string text = report.code == ExitCode::held           ? paint.good(verdict)
@@ -143,17 +142,14 @@ std::string summary(Report const& report, bool verbose, Paint const& paint)
         runs.push_back(&run);
     std::size_t const untested = untested_laws(runs).size();
     if (untested != 0)
-        text += fmt::format("  {} of {} invariants did not apply{}", untested,
-                            report.runs.front().result.properties.size(),
-                            verbose ? "" : " (-v names them)");
+        text += fmt::format("  {} of {} invariants did not apply", untested,
+                            report.runs.front().result.properties.size());
     auto const twice = std::count_if(report.runs.begin(), report.runs.end(),
                                      [](RunRecord const& run) { return run.run_twice; });
     if (twice != 0)
         text += fmt::format("  {} checked for determinism", twice);
     return text + "\n";
 }
-
-}  // namespace
 
 void name_printed_causes(Report& report, std::optional<sim::Instant> until)
 {
@@ -165,7 +161,7 @@ void name_printed_causes(Report& report, std::optional<sim::Instant> until)
 
 std::string report_text(Report const& report, bool verbose, Paint const& paint)
 {
-    std::string text = header(report, paint) + "\n";
+    std::string text = result_header(report, paint) + "\n";
     if (report.sweep->variants.size() > 1)
         text += table_text(variants_table(report));
     std::size_t longest = 0;
@@ -192,7 +188,7 @@ std::string report_text(Report const& report, bool verbose, Paint const& paint)
     for (std::size_t v = 0; v < report.sweep->variants.size(); ++v)
         text += numbers_text(report.of_variant(v), report.sweep->variants[v], verbose);
     return text + groups_table(report) + modes_table(report) + machines_table(report) +
-           summary(report, verbose, paint);
+           result_footer(report, paint);
 }
 
 }  // namespace odradek::cli

@@ -9,6 +9,13 @@
 
 namespace odradek::cli {
 
+// Without -v, causes are searched for in this many failed runs.
+inline constexpr std::size_t failures_in_full = 5;
+
+// The first line (scenario, cluster and seeds) and the last line (PASS or FAIL, with totals).
+std::string result_header(Report const& report, Paint const& paint);
+std::string result_footer(Report const& report, Paint const& paint);
+
 // `verbose`: every seed, and every line of Kafka's performance summary.
 std::string report_text(Report const& report, bool verbose, Paint const& paint);
 

@@ -25,6 +25,7 @@
 #include "tools/run/result_json.h"
 #include "tools/run/result_text.h"
 #include "tools/run/story_choice.h"
+#include "tools/run/summary.h"
 #include "tools/run/violation_causes.h"
 #include "tools/terminal/signals.h"
 #include "tools/terminal/terminal.h"
@@ -392,11 +393,13 @@ ExitCode run_as_told(RunArguments const& arguments)
     Runner runner(arguments, options, sweep, data);
     Report report = runner.perform();
     name_printed_causes(report, options.until);
+    Paint const paint{shows_color(arguments.color, stdout)};
     if (options.json)
         fmt::print("{}", report_json(report));
+    else if (arguments.verbose)
+        fmt::print("{}", report_text(report, true, paint));
     else
-        fmt::print("{}", report_text(report, arguments.verbose,
-                                     Paint{shows_color(arguments.color, stdout)}));
+        fmt::print("{}", run_summary(report, suggested_command(report, arguments.story), paint));
     std::fflush(stdout);
     print_storage_failures(report);
     print_tail(report, arguments, runner.virtual_ns(), watch.milliseconds());

@@ -15,6 +15,15 @@ using kafka::explain::Attribution;
 
 namespace {
 
+// An entry for `expect.allow`.
+nlohmann::ordered_json allow_entry(Attribution const& found)
+{
+    return {{"violation", found.invariant},
+            {"because", found.cause.ticket.empty() ? found.cause.name : found.cause.ticket}};
+}
+
+}  // namespace
+
 bool is_known_bug(Attribution const& found)
 {
     return found.cause.kind == kafka::explain::Cause::Kind::known_bug;
@@ -33,14 +42,7 @@ std::string cause_title(Attribution const& found)
                                  cause.fixed_in);
 }
 
-// An entry for `expect.allow`.
-nlohmann::ordered_json allow_entry(Attribution const& found)
-{
-    return {{"violation", found.invariant},
-            {"because", found.cause.ticket.empty() ? found.cause.name : found.cause.ticket}};
-}
-
-}  // namespace
+std::string allow_text(Attribution const& found) { return allow_entry(found).dump(); }
 
 Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants)
@@ -93,17 +95,16 @@ std::string cause_lines(Attribution const& found, bool expected, bool repeated)
                        paragraph("      ", 6, found.cause.summary) +
                        paragraph("      evidence:", 8, sim::one_line(found.cause.evidence));
     if (!expected)
-        text += fmt::format("      to allow it, add to expect.allow:\n        {}\n",
-                            allow_entry(found).dump());
+        text +=
+            fmt::format("      to allow it, add to expect.allow:\n        {}\n", allow_text(found));
     return text;
 }
 
 std::string cause_sentences(Attribution const& found, bool expected)
 {
-    return fmt::format(
-        "Cause: {}. {} Evidence: {}.{}", cause_title(found), found.cause.summary,
-        found.cause.evidence,
-        expected ? "" : " To allow it, add to expect.allow: " + allow_entry(found).dump());
+    return fmt::format("Cause: {}. {} Evidence: {}.{}", cause_title(found), found.cause.summary,
+                       found.cause.evidence,
+                       expected ? "" : " To allow it, add to expect.allow: " + allow_text(found));
 }
 
 nlohmann::ordered_json cause_json(Attribution const& found)

@@ -25,6 +25,12 @@ kafka::explain::Attribution const* find_cause(Attributions const& all, std::stri
                                               std::string const& partition);
 kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
 
+bool is_known_bug(kafka::explain::Attribution const& found);
+// The name of the cause, with the ticket and the fixed version of a bug.
+std::string cause_title(kafka::explain::Attribution const& found);
+// The entry for `expect.allow`, as JSON.
+std::string allow_text(kafka::explain::Attribution const& found);
+
 // Indented lines below a violation. `repeated`: the cause was described above, so its name will do.
 std::string cause_lines(kafka::explain::Attribution const& found, bool expected,
                         bool repeated = false);

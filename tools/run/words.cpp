@@ -81,8 +81,8 @@ std::string remark(RunRecord const& run)
     return text;
 }
 
-std::string outcomes_text(std::vector<RunRecord const*> const& runs, std::uint64_t planned,
-                          Paint const& paint)
+std::string outcome_counts(std::vector<RunRecord const*> const& runs, std::uint64_t planned,
+                           Paint const& paint)
 {
     std::string text;
     for (Outcome const outcome : {Outcome::held, Outcome::expected, Outcome::violated,
@@ -95,13 +95,17 @@ std::string outcomes_text(std::vector<RunRecord const*> const& runs, std::uint64
     }
     if (planned > runs.size())
         text += fmt::format("{}{} not run", text.empty() ? "" : ", ", planned - runs.size());
-    std::string const violations = violations_text(runs);
-    return text + (violations.empty() ? "" : "  " + violations);
+    return text;
 }
 
-namespace {
+std::string outcomes_text(std::vector<RunRecord const*> const& runs, std::uint64_t planned,
+                          Paint const& paint)
+{
+    std::string const violations = violations_text(runs);
+    return outcome_counts(runs, planned, paint) + (violations.empty() ? "" : "  " + violations);
+}
 
-char const* complaint(ExpectationResult::Kind kind)
+char const* unmet_text(ExpectationResult::Kind kind)
 {
     switch (kind) {
     case ExpectationResult::Kind::require:
@@ -112,8 +116,6 @@ char const* complaint(ExpectationResult::Kind kind)
         return " is not met";
     }
 }
-
-}  // namespace
 
 std::string explanation(RunRecord const& run, std::string const& whose, Paint const& paint)
 {
@@ -144,14 +146,22 @@ std::string explanation(RunRecord const& run, std::string const& whose, Paint co
     for (ExpectationResult const& expectation : run.result.expectations)
         if (!expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)
             text += fmt::format("  {}{}{}: {}\n", whose, paint.bad(sim::one_line(expectation.name)),
-                                complaint(expectation.kind), sim::one_line(expectation.detail));
+                                unmet_text(expectation.kind), sim::one_line(expectation.detail));
+    text += internal_failure_text(run, whose, paint);
+    return text.empty() ? text : text + "\n";
+}
+
+std::string internal_failure_text(RunRecord const& run, std::string const& whose,
+                                  Paint const& paint)
+{
+    std::string text;
     if (run.outcome == Outcome::broken)
         text += run.error == too_little_memory
                     ? fmt::format("  {}{}\n", whose, paint.bad(run.error))
                     : fmt::format("  {}{}: {}\n", whose, paint.bad("internal error"), run.error);
     if (!run.divergence.empty())
         text += fmt::format("  {}{}: {}", whose, paint.bad("not deterministic"), run.divergence);
-    return text.empty() ? text : text + "\n";
+    return text;
 }
 
 }  // namespace odradek::cli

@@ -37,4 +37,15 @@ std::string outcomes_text(std::vector<RunRecord const*> const& runs, std::uint64
 // Ends with an empty line; empty if there is nothing to say.
 std::string explanation(RunRecord const& run, std::string const& whose, Paint const& paint);
 
+// The counts of outcomes_text(), without the violations.
+std::string outcome_counts(std::vector<RunRecord const*> const& runs, std::uint64_t planned,
+                           Paint const& paint);
+
+// Follows the name of an unmet expectation: " is not met".
+char const* unmet_text(kafka::ExpectationResult::Kind kind);
+
+// Describes an internal error or nondeterminism; empty if the run has neither.
+std::string internal_failure_text(RunRecord const& run, std::string const& whose,
+                                  Paint const& paint);
+
 }  // namespace odradek::cli

@@ -1,0 +1,115 @@
+"""The default summary of `run` fits one screen and keeps the facts that affect the verdict.
+
+    summary_test.py PROGRAM [unittest's arguments]
+"""
+
+import json
+import os
+import re
+import shlex
+import sys
+import unittest
+
+import cli_test
+from causes_test import DELETED_TOPIC, scenario
+from cli_test import Case
+
+MIN_ISR = "/topics/orders/config/min.insync.replicas"
+
+
+def unwrapped(text: str) -> str:
+    return " ".join(text.split())
+
+
+class Summary(Case):
+    def summary(self, code: int, *arguments: str, height: int = 30) -> str:
+        text = self.exits(code, "run", *arguments).stdout
+        self.assertLessEqual(len(text.splitlines()), height, text)
+        self.assertRegex(text.splitlines()[-1], rf"^{('PASS', 'FAIL', 'INCONCLUSIVE')[code]}  \d")
+        return text
+
+    def next_command(self, text: str) -> list[str]:
+        return shlex.split(re.findall(r"next: odradek (.*)", text)[0])
+
+    def test_a_failure_shows_the_loss_its_cause_and_rounded_durations(self) -> None:
+        text = self.summary(1, "first-failure", height=22)
+        for fact in "190 acknowledged records", "cause: unclean-election", "outage 8.2 s":
+            self.assertIn(fact, text)
+        self.assertRegex(text, r"shop +650 +650 +0 +0 +- +8\.0 s +8\.4 s")
+
+    def test_verbose_adds_evidence_and_the_digest(self) -> None:
+        (run,) = self.loads(1, "run", "first-failure", "--format", "json")["variants"][0]["runs"]
+        text = self.exits(1, "run", "first-failure", "-v").stdout
+        for fact in run["digest"], *(fact for v in run["violations"] for fact in v["because"]):
+            self.assertIn(fact, text)
+
+    def test_the_next_command_explains_the_failed_variant_and_seed(self) -> None:
+        sweep = "/sweep=" + json.dumps({MIN_ISR: [2, 1]})
+        for option in "--quiet", "--lenient-config":
+            text = self.summary(1, "first-failure", "--set", sweep, "--seed", "5", option)
+            explained = self.exits(0, *self.next_command(text), "--budget", "1ms").stdout
+            self.assertRegex(explained, r"replicas=1, seed 5\s+lost-write")
+
+    def test_the_next_command_of_a_passing_run_repeats_it(self) -> None:
+        text = self.summary(0, "first-failure", "--set", f"{MIN_ISR}=2", "--seed", "3")
+        self.assertIn(text.splitlines()[-1], self.exits(0, *self.next_command(text)).stdout)
+
+    def test_an_allowed_violation_does_not_hide_the_failure(self) -> None:
+        allow = '/expect={"allow":[{"violation":"lost-write","because":"test"}]}'
+        text = self.summary(1, "first-failure", "--set", allow)
+        self.assertEqual(self.next_command(text)[-1], "inconsistent-offsets")
+
+    def test_loss_is_reported_even_if_its_invariant_is_disabled(self) -> None:
+        arguments = "first-failure", "--seeds=2", '--set=/expect={"invariants":["hw-monotonic"]}'
+        self.assertRegex(self.summary(0, *arguments), r"[1-9]\d+ acknowledged records lost")
+
+    def test_a_missing_required_violation_is_not_reported_as_one_that_occurred(self) -> None:
+        for name in "required-in-vain.json", "some-seed.json":
+            self.assertIn("missing required lost-write", self.summary(1, name).splitlines()[2])
+
+    def test_stopped_runs_make_no_claim_about_loss(self) -> None:
+        for seeds in "1", "2":
+            text = self.summary(2, "first-failure", "--until", "8s", "--seeds", seeds)
+            self.assertNotIn("lost", text)
+            self.assertIn("not checked", text)
+
+    def test_a_known_bug_can_be_allowed_as_printed(self) -> None:
+        arguments = scenario(DELETED_TOPIC)
+        text = self.summary(1, *arguments)
+        self.assertRegex(unwrapped(text), r"known Kafka bug \S+ \(KAFKA-\d+")
+        entries = "".join(re.findall(r'(?m)^ +(\{"violation".*)', text))
+        self.summary(0, *arguments, "--set", f"/expect/allow=[{entries}]")
+
+    def test_the_failed_variant_is_shown_among_many(self) -> None:
+        bound = "/expect/metrics/0/max/max"
+        text = self.summary(1, *scenario({
+            "run": {"duration": "7s", "settle": "2s"},
+            "expect": {"metrics": [{"metric": "produce.ack.latency", "max": {"max": "1s"}}]},
+            "sweep": {bound: [f"{n}s" for n in range(10, 39)] + ["1us"]}}))
+        rows = re.findall(r"=\d+u?s +(ok|VIOLATED)", text)
+        self.assertEqual(rows[-1], "VIOLATED")
+        self.assertIn(f"{30 - len(rows)} more variants not shown", text)
+
+    def test_many_workloads_do_not_displace_important_notices(self) -> None:
+        producer: dict = {"type": "producer", "topic": "t", "rate": "1/s"}
+        rejected = {**producer, "config": {"max.request.size": 1}}
+        arguments = scenario({
+            "protocol": {"truncation": "kip-101"},
+            "workloads": {"p": producer, **{f"p{n}": rejected for n in range(30)}},
+            "timeline": [{"at": "10s", "do": "disk-full", "target": "broker:3"}]})
+        text = unwrapped(self.summary(2, *arguments))
+        (run,) = self.loads(2, "run", *arguments, "--format", "json")["variants"][0]["runs"]
+        first = {notice["name"]: notice["what"] for notice in reversed(run["notices"])}
+        for name in "protocol-differs", "client-errors", "server-halted", "nothing-acknowledged":
+            self.assertIn(unwrapped(first[name]), text)
+        self.assertRegex(text, r"\d+ more notices not shown.* \d+ more rows not shown")
+
+    def test_color_does_not_change_the_text(self) -> None:
+        colored = self.exits(1, "run", "first-failure", "--color", "always").stdout
+        self.assertIn("mVIOLATED\x1b", colored)
+        self.assertEqual(re.sub(r"\x1b\[[\d;]*m", "", colored), self.summary(1, "first-failure"))
+
+
+if __name__ == "__main__":
+    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
+    unittest.main()
