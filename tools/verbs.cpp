@@ -24,6 +24,7 @@ std::vector<Verb> verbs()
         validate_verb(),
         schema_verb(),
         configs_verb(),
+        invariants_verb(),
         switches_verb(),
         kafka_topics_verb(),
         kafka_consumer_groups_verb(),

@@ -27,6 +27,7 @@ Verb storage_verb();
 Verb validate_verb();
 Verb schema_verb();
 Verb configs_verb();
+Verb invariants_verb();
 Verb switches_verb();
 Verb kafka_topics_verb();
 Verb kafka_consumer_groups_verb();

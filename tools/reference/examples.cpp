@@ -49,6 +49,38 @@ std::vector<Example> all_examples()
     return all;
 }
 
+struct StartingPoint {
+    char const* name;
+    char const* summary;
+};
+
+constexpr StartingPoint starting_points[] = {
+    {"first-failure", "An unclean election loses acknowledged records."},
+    {"leader-crash", "A leader fails over without losing records."},
+    {"acks-1-loses-data", "acks=1 loses records that acks=all keeps."},
+    {"min-insync-refuses-writes", "A leader rejects writes when the ISR is too small."},
+    {"rolling-restart", "Controllers and brokers restart one at a time."},
+    {"controller-failover", "The active KRaft controller crashes."},
+    {"eager-or-cooperative", "A group rebalances under different assignors."},
+    {"pipeline", "A transactional pipeline survives failures."},
+    {"disk-full", "A broker runs out of disk space and recovers."},
+    {"producer-perf-test", "A producer measures throughput and latency."},
+    {"three-brokers", "Random faults hit a small cluster."},
+    {"to-kraft", "A live cluster migrates from ZooKeeper to KRaft."},
+};
+
+ExitCode list_starting_points()
+{
+    fmt::print("Start with one of these scenarios:\n");
+    for (StartingPoint const& example : starting_points)
+        fmt::print("  {:<27}{}\n", example.name, example.summary);
+    fmt::print("\nRun one with `odradek run NAME`.\n"
+               "Copy one to edit with `odradek examples copy NAME`.\n"
+               "List all {} with `odradek examples list`.\n",
+               gallery().size());
+    return ExitCode::held;
+}
+
 ExitCode list_examples(ExamplesArguments const& arguments)
 {
     Format const format = read_format(arguments.format);
@@ -86,6 +118,8 @@ ExitCode copy(ExamplesArguments const& arguments, GalleryScenario const& scenari
 
 static ExitCode examples(ExamplesArguments const& arguments)
 {
+    if (arguments.action.empty() && read_format(arguments.format) == Format::text)
+        return list_starting_points();
     std::string_view const action =
         arguments.action.empty() ? "list"
                                  : choose("examples", arguments.action, {"list", "show", "copy"});

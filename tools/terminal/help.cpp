@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "model/config/values.h"
 #include "model/text/spelling.h"
 #include "tools/app.h"
 #include "tools/text/paragraph.h"
@@ -14,6 +15,26 @@ namespace odradek::cli {
 namespace {
 
 constexpr std::size_t indent = 30;
+
+struct CommandGroup {
+    std::string_view title;
+    std::string_view commands;  // Separated by spaces.
+};
+
+// In the order of --help. Every command belongs to exactly one group.
+constexpr CommandGroup command_groups[] = {
+    {"Write and run scenarios", "examples new validate run sweep merge"},
+    {"Debug a failure", "explain shrink replay diff debug"},
+    {"Compare settings", "tune risk"},
+    {"Learn about Kafka", "course museum"},
+    {"Check recorded data", "check storage"},
+    {"Kafka's command-line tools, reimplemented",
+     "kafka-topics kafka-consumer-groups kafka-configs kafka-features kafka-metadata-quorum "
+     "kafka-leader-election kafka-reassign-partitions kafka-get-offsets kafka-delete-records "
+     "kafka-log-dirs kafka-transactions kafka-dump-log kafka-producer-perf-test "
+     "kafka-consumer-perf-test"},
+    {"Reference", "invariants switches configs schema completions help"},
+};
 
 // `left` and, beside it from column `indent` on, `right`.
 std::string row(std::string const& left, std::string_view right)
@@ -42,8 +63,13 @@ std::string label(OptionInfo const& option)
 std::string options_of(VerbInfo const& verb)
 {
     std::string text;
-    for (OptionInfo const& option : verb.options)
-        text += row(label(option), option.doc);
+    for (OptionInfo const& option : verb.options) {
+        std::string doc = option.doc;
+        for (std::string const& name : option.names)
+            if (name.starts_with("--") && name != option.names.front())
+                doc += " Alias: " + name + ".";
+        text += row(label(option), doc);
+    }
     return text;
 }
 
@@ -53,7 +79,7 @@ std::string usage_of(VerbInfo const& verb)
     for (OptionInfo const& option : verb.options)
         if (option.positional)
             usage += verb.name == "configs" || verb.name == "course" || verb.name == "help" ||
-                             verb.name == "switches" || option.value.starts_with("NAME")
+                             verb.name == "examples" || option.value.starts_with("NAME")
                          ? fmt::format(" [{}]", option.value)
                          : " " + option.value;
     return usage + " [OPTION]...";
@@ -134,6 +160,10 @@ char const* examples_of(std::string_view verb)
                "  odradek examples\n"
                "  odradek examples copy leader-crash\n"
                "  odradek run leader-crash --story\n";
+    if (verb == "invariants")
+        return "Examples:\n"
+               "  odradek invariants\n"
+               "  odradek invariants lost-write\n";
     if (verb == "validate")
         return "Exit codes: 0 valid, possibly with warnings; 65 invalid; 74 I/O error.\n";
     if (verb == "configs")
@@ -207,9 +237,14 @@ char const* examples_of(std::string_view verb)
 std::string verb_rows(std::vector<VerbInfo> const& commands)
 {
     std::string text;
-    for (VerbInfo const& verb : commands)
-        if (!verb.name.empty())
-            text += row(verb.name, verb.doc);
+    for (CommandGroup const& group : command_groups) {
+        text += fmt::format("{}:\n", group.title);
+        for (std::string_view const name : kafka::split(group.commands, ' '))
+            for (VerbInfo const& verb : commands)
+                if (verb.name == name)
+                    text += row(verb.name, verb.doc);
+        text += "\n";
+    }
     return text;
 }
 
