@@ -158,7 +158,7 @@ bool is_essential_notice(NoticeKind const& kind)
 }
 
 // The first essential notice of each kind is always printed. Omitted kinds are listed by name.
-void add_notices(ScreenSection& section, Report const& report)
+void show_notices(ScreenSection& section, Report const& report)
 {
     std::set<std::string> seen;
     std::vector<ScreenEntry> repeated;
@@ -183,7 +183,7 @@ void add_notices(ScreenSection& section, Report const& report)
 ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Paint const& paint)
 {
     ScreenSection section{"notice", {{verdict_lines(report, runs, paint), true}}};
-    add_notices(section, report);
+    show_notices(section, report);
     auto const add_names = [&](char const* title, std::vector<std::string> const& names) {
         if (!names.empty())
             section.entries.push_back({screen_lines(2, title + first_few(names)), true});
@@ -233,7 +233,7 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
 }
 
 // The featured violation, and one violation for every other known Kafka bug.
-void add_violations(ScreenSection& section, Report const& report, RunRecord const& featured)
+void show_violations(ScreenSection& section, Report const& report, RunRecord const& featured)
 {
     std::set<std::string> causes;
     if (auto const index = featured_violation(featured);
@@ -270,7 +270,7 @@ ScreenSection cause_section(Report const& report, Paint const& paint)
         first = false;
     };
     if (RunRecord const* const run = featured_run(report)) {
-        add_violations(section, report, *run);
+        show_violations(section, report, *run);
         std::string const prefix = run_prefix(report, run->variant, run->seed);
         for (kafka::ExpectationResult const& each : run->result.expectations)
             if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
