@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "model/check/history/operations.h"
+#include "model/cluster/action_wiring.h"
 #include "model/cluster/figures/metrics.h"
-#include "model/cluster/hands.h"
 #include "model/cluster/making/populate.h"
 #include "model/cluster/outcome/cluster_end.h"
 #include "model/cluster/outcome/expectations.h"
@@ -48,18 +48,11 @@ static check::Judges::Options judged_in(Scenario const& scenario)
 }
 
 Cluster::Parts::Parts(std::shared_ptr<Scenario const> const& scenario, std::size_t processes)
-    : script(scenario),
-      lives(processes),
+    : steps(scenario, processes),
       swarm(scenario->chaos ? scenario->chaos->faults.size() : 0),
       budget(processes),
       measures(scenario->expect.metrics)
 {
-    script.for_each_step([&](std::uint32_t number, Step const& step) {
-        if (auto const* when = std::get_if<When>(&step.trigger))
-            watches.await(number, when->when);
-    });
-    for (Sometimes const& sometimes : scenario->expect.sometimes)
-        watches.count(sometimes.when);
 }
 
 Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
@@ -118,31 +111,54 @@ history::History Cluster::history() const { return judges().history(state(), nam
 
 std::size_t Cluster::watch(Condition const& condition)
 {
-    parts_->watches.count(condition, now(), metrics());
-    return parts_->watches.counted() - 1;
+    parts_->steps.watches.count(condition, now(), metrics());
+    return parts_->steps.watches.counted() - 1;
 }
-std::uint64_t Cluster::seen(std::size_t number) const { return parts_->watches.seen(number); }
+std::uint64_t Cluster::seen(std::size_t number) const { return parts_->steps.watches.seen(number); }
 
 OutageFigures const& Cluster::outages() const { return parts_->figures.outages(); }
-std::vector<Deed> const& Cluster::deeds() const { return parts_->deeds; }
+std::vector<Deed> const& Cluster::deeds() const { return parts_->steps.applied; }
 std::vector<sim::Note> const& Cluster::deed_notes() const { return parts_->notes; }
 
 // -- Doing
 
-void Cluster::crash(NodeId node) { Hands(*this).crash(node); }
-void Cluster::start(NodeId node) { Hands(*this).start(node); }
-void Cluster::ask(AdminRequest request) { Hands(*this).order(roster_.admin(), std::move(request)); }
+void Cluster::crash(NodeId node) { Actions(*this).lifecycle.crash(node); }
+void Cluster::start(NodeId node) { Actions(*this).lifecycle.start(node); }
+void Cluster::ask(AdminRequest request)
+{
+    Actions(*this).clients.send(roster_.admin(), std::move(request));
+}
 
 void Cluster::cut(NodeId from, NodeId to)
 {
-    Hands(*this).disturb();
+    disturb();
     engine_->network().block(engine_->host_of(from), engine_->host_of(to));
 }
 
 void Cluster::mend(NodeId from, NodeId to)
 {
-    Hands(*this).disturb();
+    disturb();
     engine_->network().unblock(engine_->host_of(from), engine_->host_of(to));
+}
+
+// Parked fetches (sim/network/network.h) must be unparked before any change from outside.
+void Cluster::disturb()
+{
+    engine_->disturb([this](NodeId) { after_event(); });
+    parts_->figures.outages().disturbed(now());
+}
+
+void Cluster::heal()
+{
+    Actions actions(*this);
+    // If there is nothing to heal, parked fetches stay parked.
+    if (!parts_->steps.active_faults.empty() || parts_->links.any() ||
+        actions.processes.any_needs_repair())
+        disturb();
+    else
+        parts_->figures.outages().disturbed(now());
+    parts_->figures.outages().heal(now());
+    actions.sequencer.heal();
 }
 
 // -- Running
@@ -156,12 +172,12 @@ void Cluster::begin()
     begun_ = true;
     for (NodeId const node : roster_.servers())
         if (scenario_->cluster.zookeeper && roster_.number_of(Roster::Role::controller, node))
-            parts_->lives.keep_out(node);  // Until a step starts it.
+            parts_->steps.processes[node].excluded = true;  // Until a step starts it.
         else
             engine_->start(node);
     sim::Instant const zero;
     // Whoever creates the topics waits until the brokers are there, but not for ever.
-    schedule(*engine_, zero + sim::Duration{30'000'000'000}, TickKind::start_admin);
+    schedule(engine_->agenda(), zero + sim::Duration{30'000'000'000}, TickKind::start_admin);
     if (has_group(*scenario_) || scenario_->cluster.has_machines())
         parts_->figures.begin_looks(end_ - zero);
     if (measures_reading(*scenario_))
@@ -170,20 +186,20 @@ void Cluster::begin()
         Roster::Client const& client = roster_.plans()[i];
         if (client.later)
             continue;
-        schedule(*engine_, client.start, TickKind::start_client, i);
+        schedule(engine_->agenda(), client.start, TickKind::start_client, i);
         if (client.stop)
-            schedule(*engine_, *client.stop, TickKind::stop_client, i);
+            schedule(engine_->agenda(), *client.stop, TickKind::stop_client, i);
     }
-    schedule(*engine_, settle_begin_, TickKind::settle);
-    parts_->script.timeline().begin(engine_->agenda(), engine_->chance());
+    schedule(engine_->agenda(), settle_begin_, TickKind::settle);
+    parts_->steps.script.timeline().begin(engine_->agenda(), engine_->chance());
     if (!scenario_->chaos)
         return;
     Chaos const& chaos = *scenario_->chaos;
-    parts_->ambushes.lay(chaos, parts_->script.first_fault(), engine_->chance());
+    parts_->ambushes.lay(chaos, parts_->steps.script.first_fault(), engine_->chance());
     if (chaos.swarm) {
         parts_->swarm.rotate(engine_->chance());
         if (chaos.rotate)
-            schedule(*engine_, zero + chaos.from, TickKind::rotate);
+            schedule(engine_->agenda(), zero + chaos.from, TickKind::rotate);
     }
 }
 
@@ -194,9 +210,9 @@ bool Cluster::step()
     if (!begun_)
         begin();
     if (engine_->events_handled() >= static_cast<std::uint64_t>(scenario_->run.max_events)) {
-        result_.inconclusive_because =
-            fmt::format("the budget of {} events was used up at {}, waiting for the end of the run",
-                        scenario_->run.max_events, to_string(now()));
+        result_.inconclusive_because = fmt::format(
+            "the run reached its limit of {} events at {}; raise run.maxEvents to let it finish",
+            scenario_->run.max_events, to_string(now()));
         finish();
         return false;
     }
@@ -210,9 +226,7 @@ bool Cluster::step()
     sim::Event const event = engine_->last().event;
     switch (static_cast<sim::EventKind>(event.kind)) {
     case sim::EventKind::fault:
-        if (auto const due =
-                parts_->script.timeline().on_event(engine_->agenda(), engine_->chance(), event))
-            due->undo ? Hands(*this).undo(*due) : Hands(*this).perform(*due);
+        Actions(*this).sequencer.on_event(event);
         break;
     case sim::EventKind::tick:
         on_tick(event);
@@ -259,18 +273,12 @@ void Cluster::lengthen_timeline(std::shared_ptr<Scenario const> const& longer)
     if (!begun_)
         begin();
     engine_->advance_to(now());  // No event is their cause.
-    std::uint32_t const first =
-        parts_->script.lengthen(longer, engine_->agenda(), engine_->chance());
-    parts_->script.for_each_step([&](std::uint32_t number, Step const& step) {
-        if (auto const* when = std::get_if<When>(&step.trigger); when != nullptr && number >= first)
-            parts_->watches.await(number, when->when);
-    });
+    parts_->steps.add_steps(longer, engine_->agenda(), engine_->chance());
     check_conditions();
 }
 
 void Cluster::on_tick(sim::Event const& event)
 {
-    NodeId const node{static_cast<std::uint16_t>(event.payload)};
     switch (static_cast<TickKind>(event.aux)) {
     case TickKind::start_client:
         engine_->start(clients()[event.payload]);
@@ -286,8 +294,8 @@ void Cluster::on_tick(sim::Event const& event)
         break;
     case TickKind::settle:
         settling_ = true;
-        Hands(*this).heal_everything();
-        tell("", "the end of the scenario's duration",
+        heal();
+        tell("", "the settle phase begins",
              {words_of(words::AllHealed{scenario_->run.settle}, engine_->who())});
         break;
     case TickKind::recheck:
@@ -302,20 +310,14 @@ void Cluster::on_tick(sim::Event const& event)
             std::max(engine_->chance().sample(site, 0, scenario_->chaos->rotate->distribution()),
                      sim::Duration{1'000'000});
         if (next < settle_begin_)
-            schedule(*engine_, next, TickKind::rotate);
+            schedule(engine_->agenda(), next, TickKind::rotate);
         break;
     }
     case TickKind::restart:
-        Hands(*this).start(node);
-        break;
     case TickKind::close_client:
     case TickKind::kill_client:
-        Hands(*this).bounce(node, static_cast<TickKind>(event.aux) == TickKind::kill_client,
-                            sim::Duration{1'000'000} *
-                                static_cast<std::int64_t>(event.payload >> 16));
-        break;
     case TickKind::restart_in_order:
-        Hands(*this).go_on_restarting(event.payload);
+        Actions(*this).sequencer.on_event(event);
         break;
     }
 }
@@ -353,7 +355,8 @@ void Cluster::finish()
     result_.client_errors = parts_->figures.failures().results(result_.clients);
     result_.partitions = partition_results(end, names_);
     result_.availability = parts_->availability.result(now());
-    parts_->figures.outages().sum_up(cluster, parts_->script, parts_->deeds, result_.availability);
+    parts_->figures.outages().sum_up(cluster, parts_->steps.script, parts_->steps.applied,
+                                     result_.availability);
     result_.machines = machine_results(cluster);
     for (AdminResult const& done : admin().results())
         if (auto const asked = parts_->operators.requests().find(done.request);
@@ -363,12 +366,11 @@ void Cluster::finish()
     if (result_.inconclusive_because.empty()) {
         result_.records = record_account(judges(), result_.clients);
         result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
-        result_.notices =
-            notices_of({parts_->script, parts_->deeds, parts_->operators, parts_->restarts,
-                        parts_->lives, parts_->incidents, parts_->saturation, judges()},
-                       result_, cluster);
+        result_.notices = notices_of(
+            {parts_->steps, parts_->operators, parts_->incidents, parts_->saturation, judges()},
+            result_, cluster);
     }
-    judge_expectations(parts_->watches, parts_->measures.judge(read), end, cluster, result_);
+    judge_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster, result_);
 }
 
 }  // namespace odradek::kafka

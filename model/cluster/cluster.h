@@ -134,8 +134,8 @@ public:
     void prolong(sim::Duration by) { end_ = end_ + by; }
 
 private:
-    struct Parts;  // What it is made of (model/cluster/parts.h),
-    class Hands;   // and what is done to it (model/cluster/hands.h).
+    struct Parts;   // What it is made of (model/cluster/parts.h),
+    class Actions;  // and the actions on it (model/cluster/action_wiring.h).
 
     // A listener that a copy does not have.
     struct Ear {
@@ -159,9 +159,11 @@ private:
     // cluster.cpp
     void begin();
     void on_tick(sim::Event const& event);
+    void disturb();
+    void heal();
     void finish();
 
-    // hearing.cpp: what processes say, and what follows from it.
+    // observation_dispatch.cpp: what processes say, and what follows from it.
     void look_before_next_event();
     void after_event();
     bool may_change_metadata(NodeId node);

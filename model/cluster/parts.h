@@ -1,4 +1,4 @@
-// What a cluster is made of, for its own files.
+// The private state of a Cluster.
 #pragma once
 
 #include <memory>
@@ -6,48 +6,36 @@
 #include <string>
 #include <vector>
 
+#include "model/cluster/actions/sequencer.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/faults/chaos.h"
 #include "model/cluster/faults/chaos_budget.h"
-#include "model/cluster/faults/faults.h"
-#include "model/cluster/faults/lives.h"
 #include "model/cluster/figures/availability.h"
 #include "model/cluster/figures/figures.h"
 #include "model/cluster/figures/measures.h"
-#include "model/cluster/machinery.h"
+#include "model/cluster/machine_updater.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/process.h"
 #include "model/cluster/repeated_facts.h"
 #include "model/cluster/steps/operator.h"
-#include "model/cluster/steps/restarts.h"
-#include "model/cluster/steps/script.h"
-#include "model/cluster/steps/selection.h"
-#include "model/cluster/steps/settings.h"
-#include "model/cluster/steps/watches.h"
 
 namespace odradek::kafka {
 
 struct Cluster::Parts {
     Parts(std::shared_ptr<Scenario const> const& scenario, std::size_t processes);
 
-    Script script;
-    // -- What is done to it.
-    Lives lives;
+    TimelineState steps;
+    // -- Faults.
     LinkFaults links;
-    std::vector<Done> under_way;
-    std::vector<Deed> deeds;
     Swarm swarm;
     Ambushes ambushes;
     ChaosBudget budget;
-    Machinery machinery;
-    std::vector<sim::Note> notes;  // What has come of the action that is being performed.
-    // -- What is asked of it.
+    MachineUpdater machine_updater;
+    std::vector<sim::Note> notes;  // The immediate effects of the current step.
+    // -- Client commands.
     Operator operators;
     WaitingOrders waiting;
-    Settings settings;
-    Restarts restarts;
-    // -- What is seen of it.
-    Watches watches;
+    // -- Metrics and observations.
     Measures measures;
     Figures figures;
     Availability availability;

@@ -42,21 +42,21 @@ std::string_view part_changed_by(Verb verb)
 sim::Note words_of(ProcessKilled const& is, sim::Who const& who)
 {
     if (is.starts_again)
-        return fmt::format("{} is killed, and starts again", name(is.process, who));
+        return fmt::format("{} is killed and restarted", name(is.process, who));
     return only_for_the_story(
-        fmt::format("{} is gone; what it has written stays", name(is.process, who)));
+        fmt::format("{} is killed; its files and page cache survive", name(is.process, who)));
 }
 
 sim::Note words_of(MemberChanged const& is, sim::Who const& who)
 {
-    return fmt::format("{} {}", name(is.process, who), is.starts ? "starts" : "is closed");
+    return fmt::format("{} {}", name(is.process, who), is.starts ? "starts" : "shuts down");
 }
 
 sim::Note words_of(BackInSync const& is, sim::Who const& who)
 {
     return fmt::format("{} is back in sync{}{}", name(is.process, who),
-                       is.upgraded ? " as Kafka " + to_string(*is.upgraded) : "",
-                       is.next ? "; next is " + name(*is.next, who) : "");
+                       is.upgraded ? ", running Kafka " + to_string(*is.upgraded) : "",
+                       is.next ? "; the next server is " + name(*is.next, who) : "");
 }
 
 sim::Note words_of(FileTorn const& is, sim::Who const& who)
@@ -71,7 +71,7 @@ sim::Note words_of(FileTorn const& is, sim::Who const& who)
     std::string const folders = is.path.substr(0, is.path.rfind('/'));
     std::string const folder = folders.substr(folders.rfind('/') + 1);
     sim::Note note = std::move(line);
-    note.plain = fmt::format("{} loses {} bytes of {} that were not flushed, and keeps {}", process,
+    note.plain = fmt::format("{} loses {} unflushed bytes of {} and keeps {} bytes", process,
                              is.lost, folder, is.kept);
     note.about.push_back(subject(Matter::Kind::partition, folder));
     return note;
@@ -79,30 +79,31 @@ sim::Note words_of(FileTorn const& is, sim::Who const& who)
 
 sim::Note words_of(DiskReplaced const& is, sim::Who const& who)
 {
-    return fmt::format("{} is down, and gets an empty disk", name(is.process, who));
+    return fmt::format("{} is powered off and its disk is replaced with an empty one",
+                       name(is.process, who));
 }
 
 sim::Note words_of(BitTurned const& is, sim::Who const& who)
 {
     if (is.path.empty())
-        return fmt::format("{} has nothing on its disk that could rot", name(is.process, who));
-    return fmt::format("{} {}: a bit of byte {} has flipped", name(is.process, who), is.path,
+        return fmt::format("{} has no data on disk to corrupt", name(is.process, who));
+    return fmt::format("{} {}: one bit is flipped in byte {}", name(is.process, who), is.path,
                        is.byte);
 }
 
 sim::Note words_of(StepDone const& is, sim::Who const& /*who*/)
 {
-    return only_for_the_story(is.is_request ? "asked for" : "done");
+    return only_for_the_story(is.is_request ? "requested" : "done");
 }
 
 sim::Note words_of(NothingToAsk const& /*is*/, sim::Who const& /*who*/)
 {
-    return std::string("nothing here needs it: nobody is asked");
+    return std::string("no request is sent because there is nothing to change");
 }
 
 sim::Note words_of(FaultLeftOut const& /*is*/, sim::Who const& /*who*/)
 {
-    return std::string("left out: it would go beyond the budget of the chaos");
+    return std::string("skipped because it would exceed the chaos budget");
 }
 
 sim::Note words_of(DeedOver const& is, sim::Who const& who)
@@ -115,26 +116,26 @@ sim::Note words_of(DeedOver const& is, sim::Who const& who)
     switch (is.verb) {
     case Verb::crash:
     case Verb::kill_client:
-        return fmt::format("{} {} again after {} crash", all, one ? "starts" : "start",
+        return fmt::format("{} {} after {} crash", all, one ? "restarts" : "restart",
                            one ? "its" : "their");
     case Verb::shutdown:
-        return fmt::format("{} {} again after {} shutdown", all, one ? "starts" : "start",
+        return fmt::format("{} {} after {} shutdown", all, one ? "restarts" : "restart",
                            one ? "its" : "their");
     case Verb::power_loss:
     case Verb::disk_wipe:
-        return fmt::format("{} {} power again, and {}", all, one ? "has" : "have",
+        return fmt::format("{} {} power and {}", all, one ? "regains" : "regain",
                            one ? "starts" : "start");
     case Verb::pause:
-        return fmt::format("{} {} on", all, one ? "goes" : "go");
+        return fmt::format("{} {}", all, one ? "resumes" : "resume");
     default:
-        return fmt::format("the {}{}{} is as it was before", part_changed_by(is.verb),
+        return fmt::format("the {}{}{} is restored", part_changed_by(is.verb),
                            names.empty() ? "" : " of ", all);
     }
 }
 
 sim::Note words_of(AllHealed const& is, sim::Who const& /*who*/)
 {
-    return fmt::format("every fault is over; the cluster has {} to become well again",
+    return fmt::format("all faults are healed; the cluster has {} to recover",
                        to_string(is.settle));
 }
 
@@ -147,8 +148,9 @@ std::vector<sim::Note> notes_of(GroupReset const& reset, sim::Who const& /*who*/
         notes.emplace_back(reset.refusal());
     for (GroupReset::Partition const& one : reset.partitions()) {
         std::string const partition = fmt::format("{}-{}", one.topic, one.id.partition);
-        notes.emplace_back(one.offset ? fmt::format("{} goes on at {}", partition, *one.offset)
-                                      : partition + " has no offset to go on at");
+        notes.emplace_back(one.offset
+                               ? fmt::format("{} is reset to offset {}", partition, *one.offset)
+                               : partition + " has no offset to reset to");
     }
     return notes;
 }

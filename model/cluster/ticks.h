@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "model/cluster/process.h"
+#include "sim/engine/agenda.h"
 
 namespace odradek::kafka {
 
@@ -21,9 +21,9 @@ enum class TickKind : std::uint8_t {
     restart_in_order,  // [number of the restarts]
 };
 
-inline void schedule(Engine& engine, sim::Instant at, TickKind kind, std::uint64_t payload = 0)
+inline void schedule(sim::Agenda& agenda, sim::Instant at, TickKind kind, std::uint64_t payload = 0)
 {
-    engine.schedule(at, sim::EventKind::tick, static_cast<std::uint8_t>(kind), payload);
+    agenda.schedule(at, sim::EventKind::tick, static_cast<std::uint8_t>(kind), {}, payload);
 }
 
 }  // namespace odradek::kafka

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "model/cluster/faults/faults.h"
-#include "model/cluster/faults/lives.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::test {
@@ -21,54 +20,40 @@ Action action(Verb verb, bool symmetric = true)
 
 }  // namespace
 
-TEST_CASE("a process starts again when the last fault that keeps it down has ended")
+TEST_CASE("a process restarts when the last fault that keeps it down has ended")
 {
-    ModelCluster cluster;
-    cluster.run_until(1);
-    Engine& engine = cluster.is.engine();
-    NodeId const node = cluster.broker(1);
-    Lives lives(engine.node_count());
-    engine.crash(node);
-    lives.hold_down(node);
-    lives.hold_down(node);
-
-    lives.let_up(node);
-    CHECK(lives.start(engine, node) == Lives::Start::no);
-    CHECK_FALSE(engine.running(node));
-    lives.let_up(node);
-    CHECK(lives.start(engine, node) == Lives::Start::yes);
-    CHECK(engine.running(node));
+    ModelCluster cluster({R"(/timeline=[{"at":"1s","do":"crash","target":"broker:1","for":"2s"},
+        {"at":"2s","do":"crash","target":"broker:1","for":"2s"}])"});
+    cluster.run_until(3.5);
+    CHECK_FALSE(cluster.running(1));
+    Cluster copy = cluster.is;
+    copy.run_until(sim::Instant{4'500'000'000});
+    CHECK(copy.engine().running(cluster.broker(1)));
+    CHECK_FALSE(cluster.running(1));  // A copy acts only on its own processes.
+    cluster.run_until(4.5);
+    CHECK(cluster.running(1));
 }
 
-TEST_CASE("a process that was asked to stop is started when it has stopped, not before")
+TEST_CASE("a start waits for a controlled shutdown that is in progress")
 {
-    ModelCluster cluster;
-    cluster.run_until(10);
-    Engine& engine = cluster.is.engine();
-    NodeId const node = cluster.broker(1);
-    Lives lives(engine.node_count());
-
-    lives.shut_down(engine, node);
-    CHECK(lives.start(engine, node) == Lives::Start::when_it_has_stopped);
-    REQUIRE(cluster.run_until(20, [&] { return !engine.running(node); }));
-    CHECK(lives.start(engine, node) == Lives::Start::yes);
-    CHECK_FALSE(lives.is_stopping(node));
+    ModelCluster cluster(
+        {R"(/timeline=[{"at":"10s","do":"shutdown","target":"broker:1","for":"1ms"}])"});
+    cluster.run_until(10.002);
+    CHECK(cluster.running(1));
+    CHECK(cluster.is.engine().incarnation(cluster.broker(1)) == 1);
+    cluster.run_until(20);
+    CHECK(cluster.running(1));
+    CHECK(cluster.is.engine().incarnation(cluster.broker(1)) == 2);
 }
 
-TEST_CASE("a process goes on when nothing holds it still any more")
+TEST_CASE("a process resumes when the last of its pauses has ended")
 {
-    ModelCluster cluster;
-    cluster.run_until(1);
-    Engine& engine = cluster.is.engine();
-    NodeId const node = cluster.broker(1);
-    Lives lives(engine.node_count());
-
-    lives.pause(engine, node);
-    lives.pause(engine, node);
-    lives.resume(engine, node);
-    CHECK(engine.state(node) == sim::ProcessState::paused);
-    lives.resume(engine, node);
-    CHECK(engine.state(node) == sim::ProcessState::running);
+    ModelCluster cluster({R"(/timeline=[{"at":"1s","do":"pause","target":"broker:1","for":"2s"},
+        {"at":"2s","do":"pause","target":"broker:1","for":"2s"}])"});
+    cluster.run_until(3.5);
+    CHECK(cluster.is.engine().state(cluster.broker(1)) == sim::ProcessState::paused);
+    cluster.run_until(4.5);
+    CHECK(cluster.is.engine().state(cluster.broker(1)) == sim::ProcessState::running);
 }
 
 TEST_CASE("a link that two steps have cut is whole when both are over, or somebody heals it")

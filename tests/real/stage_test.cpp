@@ -222,4 +222,13 @@ TEST_CASE("servers that are upgraded are started as the new version")
     CHECK(theatre.told_by(10_s) == Told{"shut down broker-3", "start broker-3 as 4.3"});
 }
 
+TEST_CASE("an upgrade stops a server again if another step started it with the old version")
+{
+    Theatre theatre(R"({"at": "1s", "do": "rolling-restart", "target": "broker:3",
+                        "with": {"kafka": "4.3", "down": "2s"}},
+                       {"at": "2s", "do": "restart", "target": "broker:3"})");
+    CHECK(theatre.told_by(10_s) == Told{"shut down broker-3", "start broker-3",
+                                        "shut down broker-3", "start broker-3 as 4.3"});
+}
+
 }  // namespace odradek::tests::stage_test

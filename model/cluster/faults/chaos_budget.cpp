@@ -17,17 +17,17 @@ void ChaosBudget::ended(Impact const& impact, sim::Instant now, Roster const& ro
     }
 }
 
-bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<Done> const& under_way,
+bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                          Situation const& cluster) const
 {
     Budget const& budget = cluster.scenario.chaos->budget;
-    if (budget.keep_in_sync && !keeps_in_sync(verb, impact, under_way, cluster))
+    if (budget.keep_in_sync && !keeps_in_sync(verb, impact, active, cluster))
         return false;
     if (impact.impaired.empty())
         return true;
     std::vector<NodeId> nodes = impact.impaired;
-    for (Done const& done : under_way)
-        nodes.insert(nodes.end(), done.impact.impaired.begin(), done.impact.impaired.end());
+    for (ActiveFault const& fault : active)
+        nodes.insert(nodes.end(), fault.impact.impaired.begin(), fault.impact.impaired.end());
     for (NodeId const node : cluster.roster.brokers())
         if (!cluster.engine.running(node))  // Whatever has stopped it.
             nodes.push_back(node);
@@ -84,7 +84,8 @@ static sim::Duration session_of_brokers(Scenario const& scenario)
 // those that have forgotten it are still taken for in sync until they are registered again. So
 // nothing may happen to the controllers meanwhile either: a new one fences all who cannot reach it
 // in time, one after the other, and the last to be fenced is left as the ISR.
-bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact, std::vector<Done> const& under_way,
+bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact,
+                                std::vector<ActiveFault> const& active,
                                 Situation const& cluster) const
 {
     Roster const& roster = cluster.roster;
@@ -101,8 +102,8 @@ bool ChaosBudget::keeps_in_sync(Verb verb, Impact const& impact, std::vector<Don
             forgetful.push_back(roster.broker_id(node));
     if (forgetful.empty())
         return true;
-    for (Done const& done : under_way)
-        held_back.insert(held_back.end(), done.impact.touched.begin(), done.impact.touched.end());
+    for (ActiveFault const& fault : active)
+        held_back.insert(held_back.end(), fault.impact.touched.begin(), fault.impact.touched.end());
     sim::Duration const session = session_of_brokers(cluster.scenario);
     // Who was cut off may not have been heard again, and be fenced for it within a session.
     for (NodeId const node : roster.brokers()) {

@@ -21,11 +21,11 @@ public:
     void ended(Impact const& impact, sim::Instant now, Roster const& roster);
 
     // May a fault do this to them now, beside what is under way?
-    bool allows(Verb verb, Impact const& impact, std::vector<Done> const& under_way,
+    bool allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                 Situation const& cluster) const;
 
 private:
-    bool keeps_in_sync(Verb verb, Impact const& impact, std::vector<Done> const& under_way,
+    bool keeps_in_sync(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                        Situation const& cluster) const;
 
     std::vector<bool> has_lost_power_;                    // By node: ever.

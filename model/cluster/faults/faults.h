@@ -35,10 +35,13 @@ struct PowerOn {
 struct Unset {
     std::uint32_t setting{0};  // Of a workload.
 };
-using Undo =
-    std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault, ClockFault>;
+struct ProxyFault {
+    int number{0};  // Identifies a network fault between real processes.
+};
+using Undo = std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault,
+                          ClockFault, ProxyFault>;
 
-struct Done {
+struct ActiveFault {
     sim::Timeline::Due due;
     Impact impact;
     std::vector<Undo> undo;

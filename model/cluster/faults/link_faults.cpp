@@ -77,34 +77,14 @@ std::vector<std::pair<HostId, HostId>> links_of(Action const& action,
                                                 Engine const& engine)
 {
     std::vector<std::pair<HostId, HostId>> pairs;
-    auto const add = [&](HostId from, HostId to) {
-        std::pair const pair{from, to};
-        if (from != to && std::find(pairs.begin(), pairs.end(), pair) == pairs.end())
+    std::vector<NodeId> all;
+    for (std::size_t i = 0; i < engine.node_count(); ++i)
+        all.push_back(NodeId{static_cast<std::uint16_t>(i)});
+    for_each_link(targets, sides, all, action.symmetric, [&](NodeId from, NodeId to) {
+        std::pair const pair{engine.host_of(from), engine.host_of(to)};
+        if (pair.first != pair.second && std::find(pairs.begin(), pairs.end(), pair) == pairs.end())
             pairs.push_back(pair);
-    };
-    auto const between = [&](std::vector<NodeId> const& from, std::vector<NodeId> const& to) {
-        for (NodeId const a : from)
-            for (NodeId const b : to) {
-                add(engine.host_of(a), engine.host_of(b));
-                if (action.symmetric)
-                    add(engine.host_of(b), engine.host_of(a));
-            }
-    };
-    if (!sides.empty()) {
-        // One-way: from the first side to the others. Else every side from every other.
-        for (std::size_t i = 0; i < sides.size(); ++i)
-            for (std::size_t j = i + 1; j < sides.size(); ++j)
-                if (action.symmetric || i == 0)
-                    between(sides[i], sides[j]);
-        return pairs;
-    }
-    std::vector<NodeId> others;
-    for (std::size_t i = 0; i < engine.node_count(); ++i) {
-        NodeId const node{static_cast<std::uint16_t>(i)};
-        if (std::find(targets.begin(), targets.end(), node) == targets.end())
-            others.push_back(node);
-    }
-    between(targets, others);
+    });
     return pairs;
 }
 

@@ -45,8 +45,28 @@ private:
     std::multiset<std::pair<HostId, HostId>> silent_;
 };
 
-// Every directed pair of hosts that an action on links is about: between the sides that it names,
-// or between its targets and everybody else.
+// Calls visit(from, to) for each link between the sides or, without sides, between the targets and
+// the rest of `all`. A one-way fault affects only the links that leave the first side.
+template <class Nodes, class Visit>
+void for_each_link(Nodes const& targets, std::vector<Nodes> sides, Nodes all, bool symmetric,
+                   Visit visit)
+{
+    if (sides.empty()) {
+        for (auto const& target : targets)
+            std::erase(all, target);
+        sides = {targets, all};
+    }
+    for (std::size_t i = 0; i < (symmetric ? sides.size() : 1); ++i)
+        for (std::size_t j = i + 1; j < sides.size(); ++j)
+            for (auto const& a : sides[i])
+                for (auto const& b : sides[j]) {
+                    visit(a, b);
+                    if (symmetric)
+                        visit(b, a);
+                }
+}
+
+// The distinct pairs of hosts that a network action affects.
 std::vector<std::pair<HostId, HostId>> links_of(Action const& action,
                                                 std::vector<NodeId> const& targets,
                                                 std::vector<std::vector<NodeId>> const& sides,

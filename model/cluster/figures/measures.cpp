@@ -109,7 +109,7 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
             result.held = value && (!limit.min || *value >= limit.min->value) &&
                           (!limit.max || *value <= limit.max->value);
             result.detail =
-                value ? fmt::format("it was {}", show(*value, unit)) : "nothing was measured";
+                value ? fmt::format("measured {}", show(*value, unit)) : "nothing was measured";
             if (value)
                 result.measured = Quantity{unit, *value};
             result.bound = i;

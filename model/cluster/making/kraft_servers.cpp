@@ -238,7 +238,8 @@ void add_kraft_servers(Engine& engine, Scenario const& scenario, std::uint64_t s
         else
             roster.add_server(node, {Role::broker});
     }
-    ENSURE(roster.controllers() == quorum.controllers, "controllers are where the voters say");
+    ENSURE(roster.controllers() == quorum.controllers,
+           "the controllers' node ids match the voter list");
 }
 
 Process kraft_server(NodeId node, KafkaVersion version, Scenario const& scenario,

@@ -213,7 +213,8 @@ void add_clients(Engine& engine, Names& names, Scenario const& scenario, sim::St
                  Roster& roster)
 {
     if (auto const directory = client_directory(scenario))
-        ENSURE(directory->first.value == engine.node_count(), "clients follow the servers");
+        ENSURE(directory->first.value == engine.node_count(),
+               "clients are numbered after the servers");
     std::uint32_t index = 0;
     for (std::uint32_t w = 0; w < scenario.workloads.size(); ++w) {
         Workload const& workload = scenario.workloads[w];

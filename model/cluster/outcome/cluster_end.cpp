@@ -99,8 +99,8 @@ void describe_servers(Situation const& cluster, check::ClusterEnd& end)
                                     broker->image().end_offset().value);
         else if (auto const* const client = process.as<zookeeper::Client>())
             one.state = client->connected()
-                            ? fmt::format("has the ZooKeeper session {:#x}", client->session())
-                            : "does not reach ZooKeeper";
+                            ? fmt::format("has ZooKeeper session {:#x}", client->session())
+                            : "is not connected to ZooKeeper";
     }
     end.metadata_log = cluster.controllers().committed_log();
 }

@@ -94,8 +94,8 @@ Lack lag(Situation const& cluster)
             partitions.push_back(std::to_string(i));
     narrow("partition", partitions);
     std::string const partition = where.at("topic") + "-" + where.at("partition");
-    return {fmt::format("readers are {} records behind, {} of them {} in {}", lag_of({}),
-                        lag_of(where), where.at("client"), partition),
+    return {fmt::format("the total consumer lag is {} records, including {} for {} on {}",
+                        lag_of({}), lag_of(where), where.at("client"), partition),
             partition};
 }
 
@@ -111,7 +111,7 @@ std::optional<Lack> unstable_group(Situation const& cluster)
             continue;
         ConsumerCoordinator const& member = *reader->group();
         if (!member.stable())
-            return Lack{fmt::format("{} is not a settled member of group {}", reader->name(),
+            return Lack{fmt::format("{} is not a stable member of group {}", reader->name(),
                                     member.group())};
         auto& [topics, owned] = groups[member.group()];
         topics.insert(topics.end(), reads->begin(), reads->end());
@@ -129,9 +129,9 @@ std::optional<Lack> unstable_group(Situation const& cluster)
                 auto const owners =
                     std::count(owned.begin(), owned.end(), TopicPartition{topic->id(), p});
                 if (owners != 1)
-                    return Lack{
-                        fmt::format("{}-{} has {} owners in group {}", name, p, owners, group),
-                        fmt::format("{}-{}", name, p)};
+                    return Lack{fmt::format("{}-{} is assigned to {} members of group {}", name, p,
+                                            owners, group),
+                                fmt::format("{}-{}", name, p)};
             }
         }
     }
@@ -145,20 +145,20 @@ std::optional<std::string> missing_in(check::PartitionEnd const& partition,
 {
     auto const name = [&] { return names.partition(partition.partition); };
     if (final_state == "all-partitions-online" && partition.leader == no_broker)
-        return fmt::format("{} has no leader (isr {})", name(), sim::print(partition.isr));
+        return fmt::format("{} has no leader (ISR {})", name(), sim::print(partition.isr));
     if (final_state == "isr-full" && partition.isr.size() != partition.replicas.size())
-        return fmt::format("{} has isr {} of replicas {}", name(), sim::print(partition.isr),
-                           sim::print(partition.replicas));
+        return fmt::format("{} is under-replicated: ISR {}, replicas {}", name(),
+                           sim::print(partition.isr), sim::print(partition.replicas));
     if (final_state == "reassignments-complete") {
         PartitionRegistration const* const now = image.partition(partition.partition);
         if (now != nullptr && now->reassigning())
-            return fmt::format("{} is still on its way: replicas {}, adding {}, removing {}, "
-                               "isr {}",
-                               name(), sim::print(now->replicas), sim::print(now->adding),
-                               sim::print(now->removing), sim::print(now->isr));
+            return fmt::format(
+                "{} is still being reassigned: replicas {}, adding {}, removing {}, ISR {}", name(),
+                sim::print(now->replicas), sim::print(now->adding), sim::print(now->removing),
+                sim::print(now->isr));
     }
     if (final_state == "preferred-leaders" && partition.leader != partition.replicas.front())
-        return fmt::format("{} is led by broker-{}, not by its first replica broker-{}", name(),
+        return fmt::format("{} is led by broker-{}, not by its preferred leader broker-{}", name(),
                            partition.leader.value, partition.replicas.front().value);
     if (final_state == "no-hanging-transactions") {
         check::ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
@@ -169,7 +169,7 @@ std::optional<std::string> missing_in(check::PartitionEnd const& partition,
                                leader->high_watermark.value);
     }
     if (final_state == "replicas-identical" && !replicas_agree(end, partition.partition))
-        return fmt::format("the replicas of {} are not equal", name());
+        return fmt::format("the replicas of {} have different logs", name());
     return std::nullopt;
 }
 
@@ -274,7 +274,7 @@ void judge_expectations(Scenario const& scenario, Names const& names,
         result.expectations.push_back(
             {Kind::require, require.violation, held,
              fmt::format("{} found, at least {} required{}", found, require.min,
-                         require.in_every_seed ? "" : " in some seed")});
+                         require.in_every_seed ? "" : " in at least one seed")});
     }
     for (Allow const& allow : expect.allow) {
         std::uint64_t const found = tally(allow.violation, allow.topic);
@@ -294,8 +294,8 @@ void judge_expectations(Scenario const& scenario, Names const& names,
             std::optional<Lack> const lacking =
                 missing(state, end, result, scenario, names, cluster);
             std::string const nothing =
-                state == "lag-zero" && !cluster.lag()                     ? "there is no reader"
-                : state == "groups-stable" && !has_group(scenario)        ? "there is no group"
+                state == "lag-zero" && !cluster.lag()              ? "there is no consumer"
+                : state == "groups-stable" && !has_group(scenario) ? "there is no consumer group"
                 : state != "controller-present" && end.partitions.empty() ? "there is no partition"
                                                                           : "";
             ExpectationResult reached{Kind::final_state, state, !lacking,

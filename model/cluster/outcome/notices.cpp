@@ -43,7 +43,7 @@ namespace {
 
 class Notices {
 public:
-    Notices(Past const& past, RunResult const& result, Situation const& cluster)
+    Notices(RunHistory const& past, RunResult const& result, Situation const& cluster)
         : past_(past), result_(result), cluster_(cluster)
     {
     }
@@ -57,17 +57,10 @@ private:
     }
     void notice_topics();
     void notice_refusals();
-    void notice_missing_steps();
     void notice_unfinished_steps();
     void notice_protocol();
-    // "the step reassign at 20 s"
-    std::string step(Asked const& by) const
-    {
-        return fmt::format("the step {} at {}", to_string(past_.script.action(by.step).verb),
-                           to_string(by.at));
-    }
 
-    Past const& past_;
+    RunHistory const& past_;
     RunResult const& result_;
     Situation const& cluster_;
     std::vector<Notice> notices_;
@@ -85,7 +78,7 @@ void Notices::notice_topics()
         notice("topic-not-created", name,
                fmt::format("topic {} was never created: {}", name,
                            i < results.size() ? refusal_text(results[i].error, results[i].message)
-                                              : "no controller has answered"),
+                                              : "no controller responded"),
                true);
     }
 }
@@ -93,63 +86,30 @@ void Notices::notice_topics()
 void Notices::notice_refusals()
 {
     auto const add = [&](Asked const& asked, std::string const& what) {
-        notice("step-refused", "", step(asked) + " " + what, true);
+        notice("step-refused", "", step_label(past_.steps.script, asked) + " " + what, true);
     };
     std::vector<AdminResult> const& results =
         cluster_.engine.process(cluster_.roster.admin()).as<Admin>()->results();
     for (auto const& [number, asked] : past_.asked.requests()) {
         if (number >= results.size()) {
-            add(asked, "was not answered by the end");
+            add(asked, "received no response before the run ended");
             continue;
         }
         AdminResult const& result = results[number];
         if (result.error == Error::request_timed_out)
-            add(asked, "timed out: nobody can say whether it was done");
+            add(asked, "timed out, so its outcome is unknown");
         // Who leads already is what was wanted.
         else if (result.error != Error::none && result.error != Error::election_not_needed)
-            add(asked, "was refused: " + refusal_text(result.error, result.message));
+            add(asked, "was rejected: " + refusal_text(result.error, result.message));
     }
     for (auto const& [asked, why] : past_.asked.refused())
-        add(asked, "was refused: " + why);
-}
-
-// What waits for an event, or for another step, may never come; and who is meant may be nobody
-// then.
-void Notices::notice_missing_steps()
-{
-    std::map<std::uint32_t, Deed const*> done;
-    std::set<std::uint32_t> met;
-    for (Deed const& deed : past_.deeds) {
-        done.try_emplace(deed.step, &deed);
-        if (!deed.action.target.empty())
-            met.insert(deed.step);
-    }
-    past_.script.for_each_step([&](std::uint32_t number, Step const& one) {
-        std::string const name = fmt::format("the step {}{}", to_string(one.action.verb),
-                                             one.id.empty() ? "" : fmt::format(" \"{}\"", one.id));
-        bool const waits =
-            std::holds_alternative<When>(one.trigger) || std::holds_alternative<After>(one.trigger);
-        auto const first = done.find(number);
-        if (first == done.end()) {
-            if (waits)
-                notice("step-never-came", one.id,
-                       name + " never came: what it waits for did not happen", false);
-        } else if (!one.action.target.empty() && !met.contains(number)) {
-            notice("step-met-nobody", one.id,
-                   fmt::format("{} at {} met nobody: there was no {}", name,
-                               to_string(first->second->at), to_string(one.action.target)),
-                   true);
-        }
-    });
+        add(asked, "was rejected: " + why);
 }
 
 void Notices::notice_unfinished_steps()
 {
-    for (Restarts::Unfinished const& one : past_.restarts.unfinished())
-        notice("step-unfinished", "", step(one.by) + one.text(cluster_.name(one.node)),
-               one.skips_work);
     for (NodeId const node : cluster_.roster.servers())
-        if (past_.lives.is_stopping(node) && cluster_.engine.running(node))
+        if (past_.steps.processes[node].stopping && cluster_.engine.running(node))
             notice(
                 "step-unfinished", "",
                 fmt::format("{} was still shutting down when the run ended", cluster_.name(node)),
@@ -164,9 +124,10 @@ void Notices::notice_unfinished_steps()
     if (moving.empty())
         return;
     // The scenario did not ask for a move that chaos drew.
-    bool const requested = std::any_of(past_.deeds.begin(), past_.deeds.end(), [](Deed const& one) {
-        return !one.chaos && one.action.verb == Verb::reassign;
-    });
+    bool const requested =
+        std::any_of(past_.steps.applied.begin(), past_.steps.applied.end(), [](Deed const& one) {
+            return !one.chaos && one.action.verb == Verb::reassign;
+        });
     notice("step-unfinished", "",
            fmt::format("the reassignment of {}{} was not complete when the run ended", moving[0],
                        moving.size() == 1 ? "" : fmt::format(" and {} more", moving.size() - 1)),
@@ -186,7 +147,7 @@ std::vector<Notice> Notices::all()
 {
     notice_topics();
     notice_refusals();
-    notice_missing_steps();
+    add_step_notices(past_.steps, cluster_, notices_);
     notice_unfinished_steps();
     notice_protocol();
     for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_)})
@@ -200,7 +161,48 @@ std::vector<Notice> Notices::all()
 
 }  // namespace
 
-std::vector<Notice> notices_of(Past const& past, RunResult const& result, Situation const& cluster)
+std::string step_label(Script const& script, Asked const& step)
+{
+    return fmt::format("the {} step at {}", to_string(script.action(step.step).verb),
+                       to_string(step.at));
+}
+
+void add_step_notices(TimelineState const& steps, Situation const& layout,
+                      std::vector<Notice>& notices)
+{
+    std::map<std::uint32_t, Deed const*> done;
+    std::set<std::uint32_t> met;
+    for (Deed const& deed : steps.applied) {
+        done.try_emplace(deed.step, &deed);
+        if (!deed.action.target.empty())
+            met.insert(deed.step);
+    }
+    steps.script.for_each_step([&](std::uint32_t number, Step const& one) {
+        std::string const name = fmt::format("the {} step{}", to_string(one.action.verb),
+                                             one.id.empty() ? "" : fmt::format(" \"{}\"", one.id));
+        bool const waits =
+            std::holds_alternative<When>(one.trigger) || std::holds_alternative<After>(one.trigger);
+        auto const first = done.find(number);
+        if (first == done.end()) {
+            if (waits)
+                notices.push_back({"step-never-came", one.id,
+                                   name + " never ran because its trigger did not fire", false});
+        } else if (!one.action.target.empty() && !met.contains(number)) {
+            notices.push_back(
+                {"step-met-nobody", one.id,
+                 fmt::format("{} at {} found no target: no process matched {}", name,
+                             to_string(first->second->at), to_string(one.action.target)),
+                 true});
+        }
+    });
+    for (Restarts::Unfinished const& one : steps.restarts.unfinished())
+        notices.push_back({"step-unfinished", "",
+                           step_label(steps.script, one.by) + one.text(layout.name(one.node)),
+                           one.skips_work});
+}
+
+std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
+                               Situation const& cluster)
 {
     return Notices(past, result, cluster).all();
 }

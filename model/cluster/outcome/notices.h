@@ -7,31 +7,32 @@
 #include <vector>
 
 #include "model/check/judges.h"
-#include "model/cluster/deed.h"
-#include "model/cluster/faults/lives.h"
+#include "model/cluster/actions/sequencer.h"
 #include "model/cluster/outcome/saturation.h"
 #include "model/cluster/outcome/server_incidents.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
 #include "model/cluster/steps/operator.h"
-#include "model/cluster/steps/restarts.h"
-#include "model/cluster/steps/script.h"
 
 namespace odradek::kafka {
 
 // What was done in a run, and what came of it.
-struct Past {
-    Script const& script;
-    std::vector<Deed> const& deeds;
+struct RunHistory {
+    TimelineState const& steps;
     Operator const& asked;
-    Restarts const& restarts;
-    Lives const& lives;
     ServerIncidents const& incidents;
     Saturation const& saturation;
     check::Judges const& judges;
 };
 // Those that decide come first. `result` has its clients, groups and receipts.
-std::vector<Notice> notices_of(Past const& past, RunResult const& result, Situation const& cluster);
+std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
+                               Situation const& cluster);
+
+// "the reassign step at 20 s"
+std::string step_label(Script const& script, Asked const& step);
+// Reports the steps that were never triggered, never matched a process, or did not finish.
+void add_step_notices(TimelineState const& steps, Situation const& layout,
+                      std::vector<Notice>& notices);
 
 // Are they there, or does a step delete them?
 bool has_topics(std::vector<std::string> const& topics, Situation const& cluster);

@@ -24,17 +24,16 @@ std::string why_text(ReceiptResult::Why why, std::uint64_t count, std::string co
     std::string const were = fmt::format("{} {}", count, count == 1 ? "was" : "were");
     switch (why) {
     case Why::reset:
-        return fmt::format("{} written before it began to read (auto.offset.reset={})", were,
+        return fmt::format("{} written before it started consuming (auto.offset.reset={})", were,
                            reset);
     case Why::passed:
-        return fmt::format("{} before the offset that it was told to begin at", were);
+        return fmt::format("{} before its starting offset", were);
     case Why::deleted:
         return fmt::format("{} deleted before it read them", were);
     case Why::compacted:
-        return fmt::format("{} compacted away", were);
+        return fmt::format("{} removed by compaction", were);
     case Why::skipped:
-        return fmt::format("{} skipped after it lost its position (auto.offset.reset={})", were,
-                           reset);
+        return fmt::format("{} skipped by an offset reset (auto.offset.reset={})", were, reset);
     case Why::not_yet:
         return fmt::format("{} still unread when the run ended", were);
     }
@@ -110,16 +109,19 @@ void RecordNotices::notice_producers()
             std::string const answered = most_frequent_error(result_, workload.name, "attempt");
             std::string why = told.empty() ? "" : ": " + told;
             if (!answered.empty() && answered != told)
-                why += fmt::format("{}brokers answered {}", why.empty() ? ": " : ", ", answered);
+                why +=
+                    fmt::format("{}brokers responded with {}", why.empty() ? ": " : ", ", answered);
             notice("nothing-acknowledged", workload.name,
                    fmt::format("none of the {} that {} sent was acknowledged{}",
                                records(sum.records_sent), workload.name, why),
                    true);
         } else if (sum.records_unsettled != 0) {
-            notice("no-outcome", workload.name,
-                   fmt::format("{} of the {} that {} sent had no outcome when the run ended",
-                               sum.records_unsettled, records(sum.records_sent), workload.name),
-                   false);
+            notice(
+                "no-outcome", workload.name,
+                fmt::format(
+                    "{} of the {} that {} sent had neither succeeded nor failed when the run ended",
+                    sum.records_unsettled, records(sum.records_sent), workload.name),
+                false);
         }
     }
 }
@@ -158,7 +160,7 @@ void RecordNotices::notice_readers()
         for (auto const& [reason, count] : receipt.missed)
             why += (why.empty() ? "" : ", ") + why_text(reason, count, reset);
         if (receipt.missed_tombstones != 0)
-            why += fmt::format("; tombstones among them: {}", receipt.missed_tombstones);
+            why += fmt::format("; missed tombstones: {}", receipt.missed_tombstones);
         if (receipt.stale_keys != 0)
             why +=
                 fmt::format("; deleted keys that it still has a value for: {}", receipt.stale_keys);
@@ -166,7 +168,7 @@ void RecordNotices::notice_readers()
         bool const no_coordinator =
             receipt.group && nothing && !past_.image.topic(consumer_offsets_topic_name);
         if (no_coordinator)
-            why = fmt::format("it has no coordinator, as there is no topic {}",
+            why = fmt::format("it has no coordinator because topic {} does not exist",
                               consumer_offsets_topic_name);
         std::string const who = (receipt.group ? "group " : "") + receipt.name;
         if (nothing)
@@ -191,22 +193,23 @@ void RecordNotices::notice_deliveries()
         if (delivery.lost != 0)
             notice("lost-work", group.name,
                    delivery.by_results
-                       ? fmt::format("of {} that group {} was given, {} {} missing in its results",
-                                     records(all), group.name, delivery.lost,
+                       ? fmt::format("group {} consumed {}, of which {} {} missing from its output",
+                                     group.name, records(all), delivery.lost,
                                      delivery.lost == 1 ? "is" : "are")
-                       : fmt::format("group {} has lost {} of {}: committed, and never worked on",
+                       : fmt::format("group {} lost {} of {}: it committed their offsets without "
+                                     "processing them",
                                      group.name, delivery.lost, records(all)),
                    false);
         if (delivery.repeated != 0)
-            notice("repeated-work", group.name,
-                   delivery.by_results
-                       ? fmt::format("of {} that group {} was given, {} {} in its results twice or "
-                                     "more",
-                                     records(all), group.name, delivery.repeated,
-                                     delivery.repeated == 1 ? "is" : "are")
-                       : fmt::format("group {} has worked on {} of {} twice or more", group.name,
-                                     delivery.repeated, records(all)),
-                   false);
+            notice(
+                "repeated-work", group.name,
+                delivery.by_results
+                    ? fmt::format("group {} consumed {}, of which {} {} duplicated in its output",
+                                  group.name, records(all), delivery.repeated,
+                                  delivery.repeated == 1 ? "is" : "are")
+                    : fmt::format("group {} processed {} of {} more than once", group.name,
+                                  delivery.repeated, records(all)),
+                false);
     }
 }
 
@@ -228,7 +231,7 @@ void RecordNotices::notice_asides()
     for (check::Violation const& law : laws) {
         std::string all;
         if (law.count > 1)
-            all = fmt::format("; {} {}s in all", law.count, law.unit);
+            all = fmt::format("; {} {}s in total", law.count, law.unit);
         if (std::size_t const where = partitions[law.name]; where > 1)
             all += fmt::format(", in {} partitions", where);
         notice(law.name, past_.names.partition(law.partition), law.what + all, false);

@@ -33,7 +33,7 @@ void ServerIncidents::announce_exit(NodeId node, std::string reason)
 
 void ServerIncidents::halted(NodeId node, Situation const& cluster)
 {
-    add("server-halted", node, "stopped by itself", exit_reasons_[node], cluster);
+    add("server-halted", node, "exited unexpectedly", exit_reasons_[node], cluster);
     forget_exit(node);
 }
 
@@ -45,14 +45,14 @@ void ServerIncidents::stopped(NodeId node, Situation const& cluster)
 
 void ServerIncidents::ran_out_of_memory(NodeId node, Situation const& cluster)
 {
-    add("server-out-of-memory", node, "ran out of heap and kept running",
+    add("server-out-of-memory", node, "ran out of heap memory but kept running",
         "java.lang.OutOfMemoryError", cluster);
 }
 
 void ServerIncidents::lost_directory(NodeId node, std::string const& directory,
                                      Situation const& cluster)
 {
-    add("server-directory-failed", node, "lost the log directory " + directory, "", cluster);
+    add("server-directory-failed", node, "lost access to log directory " + directory, "", cluster);
 }
 
 void ServerIncidents::add(char const* name, NodeId node, std::string const& event,

@@ -87,7 +87,7 @@ namespace {
 
 // kafka-metadata-quorum add-controller and remove-controller (KIP-853).
 void change_voters(Verb verb, std::vector<NodeId> const& targets, Situation const& cluster,
-                   Asking& asking)
+                   AdminPlan& asking)
 {
     for (NodeId const node : targets)
         if (verb == Verb::add_controller) {
@@ -141,7 +141,8 @@ AdminRequest elect_leaders(ElectLeadersDetails const& details, Situation const& 
 }
 
 // Asked of the partitions' leaders.
-void delete_records(DeleteRecordsDetails const& details, Situation const& cluster, Asking& asking)
+void delete_records(DeleteRecordsDetails const& details, Situation const& cluster,
+                    AdminPlan& asking)
 {
     DeleteRecordsOrder order;
     for (DeleteRecordsDetails::Partition const& one : details.list)
@@ -154,7 +155,7 @@ void delete_records(DeleteRecordsDetails const& details, Situation const& cluste
     for (std::int32_t const p : of_topic)
         order.partitions.push_back({details.topic, p, Offset{details.before}});
     if (order.partitions.empty())
-        asking.refusals.push_back(fmt::format("there is no topic {}", details.topic));
+        asking.refusals.push_back(fmt::format("topic {} does not exist", details.topic));
     else
         asking.requests.emplace_back(BrokerOrder(std::move(order)));
 }
@@ -205,14 +206,14 @@ ReassignDetails as_listed(AlterPartitionReassignmentsRequest const& request, Nam
 }
 
 void reassign(ReassignDetails const& details, Situation const& cluster, sim::Chance& chance,
-              Asking& asking)
+              AdminPlan& asking)
 {
     MetadataImage const& image = cluster.image();
     AlterPartitionReassignmentsRequest request;
     for (ReassignDetails::Partition const& one : details.partitions) {
         std::optional<TopicView> const topic = image.topic(one.topic);
         if (!topic) {
-            asking.refusals.push_back(fmt::format("there is no topic {}", one.topic));
+            asking.refusals.push_back(fmt::format("topic {} does not exist", one.topic));
             continue;
         }
         std::vector<BrokerId> replicas;
@@ -241,7 +242,8 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
     asking.requests.emplace_back(std::move(request));
 }
 
-void update_features(UpdateFeaturesDetails const& details, Situation const& cluster, Asking& asking)
+void update_features(UpdateFeaturesDetails const& details, Situation const& cluster,
+                     AdminPlan& asking)
 {
     for (auto const& [feature, level] : details.levels)
         if (std::string why = cluster.controllers().objection_to(feature, level); !why.empty()) {
@@ -268,10 +270,10 @@ AdminRequest delete_offsets(DeleteOffsetsDetails const& details, MetadataImage c
 
 }  // namespace
 
-std::optional<Asking> asking_of(Action const& action, std::vector<NodeId> const& targets,
-                                Situation const& cluster, sim::Chance& chance)
+std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> const& targets,
+                                    Situation const& cluster, sim::Chance& chance)
 {
-    Asking asking;
+    AdminPlan asking;
     std::vector<AdminRequest>& requests = asking.requests;
     switch (action.verb) {
     case Verb::create_topic:

@@ -13,14 +13,14 @@
 
 namespace odradek::kafka {
 
-struct Asking {
+struct AdminPlan {
     std::vector<AdminRequest> requests;
     std::vector<std::string> refusals;     // Nobody needs to be asked: Kafka's tool would say so.
     std::optional<ReassignDetails> drawn;  // What the step had left to chance.
 };
 // Nothing: the step is not one of them.
-std::optional<Asking> asking_of(Action const& action, std::vector<NodeId> const& targets,
-                                Situation const& cluster, sim::Chance& chance);
+std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> const& targets,
+                                    Situation const& cluster, sim::Chance& chance);
 
 CreateTopicsRequest create_request(Topic const& topic);
 AdminRequest alter_request(ConfigDetails const& details);

@@ -132,12 +132,12 @@ Occurrence::Occurrence(EventCondition const& condition)
     else if (facts_.empty()) {
         auto const kind =
             place_among(names_of_facts(static_cast<AllObservations*>(nullptr)), condition.event);
-        ENSURE(kind.has_value(), "every event of the vocabulary can happen");
+        ENSURE(kind.has_value(), "every event name maps to an observation type");
         facts_.push_back({static_cast<std::uint32_t>(*kind)});
     }
     for (auto const& [name, text] : condition.where) {
         auto const field = place_among(field_names, name);
-        ENSURE(field.has_value(), "every field of the vocabulary is one that facts may have");
+        ENSURE(field.has_value(), "every condition field maps to an observation field");
         where_.push_back({static_cast<Field>(*field), text, number_in(text)});
     }
 }

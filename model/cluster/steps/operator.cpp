@@ -10,14 +10,14 @@ void Operator::asked(std::uint32_t request)
         requests_.emplace(request, *step_);
 }
 
-void Operator::refuse(std::string why)
+void Operator::reject(std::string why)
 {
     if (step_)
         refused_.emplace_back(*step_, std::move(why));
 }
 
-std::optional<AdminRequest> Operator::go_on(Admin const& admin, Names const& names,
-                                            std::vector<GroupReset>& over)
+std::optional<AdminRequest> Operator::next_request(Admin const& admin, Names const& names,
+                                                   std::vector<GroupReset>& over)
 {
     std::vector<AdminResult> const& results = admin.results();
     for (; !resets_.empty(); resets_.pop_front()) {

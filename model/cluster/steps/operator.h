@@ -19,19 +19,22 @@ namespace odradek::kafka {
 class Operator {
 public:
     // The step whose wishes are carried out from here on; the answer is the one before.
-    std::optional<Asked> speak_for(std::optional<Asked> step) { return std::exchange(step_, step); }
+    std::optional<Asked> attribute_to(std::optional<Asked> step)
+    {
+        return std::exchange(step_, step);
+    }
     std::optional<Asked> const& step() const { return step_; }
     // The admin has taken up what it was asked for, by that number.
     void asked(std::uint32_t request);
     // Nobody needs to be asked: Kafka's tool would say so.
-    void refuse(std::string why);
+    void reject(std::string why);
 
     // Of offsets: one after the other, each question when the last one is answered.
     void begin(GroupReset reset) { resets_.emplace_back(std::move(reset), step_); }
     bool resets_any() const { return !resets_.empty(); }
     // The next question, if it is time for one. `over`: those that have come to their end.
-    std::optional<AdminRequest> go_on(Admin const& admin, Names const& names,
-                                      std::vector<GroupReset>& over);
+    std::optional<AdminRequest> next_request(Admin const& admin, Names const& names,
+                                             std::vector<GroupReset>& over);
 
     // How much was asked for so far and by whom; and what was refused without the admin.
     std::map<std::uint32_t, Asked> const& requests() const { return requests_; }

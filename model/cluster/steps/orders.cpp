@@ -4,7 +4,8 @@
 
 namespace odradek::kafka {
 
-bool give(Engine& engine, NodeId node, Order const& order, std::optional<std::uint32_t>& request)
+bool deliver_order(Engine& engine, NodeId node, Order const& order,
+                   std::optional<std::uint32_t>& request)
 {
     if (auto const* const wish = std::get_if<AdminRequest>(&order))
         return engine.call(node, "admin", [&](Process& process, Env const& env, Out& out) {

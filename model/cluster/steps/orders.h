@@ -31,10 +31,13 @@ using Order = std::variant<AdminRequest, std::optional<Rate>, ConsumerOrder>;
 struct Asked {
     std::uint32_t step{0};
     sim::Instant at;
+
+    bool operator==(Asked const&) const = default;
 };
 
 // Is it told? `request`: the number that the admin has given it.
-bool give(Engine& engine, NodeId node, Order const& order, std::optional<std::uint32_t>& request);
+bool deliver_order(Engine& engine, NodeId node, Order const& order,
+                   std::optional<std::uint32_t>& request);
 
 // Those that could not be given yet.
 class WaitingOrders {

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "model/cluster/process.h"
-
 namespace odradek::kafka {
 
 std::size_t Restarts::add(Action const& action, std::vector<NodeId> const& servers, Asked by)
@@ -40,10 +38,11 @@ bool Restarts::next(std::size_t number)
 
 std::string Restarts::Unfinished::text(std::string const& server) const
 {
-    return " was not over in time: " +
-           (wait == Wait::restart  ? server + " was still to be restarted"
-            : wait == Wait::rejoin ? "it was waiting for " + server + " to register and catch up"
-                                   : "it was waiting for the controller to change over");
+    return " did not finish in time: " +
+           (wait == Wait::restart ? server + " had not been restarted yet"
+            : wait == Wait::rejoin
+                ? "it was waiting for " + server + " to register and catch up"
+                : "it was waiting for the controller handover between ZooKeeper and KRaft");
 }
 
 void Restarts::stop()
@@ -65,30 +64,6 @@ void Restarts::stop()
         else if (left.size() > 1)
             unfinished_.push_back({round.by, left[1], Wait::restart});
     }
-}
-
-bool is_back(NodeId node, Offset metadata, Situation const& cluster)
-{
-    MetadataImage const* const known = cluster.engine.process(node).image();
-    bool const reads_log = cluster.engine.process(node).as<KafkaServer>() == nullptr;
-    if (!cluster.engine.running(node) || known == nullptr ||
-        (reads_log && known->end_offset() < metadata))
-        return false;
-    BrokerId const id = cluster.roster.broker_id(node);
-    if (id == no_broker)
-        return true;
-    MetadataImage const& image = cluster.image();
-    BrokerRegistration const* const broker = image.broker(id);
-    if (broker == nullptr || !broker->active())
-        return false;
-    auto const has = [id](std::vector<BrokerId> const& brokers) {
-        return std::find(brokers.begin(), brokers.end(), id) != brokers.end();
-    };
-    bool in_sync = true;
-    image.for_each_partition([&](TopicPartition, PartitionRegistration const& partition) {
-        in_sync = in_sync && (!has(partition.replicas) || has(partition.isr));
-    });
-    return in_sync;
 }
 
 }  // namespace odradek::kafka

@@ -16,9 +16,8 @@ namespace odradek::kafka {
 
 class Restarts {
 public:
-    // How often it is looked whether a server that stops in order is gone, so that it can come
-    // back, and whether it is back.
-    static constexpr sim::Duration look_again{100'000'000};
+    // How often to check whether a server has stopped, or has rejoined.
+    static constexpr sim::Duration poll_interval{100'000'000};
 
     // Servers of one step that are restarted one after the other.
     struct Round {
@@ -61,9 +60,5 @@ private:
     std::vector<Round> rounds_;
     std::vector<Unfinished> unfinished_;
 };
-
-// Does a server know all that is decided up to there? A broker is then registered, not fenced, and
-// in sync wherever it has a replica.
-bool is_back(NodeId node, Offset metadata, Situation const& cluster);
 
 }  // namespace odradek::kafka

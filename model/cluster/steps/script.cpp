@@ -85,7 +85,7 @@ std::uint32_t Script::lengthen(std::shared_ptr<Scenario const> const& longer, si
 {
     auto const first = static_cast<std::uint32_t>(first_added() + added_.size());
     std::size_t const before = first_fault() + added_.size();
-    ENSURE(before <= longer->timeline.size(), "a longer timeline begins with the one there is");
+    ENSURE(before <= longer->timeline.size(), "an extended timeline contains all existing steps");
     for (std::size_t i = before; i < longer->timeline.size(); ++i) {
         sim::TimelineStep made = timeline_step(longer->timeline[i], *longer);
         // In that scenario, the chaos does not stand between the old and the new.

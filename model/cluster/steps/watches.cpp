@@ -44,21 +44,21 @@ void Watches::see(WorldEvent const& event)
         one.condition.see(event);
 }
 
-void Watches::check(Engine& engine, Script& script, std::optional<NodeId> there,
+void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
                     MetricSource const& metrics)
 {
     if (is_quiet())
         return;
     has_news_ = false;
-    sim::Instant const now = engine.now();
+    sim::Instant const now = agenda.now();
     for (auto& [step, condition] : awaited_) {
         if (script.timeline().waits_for_condition(step) && condition.became_true(now, metrics))
-            script.condition_met(engine.agenda(), step, there);
+            script.condition_met(agenda, step, there);
         std::optional<sim::Instant> const due = condition.due();
         if (!due || *due <= now || due == recheck_at_)
             continue;
         recheck_at_ = due;
-        schedule(engine, *due, TickKind::recheck);
+        schedule(agenda, *due, TickKind::recheck);
     }
     look(now, metrics);
 }

@@ -34,7 +34,7 @@ public:
     // check() would do nothing.
     bool is_quiet() const { return only_events_ && !has_news_; }
     // Something has changed. `there`: whose doing it was.
-    void check(Engine& engine, Script& script, std::optional<NodeId> there,
+    void check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
                MetricSource const& metrics);
 
     // A metric may come true by the passing of time alone. That starts a step at that moment, which

@@ -1,8 +1,9 @@
 #include "tools/real/timeline/network_faults.h"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
+
+#include "model/cluster/faults/link_faults.h"
 
 namespace odradek::cli {
 
@@ -25,26 +26,6 @@ bool is_among(NetworkFaults::Processes const& processes, std::string const& name
     return std::find(processes.begin(), processes.end(), name) != processes.end();
 }
 
-// As links_of() in model/cluster/faults/link_faults.cpp has them.
-std::set<std::pair<std::string, std::string>>
-pairs_of(bool is_symmetric, std::vector<NetworkFaults::Processes> const& sides)
-{
-    std::set<std::pair<std::string, std::string>> pairs;
-    for (std::size_t i = 0; i < sides.size(); ++i)
-        for (std::size_t j = i + 1; j < sides.size(); ++j)
-            for (std::string const& from : sides[i])
-                for (std::string const& to : sides[j]) {
-                    if (from == to)
-                        continue;
-                    // One way: from the first side to the others.
-                    if (is_symmetric || i == 0)
-                        pairs.insert({from, to});
-                    if (is_symmetric)
-                        pairs.insert({to, from});
-                }
-    return pairs;
-}
-
 }  // namespace
 
 NetworkFaults::NetworkFaults(Relays& relays, Processes everybody)
@@ -55,15 +36,12 @@ NetworkFaults::NetworkFaults(Relays& relays, Processes everybody)
 int NetworkFaults::begin(kafka::Action const& by, std::uint32_t step, Processes const& targets,
                          std::vector<Processes> const& sides)
 {
-    std::vector<Processes> all_sides = sides;
-    if (sides.empty()) {
-        Processes others;
-        std::copy_if(everybody_.begin(), everybody_.end(), std::back_inserter(others),
-                     [&](std::string const& name) { return !is_among(targets, name); });
-        all_sides = {targets, others};
-    }
+    std::set<Pair> pairs;
+    kafka::for_each_link(targets, sides, everybody_, by.symmetric, [&](auto& from, auto& to) {
+        if (from != to)
+            pairs.emplace(from, to);
+    });
     ++begun_;
-    std::set<Pair> const pairs = pairs_of(by.symmetric, all_sides);
     for (Pair const& pair : pairs)
         faults_.push_back({begun_, step, pair, way_of(by)});
     set_anew(pairs);

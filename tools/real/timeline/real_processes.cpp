@@ -22,7 +22,7 @@ RealProcesses::Releases RealProcesses::find_others(kafka::Scenario const& scenar
             continue;
         KafkaHome const& other =
             others.emplace(*restart->kafka, find_kafka_of(*restart->kafka)).first->second;
-        fmt::print(stderr, "odradek: servers that are upgraded to {} get Kafka {}\n",
+        fmt::print(stderr, "odradek: the upgrade to {} uses Kafka release {}\n",
                    to_string(other.version), other.release);
     }
     return others;

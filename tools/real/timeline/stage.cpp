@@ -5,14 +5,23 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/cluster/outcome/notices.h"
+#include "model/cluster/process.h"
+#include "model/explain/deed_words.h"
+
 namespace odradek::cli {
 
 namespace {
 
-// The smallest of the partitions that the labels name, as in a simulated run.
-std::optional<std::int64_t> least_of(kafka::MetricCondition const& condition,
-                                     kafka::MetadataImage const& image)
+// A partition metric is the minimum over the matching partitions, as in a simulated run.
+std::optional<std::int64_t> metadata_metric(kafka::MetricCondition const& condition,
+                                            kafka::MetadataImage const& image)
 {
+    if (condition.metric == "brokers.alive") {
+        auto const brokers = image.brokers();
+        return std::count_if(brokers.begin(), brokers.end(),
+                             [](auto const& broker) { return !broker.fenced; });
+    }
     std::optional<std::int64_t> least;
     auto const names_it = [&](char const* label, std::string const& value) {
         auto const wanted = condition.labels.find(label);
@@ -31,52 +40,46 @@ std::optional<std::int64_t> least_of(kafka::MetricCondition const& condition,
     return least;
 }
 
+// The name that the simulated admin client gives the request; empty for other actions.
+std::string topic_request(kafka::Action const& action)
+{
+    if (auto const* create = std::get_if<kafka::CreateTopicDetails>(&action.with))
+        return "create topic " + create->topic.name;
+    if (auto const* remove = std::get_if<kafka::DeleteTopicDetails>(&action.with))
+        return "delete topic " + remove->topic;
+    return {};
+}
+
 }  // namespace
 
-Stage::Stage(std::shared_ptr<kafka::Scenario const> scenario, Cast const& cast, Actors& processes,
-             Relays& relays, Sight sight, Tell tell)
-    : scenario_(std::move(scenario)),
-      cast_(cast),
-      processes_(processes),
-      sight_(std::move(sight)),
-      tell_(std::move(tell)),
+Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario, Cast const& cast,
+             Actors& actors, Relays& relays, Sight metadata, TraceLine trace)
+    : cast_(cast),
+      actors_(actors),
+      metadata_(std::move(metadata)),
+      trace_(std::move(trace)),
       network_(relays, cast.everybody()),
-      lives_(*scenario_, cast, processes),
-      script_(scenario_),
-      chance_(scenario_->run.seed.value_or(1)),
-      came_(scenario_->timeline.size())
+      state_(scenario, cast.situation().engine.node_count()),
+      random_(scenario->run.seed.value_or(1)),
+      sequencer_(state_, cast.situation(), agenda_, random_, lifecycle_,
+                 {*this, processes_, upgrades_, upgrades_})
 {
-    script_.for_each_step([this](std::uint32_t number, kafka::Step const& step) {
-        if (auto const* when = std::get_if<kafka::When>(&step.trigger))
-            awaited_.push_back({number, kafka::ConditionState{when->when}});
-    });
-    for (kafka::Sometimes const& sometimes : scenario_->expect.sometimes)
-        counted_.emplace_back(sometimes.when);
-    sometimes_.resize(counted_.size());
+    for (kafka::NodeId const node : cast.roster().controllers())
+        lifecycle_.set_excluded(node, scenario->cluster.zookeeper.has_value());
 }
 
 void Stage::begin()
 {
-    lives_.begin();
-    script_.timeline().begin(agenda_, chance_);
+    for (kafka::Roster::Client const& client : cast_.roster().plans())
+        if (!client.later)
+            processes_.start_client(client);
+    state_.script.timeline().begin(agenda_, random_);
 }
-
-void Stage::schedule(sim::Instant at, Tick tick, std::uint64_t payload)
-{
-    agenda_.schedule(std::max(at, agenda_.now()), sim::EventKind::tick,
-                     static_cast<std::uint8_t>(tick), {}, payload);
-}
-
-sim::Instant Stage::next() const { return agenda_.next_time(); }
 
 void Stage::go_on(sim::Instant now)
 {
     while (agenda_.next_time() <= now) {
-        sim::Event const event = agenda_.take();
-        if (static_cast<sim::EventKind>(event.kind) == sim::EventKind::tick)
-            on_tick(event);
-        else if (auto const due = script_.timeline().on_event(agenda_, chance_, event))
-            due->undo ? undo(*due) : perform(*due);
+        sequencer_.on_event(agenda_.take());
         check_conditions(std::nullopt);
     }
     if (now > agenda_.now())
@@ -84,126 +87,167 @@ void Stage::go_on(sim::Instant now)
     check_conditions(std::nullopt);
 }
 
-void Stage::on_tick(sim::Event const& event)
-{
-    kafka::NodeId const node{static_cast<std::uint16_t>(event.payload)};
-    auto const tick = static_cast<Tick>(event.aux);
-    switch (tick) {
-    case Tick::start:
-        start(node);
-        break;
-    case Tick::close_client:
-    case Tick::kill_client:
-        if (tick == Tick::kill_client) {
-            crash(node);
-            lives_.let_up(node);
-        } else
-            lives_.shut_down(node);
-        schedule(agenda_.now() +
-                     sim::Duration{1'000'000} * static_cast<std::int64_t>(event.payload >> 16),
-                 Tick::start, node.value);
-        break;
-    case Tick::restart_in_order:
-        go_on_restarting(event.payload);
-        break;
-    case Tick::recheck:
-        break;
-    }
-}
-
 void Stage::see(sim::Instant now, kafka::Observation const& fact, kafka::Names const& names,
                 std::optional<kafka::NodeId> there)
 {
     go_on(now);
-    for (Awaited& one : awaited_)
-        one.condition.see(fact, names);
-    for (kafka::ConditionState& one : counted_)
-        one.see(fact, names);
+    state_.watches.see(fact, names);
     check_conditions(there);
-}
-
-void Stage::happens(kafka::WorldEvent const& event)
-{
-    for (Awaited& one : awaited_)
-        one.condition.see(event);
-    for (kafka::ConditionState& one : counted_)
-        one.see(event);
 }
 
 void Stage::check_conditions(std::optional<kafka::NodeId> there)
 {
-    kafka::MetricSource const metrics(
-        [this](kafka::MetricCondition const& condition) { return metric(condition); });
-    for (auto& [step, condition] : awaited_) {
-        if (script_.timeline().waits_for_condition(step) &&
-            condition.became_true(agenda_.now(), metrics))
-            script_.condition_met(agenda_, step, there);
-        if (auto const due = condition.due(); due && *due > agenda_.now())
-            schedule(*due, Tick::recheck);
-    }
-    for (std::size_t i = 0; i < counted_.size(); ++i)
-        sometimes_[i] += counted_[i].became_true(agenda_.now(), metrics) ? 1 : 0;
-}
-
-std::optional<std::int64_t> Stage::metric(kafka::MetricCondition const& condition) const
-{
-    if (condition.metric != "brokers.alive")
-        return least_of(condition, sight_.image);
-    std::int64_t alive = 0;
-    for (kafka::BrokerRegistration const& broker : sight_.image.brokers())
-        alive += broker.fenced ? 0 : 1;
-    return alive;
+    state_.watches.check(agenda_, state_.script, there, [this](kafka::MetricCondition const& of) {
+        return metadata_metric(of, metadata_.image);
+    });
 }
 
 void Stage::heal(sim::Instant now)
 {
     go_on(now);
-    script_.timeline().close();
-    restarts_.stop();
-    for (Done const& done : std::exchange(under_way_, {}))
-        take_back(done);
-    network_.heal();
-    for (kafka::NodeId const server : cast_.roster().servers()) {
-        lives_.let_up_for_good(server);
-        lives_.resume_for_good(server);
-        start(server);
-    }
-    for (kafka::NodeId const client : cast_.roster().clients())
-        lives_.resume_for_good(client);
+    sequencer_.heal();
 }
 
 bool Stage::gave_up(kafka::NodeId server)
 {
-    return !lives_.is_running(server) && !lives_.is_held_down(server) &&
-           !lives_.is_stopping(server) && !lives_.is_out(server);
+    kafka::ProcessStates::State const& process = state_.processes[server];
+    return !processes_.is_running(server) && !process.must_stay_down() && !process.stopping;
 }
 
-// What waits for an event, or for another step, may never come.
+std::vector<std::uint64_t> Stage::sometimes() const
+{
+    std::vector<std::uint64_t> counts;
+    for (std::size_t i = 0; i < state_.watches.counted(); ++i)
+        counts.push_back(state_.watches.seen(i));
+    return counts;
+}
+
 std::vector<kafka::Notice> Stage::notices() const
 {
-    std::vector<kafka::Notice> all = notices_;
-    auto const add = [&](std::string name, std::string what, bool untried) {
-        all.push_back({std::move(name), {}, std::move(what), untried});
-    };
-    auto const of = [&](kafka::Asked const& asked) {
-        return fmt::format("the step {} at {}", to_string(script_.action(asked.step).verb),
-                           to_string(asked.at));
-    };
-    for (kafka::Asked const& asked : unanswered_)
-        add("step-refused", of(asked) + " was not answered by the end", true);
-    for (kafka::Restarts::Unfinished const& one : restarts_.unfinished())
-        add("step-unfinished", of(one.by) + one.text(cast_.name(one.node)), one.skips_work);
-    script_.for_each_step([&](std::uint32_t number, kafka::Step const& step) {
-        bool const waits = std::holds_alternative<kafka::When>(step.trigger) ||
-                           std::holds_alternative<kafka::After>(step.trigger);
-        if (waits && !came_[number])
-            add("step-never-came",
-                fmt::format("the step {}{} never came: what it waits for did not happen",
-                            to_string(step.action.verb),
-                            step.id.empty() ? "" : fmt::format(" \"{}\"", step.id)),
-                false);
-    });
+    std::vector<kafka::Notice> all = rejections_;
+    for (kafka::Asked const& step : in_flight_)
+        all.push_back(
+            {"step-refused", "",
+             step_label(state_.script, step) + " received no response before the run ended", true});
+    add_step_notices(state_, cast_.situation(), all);
     return all;
+}
+
+Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& selection,
+                            std::uint32_t step)
+{
+    return selection.resolve(cast_.written_out(selector, metadata_.image, metadata_.controller(),
+                                               metadata_.ensemble_leader, step, random_),
+                             cast_.situation(), random_);
+}
+
+void Stage::before_step(kafka::ResolvedStep const& step, kafka::Deed const& record)
+{
+    if (!step.action.target.empty() && step.targets.empty())
+        trace_(fmt::format("{}: no process matches {}", to_string(step.action.verb),
+                           to_string(step.action.target)));
+    else
+        trace_(kafka::explain::words_of(record, cast_.cluster()));
+}
+
+void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
+{
+    using kafka::Verb;
+    if (!step.action.target.empty() && step.targets.empty())
+        return;
+    switch (step.action.verb) {
+    case Verb::partition:
+    case Verb::isolate:
+    case Verb::hold:
+    case Verb::link: {
+        std::vector<NetworkFaults::Processes> names;
+        for (Nodes const& side : step.sides)
+            names.push_back(cast_.names(side));
+        step.fault.undo.emplace_back(kafka::ProxyFault{
+            network_.begin(step.action, step.number(), cast_.names(step.targets), names)});
+        return;
+    }
+    case Verb::snapshot:
+        metadata_.image.for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
+            trace_(fmt::format("{}: leader {} epoch {} isr {}", metadata_.image.name_of(id),
+                               partition.leader.value, partition.leader_epoch.value,
+                               sim::print(partition.isr)));
+        });
+        return;
+    case Verb::add_controller:
+    case Verb::remove_controller:
+        for (kafka::NodeId const node : step.targets)
+            send_admin_request(step.number(),
+                               voter_order(step.action.verb, actors_.voter(cast_.name(node))));
+        return;
+    case Verb::note:
+        return;
+    default:
+        break;
+    }
+    if (auto order = admin_order(step.action))
+        return send_admin_request(step.number(), std::move(*order));
+    for (kafka::NodeId const node : step.targets)
+        apply_to_process(step, node);
+}
+
+void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
+{
+    kafka::Scenario const& scenario = cast_.situation().scenario;
+    if (step.action.verb == kafka::Verb::disk) {
+        actors_.stop_flushing(cast_.name(node));
+        step.fault.undo.emplace_back(kafka::DiskFault{node});
+    } else if (step.action.verb == kafka::Verb::power_loss) {
+        lifecycle_.crash(node);
+        kafka::PowerLoss const model =
+            std::get<kafka::PowerLossDetails>(step.action.with)
+                .model.value_or(scenario.storage.by_default.power_loss.value_or(
+                    kafka::PowerLoss::lose_unsynced));
+        for (std::string const& line :
+             actors_.lose_unflushed(cast_.name(node), model, scenario.run.seed.value_or(1)))
+            trace_(line);
+        if (step.action.lasts)
+            step.fault.undo.emplace_back(kafka::StartAgain{node});
+    } else if (step.action.verb == kafka::Verb::restart) {
+        state_.processes[node].down_faults = 0;
+        processes_.kill(node);
+        lifecycle_.start(node);
+    }
+}
+
+void Stage::fault_expired(kafka::ActiveFault const& /*fault*/, kafka::Deed const& record)
+{
+    trace_(kafka::explain::end_of(record, cast_.cluster()));
+}
+
+void Stage::revert(kafka::Undo const& change)
+{
+    if (auto const* disk = std::get_if<kafka::DiskFault>(&change))
+        actors_.flush_again(cast_.name(disk->node));
+    else
+        network_.end(std::get<kafka::ProxyFault>(change).number);
+}
+
+void Stage::send_admin_request(std::uint32_t step, nlohmann::json order)
+{
+    kafka::Asked const sent{step, agenda_.now()};
+    in_flight_.push_back(sent);
+    actors_.order(std::move(order), [this, sent](nlohmann::json const& response) {
+        in_flight_.erase(std::find(in_flight_.begin(), in_flight_.end(), sent));
+        if (std::string name = topic_request(state_.script.action(sent.step)); !name.empty())
+            requests_.push_back({std::move(name), sent.at, agenda_.now()});
+        std::string const error = response.value("error", "");
+        std::string const message = response.value("message", "");
+        if (!error.empty() && error != "ELECTION_NOT_NEEDED")
+            rejected(sent, message.empty() ? error : fmt::format("{} ({})", error, message));
+    });
+}
+
+void Stage::rejected(kafka::Asked step, std::string const& reason)
+{
+    std::string const text = step_label(state_.script, step) + " was rejected: " + reason;
+    rejections_.push_back({"step-refused", "", text, true});
+    trace_(text);
 }
 
 }  // namespace odradek::cli

@@ -1,4 +1,4 @@
-#include "model/cluster/machinery.h"
+#include "model/cluster/machine_updater.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -66,8 +66,8 @@ std::vector<sim::RequestId> resize_pools(Engine& engine, NodeId node, ThreadConf
 
 }  // namespace
 
-std::vector<sim::RequestId> Machinery::look(Engine& engine, NodeId node, Scenario const& scenario,
-                                            Roster const& roster)
+std::vector<sim::RequestId> MachineUpdater::look(Engine& engine, NodeId node,
+                                                 Scenario const& scenario, Roster const& roster)
 {
     Broker const* const broker = engine.process(node).as<Broker>();
     if (engine.machine(node) == nullptr)
@@ -97,9 +97,9 @@ std::vector<sim::RequestId> Machinery::look(Engine& engine, NodeId node, Scenari
 }
 
 // The defaults of all brokers also apply to controllers (DynamicBrokerConfig.addReconfigurables).
-std::vector<sim::RequestId> Machinery::reconfigure_controller(Engine& engine, NodeId node,
-                                                              Scenario const& scenario,
-                                                              Roster const& roster)
+std::vector<sim::RequestId> MachineUpdater::reconfigure_controller(Engine& engine, NodeId node,
+                                                                   Scenario const& scenario,
+                                                                   Roster const& roster)
 {
     Controller const* const controller = engine.process(node).as<Controller>();
     if (controller == nullptr)
@@ -124,7 +124,7 @@ std::vector<sim::RequestId> Machinery::reconfigure_controller(Engine& engine, No
     return resize_pools(engine, node, resolve_thread_config(version, server.effective));
 }
 
-bool Machinery::ran_out_of_memory(Engine const& engine, NodeId node)
+bool MachineUpdater::ran_out_of_memory(Engine const& engine, NodeId node)
 {
     std::int64_t const times = engine.machine(node)->out_of_memory();
     if (times == 0 || node.value >= servers_.size())

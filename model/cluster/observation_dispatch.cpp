@@ -1,12 +1,12 @@
-// What the processes of a cluster say, given to all who want to know. Nothing here changes a run
-// but steps whose condition has come true.
+// Dispatches the observations of processes to checkers, metrics, triggers and the trace. Only a
+// triggered step changes the run.
 
 #include <algorithm>
 #include <type_traits>
 #include <utility>
 
+#include "model/cluster/action_wiring.h"
 #include "model/cluster/figures/metrics.h"
-#include "model/cluster/hands.h"
 #include "model/observations/any.h"
 #include "model/words/broker.h"
 #include "model/words/connection.h"
@@ -65,8 +65,8 @@ void Cluster::look_before_next_event()
         parts_->measures.look(*parts_->measures.next_look(), [&](MetricBound const& bound) {
             return reading(bound, situation(), parts_->figures);
         });
-    while (is_due(parts_->watches.next_look()))
-        parts_->watches.look(*parts_->watches.next_look(), metrics());
+    while (is_due(parts_->steps.watches.next_look()))
+        parts_->steps.watches.look(*parts_->steps.watches.next_look(), metrics());
     while (is_due(parts_->figures.next_look())) {
         parts_->saturation.sample(*parts_->figures.next_look(), situation());
         parts_->figures.look(*parts_->figures.next_look(), situation());
@@ -102,13 +102,13 @@ void Cluster::tell_unheard()
 void Cluster::keep_machine(NodeId node)
 {
     std::vector<sim::RequestId> const closed =
-        parts_->machinery.look(*engine_, node, *scenario_, roster_);
+        parts_->machine_updater.look(*engine_, node, *scenario_, roster_);
     if (!closed.empty())
         engine_->call(node, "closes connections", [&](Process&, Env const&, Out& out) {
             for (sim::RequestId const& one : closed)
                 out.hang_up(one);
         });
-    if (!parts_->machinery.ran_out_of_memory(*engine_, node))
+    if (!parts_->machine_updater.ran_out_of_memory(*engine_, node))
         return;
     MachineSpec const* const spec =
         scenario_->cluster.machine_of_broker(roster_.broker_id(node).value);
@@ -118,12 +118,12 @@ void Cluster::keep_machine(NodeId node)
     if (!exits)
         return parts_->incidents.ran_out_of_memory(node, situation());
     parts_->incidents.announce_exit(node, "java.lang.OutOfMemoryError");
-    Hands(*this).disturb();
+    disturb();
     engine_->crash(node);
     keep_halt(node);
     parts_->figures.outages().disturbed(now());
     if (settling_)
-        Hands(*this).start_later(node, sim::Duration{1'000'000'000});
+        Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
 }
 
 void Cluster::after_event()
@@ -138,13 +138,14 @@ void Cluster::after_event()
         ++parts_->metadata_turn;
     if (!engine_->exit_reason().empty())
         parts_->incidents.announce_exit(node, std::exchange(engine_->exit_reason(), {}));
-    if (!engine_->running(node) && parts_->lives.is_stopping(node))
+    if (!engine_->running(node) && parts_->steps.processes[node].stopping)
         parts_->incidents.stopped(node, situation());
-    if (!engine_->running(node) && !parts_->lives.is_stopping(node) && roster_.is_server(node)) {
+    if (!engine_->running(node) && !parts_->steps.processes[node].stopping &&
+        roster_.is_server(node)) {
         keep_halt(node);
         // Who migrates a cluster sees that the copy has failed, and starts the controller again.
         if (!settling_ && engine_->process(node).as<KRaftMigrationDriver>() != nullptr)
-            Hands(*this).start_later(node, sim::Duration{5'000'000'000});
+            Actions(*this).lifecycle.start_later(node, sim::Duration{5'000'000'000});
     }
     if (!engine_->running(node) && roster_.is_broker(node))
         parts_->figures.outages().disturbed(now());
@@ -156,12 +157,12 @@ void Cluster::after_event()
     if (scenario_->cluster.zookeeper)
         start_admin_when_ready();
     if (parts_->waiting.any_for(node))
-        Hands(*this).give_waiting(node);
+        Actions(*this).clients.send_queued(node);
     if (node == roster_.admin() && parts_->operators.resets_any())
-        Hands(*this).go_on_with_resets();
+        Actions(*this).clients.advance_resets();
     // Once all is healed a server that gives up all the same is started again, as its host would.
     if (settling_ && !engine_->running(node) && roster_.is_server(node))
-        Hands(*this).start_later(node, sim::Duration{1'000'000'000});
+        Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
     if (engine_->machine(node) != nullptr && engine_->running(node))
         keep_machine(node);
 }
@@ -205,7 +206,7 @@ void Cluster::give_observations(NodeId node)
         if (ear_.of_facts)
             ear_.of_facts(
                 {time, engine_->last().event.seq, &engine_->name_of_node(node), observation});
-        parts.watches.see(observation, names_);
+        parts.steps.watches.see(observation, names_);
         if (parts.ambushes.any())
             parts.ambushes.see(observation, names_, time);
     }
@@ -223,7 +224,7 @@ void Cluster::happened(WorldEvent const& event)
         parts_->decider = situation().controllers().active();
         parts_->availability.has_controller(now(), situation().controllers().any_has_taken_over());
     }
-    parts_->watches.see(event);
+    parts_->steps.watches.see(event);
     parts_->ambushes.see(event, now());
     check_conditions();
 }
@@ -231,9 +232,10 @@ void Cluster::happened(WorldEvent const& event)
 void Cluster::check_conditions()
 {
     if (parts_->ambushes.any())
-        parts_->ambushes.spring(*engine_, parts_->script, parts_->speaker, metrics());
-    if (!parts_->watches.is_quiet())
-        parts_->watches.check(*engine_, parts_->script, parts_->speaker, metrics());
+        parts_->ambushes.spring(*engine_, parts_->steps.script, parts_->speaker, metrics());
+    if (!parts_->steps.watches.is_quiet())
+        parts_->steps.watches.check(engine_->agenda(), parts_->steps.script, parts_->speaker,
+                                    metrics());
 }
 
 void Cluster::start_admin_when_ready()

@@ -16,7 +16,7 @@
 
 namespace odradek::kafka {
 
-class Machinery {
+class MachineUpdater {
 public:
     // A server has handled something. Answers with the connections that it closes, because it is
     // told to have fewer threads or connections.

@@ -1,0 +1,291 @@
+#include "model/cluster/actions/sequencer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/cluster/ticks.h"
+
+namespace odradek::kafka {
+
+TimelineState::TimelineState(std::shared_ptr<Scenario const> const& scenario,
+                             std::size_t process_count)
+    : script(scenario), processes(process_count)
+{
+    watch_triggers(0);
+    for (Sometimes const& sometimes : scenario->expect.sometimes)
+        watches.count(sometimes.when);
+}
+
+void TimelineState::add_steps(std::shared_ptr<Scenario const> const& longer, sim::Agenda& agenda,
+                              sim::Chance& random)
+{
+    watch_triggers(script.lengthen(longer, agenda, random));
+}
+
+void TimelineState::watch_triggers(std::uint32_t first_step)
+{
+    script.for_each_step([&](std::uint32_t number, Step const& step) {
+        if (auto const* when = std::get_if<When>(&step.trigger); when && number >= first_step)
+            watches.await(number, when->when);
+    });
+}
+
+Sequencer::Sequencer(TimelineState& state, Situation const& layout, sim::Agenda& agenda,
+                     sim::Chance& random, ProcessLifecycle& processes, Drivers drivers)
+    : state_(state),
+      layout_(layout),
+      agenda_(agenda),
+      random_(random),
+      processes_(processes),
+      drivers_(drivers),
+      restarts_{state.restarts,
+                state.script,
+                agenda,
+                random,
+                processes,
+                drivers.restarts,
+                {layout.roster, processes, drivers.migration}}
+{
+}
+
+void Sequencer::on_event(sim::Event const& event)
+{
+    if (static_cast<sim::EventKind>(event.kind) == sim::EventKind::fault) {
+        if (auto const due = state_.script.timeline().on_event(agenda_, random_, event))
+            due->undo ? expire(*due) : perform(*due);
+        return;
+    }
+    NodeId const node{static_cast<std::uint16_t>(event.payload)};
+    auto const tick = static_cast<TickKind>(event.aux);
+    if (tick == TickKind::restart)
+        processes_.start(node);
+    else if (tick == TickKind::restart_in_order)
+        restarts_.advance(event.payload);
+    else if (tick == TickKind::close_client || tick == TickKind::kill_client)
+        processes_.bounce(node, tick == TickKind::kill_client,
+                          sim::Duration{1'000'000} *
+                              static_cast<std::int64_t>(event.payload >> 16));
+}
+
+void Sequencer::perform(sim::Timeline::Due due)
+{
+    Script& script = state_.script;
+    Action const& action = script.action(due.step);
+    Selection selection(due.step, script.there(due.step));
+    ResolvedStep step{action, script.is_chaos(due.step), {}, {}, {due, {}, {}}};
+    step.targets = drivers_.steps.resolve(action.target, selection, due.step);
+    for (Selector const& side : action.between)
+        step.sides.push_back(drivers_.steps.resolve(side, selection, due.step));
+    step.fault.impact = impact_of(action, step.targets, step.sides, layout_.roster);
+    if (step.is_chaos && !drivers_.steps.admits(step))
+        return script.timeline().skipped(agenda_, random_, due);
+    state_.applied.push_back({due.step, due.occurrence, step.is_chaos, agenda_.now(), std::nullopt,
+                              as_done(action, step.targets, step.sides, layout_)});
+    drivers_.steps.before_step(step, state_.applied.back());
+    apply(step);
+    drivers_.steps.after_step(step);
+    if (!step.fault.undo.empty())
+        state_.active_faults.push_back(std::move(step.fault));
+}
+
+void Sequencer::apply(ResolvedStep& step)
+{
+    Action const& action = step.action;
+    Asked const by{step.number(), agenda_.now()};
+    switch (action.verb) {
+    case Verb::crash:
+    case Verb::kill_client:
+    case Verb::shutdown:
+    case Verb::pause:
+    case Verb::resume:
+    case Verb::seek:
+        for (NodeId const node : step.targets)
+            apply_to_process(step, node);
+        return;
+    case Verb::migrate:
+        if (std::get<MigrateDetails>(action.with).step == MigrationStep::back &&
+            drivers_.restarts.image().zk_migration() == ZkMigrationState::post_migration) {
+            drivers_.steps.rejected(by, "a finalized migration cannot be rolled back, because "
+                                        "ZooKeeper no longer receives metadata changes");
+            return state_.script.timeline().finished(agenda_, random_, by.step);
+        }
+        [[fallthrough]];
+    case Verb::clean_restart:
+    case Verb::rolling_restart:
+        return restarts_.begin(action, step.targets, by);
+    case Verb::heal:
+        return heal_network(step);
+    case Verb::bounce:
+        return schedule_bounces(step);
+    case Verb::set_workload:
+        return set_workload(step);
+    default:
+        return drivers_.steps.apply(step, state_.applied.back());
+    }
+}
+
+void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
+{
+    bool const lasts = step.action.lasts.has_value();
+    switch (step.action.verb) {
+    case Verb::crash:
+    case Verb::kill_client:
+        processes_.crash(node);
+        if (lasts) {
+            step.fault.undo.emplace_back(StartAgain{node});
+            break;
+        }
+        // A server waits for a `restart` step. A client may restart by itself.
+        processes_.release(node);
+        if (auto const client = layout_.roster.client_number(node);
+            client &&
+            layout_.workload(layout_.roster.plans()[*client]).on_crash == OnCrash::restart)
+            processes_.start_later(node, sim::Duration{1'000'000'000});
+        break;
+    case Verb::shutdown:
+        processes_.shut_down(node);
+        if (lasts) {
+            processes_.keep_down(node);
+            step.fault.undo.emplace_back(StartAgain{node});
+        }
+        break;
+    case Verb::pause:
+        processes_.pause(node);
+        if (lasts)
+            step.fault.undo.emplace_back(Resume{node});
+        break;
+    case Verb::resume:
+        return processes_.end_all_pauses(node);
+    case Verb::seek: {
+        ConsumerOrder command;
+        command.seek = std::get<SeekDetails>(step.action.with);
+        return drivers_.clients.send(node, std::move(command));
+    }
+    default:
+        break;
+    }
+}
+
+void Sequencer::heal_network(ResolvedStep const& step)
+{
+    auto const* details = std::get_if<HealDetails>(&step.action.with);
+    if (details == nullptr || details->step.empty())
+        return drivers_.steps.heal_network(step.targets, std::nullopt);
+    state_.script.for_each_step([&](std::uint32_t number, Step const& other) {
+        if (other.id == details->step)
+            drivers_.steps.heal_network(step.targets, number);
+    });
+}
+
+void Sequencer::schedule_bounces(ResolvedStep const& step)
+{
+    auto const* given = std::get_if<BounceDetails>(&step.action.with);
+    BounceDetails const details = given != nullptr ? *given : BounceDetails{};
+    auto const down_ms = static_cast<std::uint64_t>(details.down.ns / 1'000'000);
+    sim::Instant at = agenda_.now();
+    for (NodeId const node : step.targets) {
+        schedule(agenda_, at, details.kill ? TickKind::kill_client : TickKind::close_client,
+                 down_ms << 16 | node.value);
+        at = at + details.each;
+    }
+}
+
+void Sequencer::set_workload(ResolvedStep& step)
+{
+    auto const& details = std::get<SetWorkloadDetails>(step.action.with);
+    for (std::uint32_t i = 0; i < layout_.scenario.workloads.size(); ++i)
+        if (layout_.scenario.workloads[i].name == details.workload) {
+            std::uint32_t const setting = state_.settings.set(i, details);
+            if (step.action.lasts)
+                step.fault.undo.emplace_back(Unset{setting});
+            send_settings(i);
+        }
+}
+
+// Sends a workload's effective settings to its clients.
+void Sequencer::send_settings(std::uint32_t workload)
+{
+    Workload const& declared = layout_.scenario.workloads[workload];
+    Settings const& settings = state_.settings;
+    layout_.roster.for_each_of(workload, [&](Roster::Client const& client, std::int32_t number) {
+        if (auto const* producer = std::get_if<ProducerWorkload>(&declared.is))
+            drivers_.clients.send(client.node, settings.rate(workload, *producer));
+        if (auto const* reader = std::get_if<ReaderWorkload>(&declared.is)) {
+            bool const wanted = number < settings.members(workload, declared.count);
+            scale(client, wanted);
+            if (wanted)
+                drivers_.clients.send(client.node, settings.work(workload, number, *reader));
+        }
+    });
+}
+
+void Sequencer::scale(Roster::Client const& client, bool wanted)
+{
+    ProcessStates::State const& process = state_.processes[client.node];
+    bool const runs = processes_.is_running(client.node) && !process.stopping;
+    if (wanted && !runs && !process.must_stay_down() && agenda_.now() >= client.start) {
+        drivers_.clients.member_changed(client.node, true);
+        processes_.start(client.node);
+    } else if (!wanted && runs) {
+        drivers_.clients.member_changed(client.node, false);
+        processes_.shut_down(client.node);
+    }
+}
+
+void Sequencer::expire(sim::Timeline::Due due)
+{
+    auto const matches = [&](auto const& one) {
+        return one.step == due.step && one.occurrence == due.occurrence;
+    };
+    std::vector<ActiveFault>& active = state_.active_faults;
+    auto const found = std::find_if(active.begin(), active.end(),
+                                    [&](ActiveFault const& one) { return matches(one.due); });
+    if (found == active.end())
+        return;
+    ActiveFault const fault = std::move(*found);
+    active.erase(found);
+    Deed& record = *std::find_if(state_.applied.rbegin(), state_.applied.rend(), matches);
+    record.undone = agenda_.now();
+    drivers_.steps.fault_expired(fault, record);
+    revert(fault);
+    if (!state_.script.is_chaos(due.step))
+        return;
+    // A server that halted because of a random fault is restarted when the fault ends.
+    for (NodeId const node : fault.impact.touched)
+        if (layout_.roster.is_server(node) && !processes_.is_running(node)) {
+            processes_.start(node);
+            if (!processes_.is_running(node))
+                continue;
+            Action restart;
+            restart.verb = Verb::restart;
+            state_.applied.push_back({due.step, due.occurrence, true, agenda_.now(), agenda_.now(),
+                                      as_done(restart, {node}, {}, layout_)});
+        }
+}
+
+void Sequencer::revert(ActiveFault const& fault)
+{
+    for (Undo const& change : fault.undo)
+        if (auto const* down = std::get_if<StartAgain>(&change)) {
+            processes_.release(down->node);
+            processes_.start(down->node);
+        } else if (auto const* paused = std::get_if<Resume>(&change))
+            processes_.end_pause(paused->node);
+        else if (auto const* set = std::get_if<Unset>(&change))
+            send_settings(state_.settings.unset(set->setting));
+        else
+            drivers_.steps.revert(change);
+}
+
+void Sequencer::heal()
+{
+    state_.script.timeline().close();
+    state_.restarts.stop();
+    for (ActiveFault const& fault : std::exchange(state_.active_faults, {}))
+        revert(fault);
+    // Faults without a duration end too.
+    drivers_.steps.heal_network({}, std::nullopt);
+    processes_.heal(layout_.roster);
+}
+
+}  // namespace odradek::kafka

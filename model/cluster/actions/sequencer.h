@@ -1,0 +1,76 @@
+// Executes a scenario's timeline on a simulated or a real cluster.
+//
+// The Sequencer has no clock and no thread. Its owner advances an Agenda, in virtual or wall-clock
+// time, passes the fault and tick events to on_event(), and feeds observations to `watches`.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "model/cluster/actions/rolling_restarts.h"
+#include "model/cluster/steps/settings.h"
+#include "model/cluster/steps/watches.h"
+
+namespace odradek::kafka {
+
+// The progress of a timeline. It refers to no driver, so it can be copied with its cluster.
+struct TimelineState {
+    TimelineState(std::shared_ptr<Scenario const> const& scenario, std::size_t process_count);
+
+    // Adds steps during a run. `longer` is the scenario with the steps appended to its timeline.
+    void add_steps(std::shared_ptr<Scenario const> const& longer, sim::Agenda& agenda,
+                   sim::Chance& random);
+
+    Script script;
+    Watches watches;
+    ProcessStates processes;
+    Settings settings;
+    Restarts restarts;
+    std::vector<ActiveFault> active_faults;
+    std::vector<Deed> applied;
+
+private:
+    void watch_triggers(std::uint32_t first_step);
+};
+
+// Contains only references, so an owner may keep it or create one for each call.
+class Sequencer {
+public:
+    struct Drivers {
+        StepDriver& steps;
+        ClientDriver& clients;
+        RestartDriver& restarts;
+        MigrationDriver& migration;
+    };
+    // `layout` supplies the scenario and the names and roles of the processes.
+    Sequencer(TimelineState& state, Situation const& layout, sim::Agenda& agenda,
+              sim::Chance& random, ProcessLifecycle& processes, Drivers drivers);
+
+    void on_event(sim::Event const& event);
+    // Begins the settle phase: ends every fault and starts no further step.
+    void heal();
+
+private:
+    void perform(sim::Timeline::Due due);
+    void apply(ResolvedStep& step);
+    void apply_to_process(ResolvedStep& step, NodeId node);
+    void heal_network(ResolvedStep const& step);
+    void schedule_bounces(ResolvedStep const& step);
+    void set_workload(ResolvedStep& step);
+    void send_settings(std::uint32_t workload);
+    void scale(Roster::Client const& client, bool wanted);
+    void expire(sim::Timeline::Due due);
+    void revert(ActiveFault const& fault);
+
+    TimelineState& state_;
+    Situation layout_;
+    sim::Agenda& agenda_;
+    sim::Chance& random_;
+    ProcessLifecycle& processes_;
+    Drivers drivers_;
+    RollingRestarts restarts_;
+};
+
+}  // namespace odradek::kafka

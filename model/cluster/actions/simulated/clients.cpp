@@ -1,0 +1,68 @@
+#include "model/cluster/actions/simulated/clients.h"
+
+namespace odradek::kafka {
+
+void SimulatedClients::send(NodeId client, Order command)
+{
+    std::optional<std::uint32_t> request;
+    if (queued_.any_for(client) || !deliver_order(context_.engine, client, command, request))
+        return queued_.add({client, std::move(command), admin_.step()});
+    if (request)
+        admin_.asked(*request);
+    context_.observer.process_called();
+}
+
+void SimulatedClients::member_changed(NodeId client, bool starts)
+{
+    context_.note(words::MemberChanged{client, starts});
+}
+
+void SimulatedClients::send_queued(NodeId client)
+{
+    std::optional<Asked> const step = admin_.step();
+    for (WaitingOrders::One& one : queued_.take(client)) {
+        attribute_to(one.asked);
+        send(client, std::move(one.order));
+    }
+    attribute_to(step);
+}
+
+void SimulatedClients::submit(AdminPlan plan)
+{
+    for (std::string& reason : plan.refusals) {
+        reject(reason);
+        context_.notes.emplace_back(std::move(reason));
+    }
+    if (plan.requests.empty() && context_.notes.empty())
+        context_.note(words::NothingToAsk{});
+    for (AdminRequest& request : plan.requests)
+        send(context_.cluster.roster.admin(), std::move(request));
+}
+
+void SimulatedClients::reset_offsets(ResetOffsetsDetails const& details)
+{
+    HostId const host = context_.engine.host_of(context_.cluster.roster.admin());
+    admin_.begin({details.group, details.to,
+                  listed_partitions(details.topics, context_.cluster.image()), true,
+                  context_.engine.wall(host).ms()});
+    advance_resets();
+}
+
+void SimulatedClients::advance_resets()
+{
+    // An intermediate request may fail without failing the step: the reset reports the outcome.
+    std::optional<Asked> const step = admin_.attribute_to(std::nullopt);
+    Situation const& cluster = context_.cluster;
+    NodeId const node = cluster.roster.admin();
+    std::vector<GroupReset> finished;
+    std::optional<AdminRequest> request =
+        admin_.next_request(*cluster.engine.process(node).as<Admin>(), cluster.names, finished);
+    for (GroupReset const& reset : finished)
+        context_.observer.trace("admin", "offset reset for group " + reset.group(),
+                                words::notes_of(reset, context_.engine.who()));
+    if (request)
+        send(node, std::move(*request));
+    attribute_to(step);
+}
+
+}  // namespace odradek::kafka

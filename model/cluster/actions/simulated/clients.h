@@ -1,0 +1,36 @@
+// Sends commands to simulated clients and the admin client, and queues them while one is down.
+#pragma once
+
+#include "model/cluster/actions/drivers.h"
+#include "model/cluster/actions/simulated/context.h"
+#include "model/cluster/steps/admin_steps.h"
+#include "model/cluster/steps/operator.h"
+
+namespace odradek::kafka {
+
+class SimulatedClients final : public ClientDriver {
+public:
+    SimulatedClients(ActionContext const& context, Operator& admin, WaitingOrders& queued)
+        : context_(context), admin_(admin), queued_(queued)
+    {
+    }
+
+    void send(NodeId client, Order command) override;
+    void member_changed(NodeId client, bool starts) override;
+    void send_queued(NodeId client);
+    void submit(AdminPlan plan);
+    void reset_offsets(ResetOffsetsDetails const& details);
+    void advance_resets();
+
+    // Requests and rejections from now on belong to this step.
+    void attribute_to(std::optional<Asked> step) { admin_.attribute_to(step); }
+    void reject(std::string const& reason) { admin_.reject(reason); }
+    std::size_t request_count() const { return admin_.count() + queued_.size(); }
+
+private:
+    ActionContext const& context_;
+    Operator& admin_;
+    WaitingOrders& queued_;
+};
+
+}  // namespace odradek::kafka

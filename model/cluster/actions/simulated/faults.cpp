@@ -1,0 +1,89 @@
+#include "model/cluster/actions/simulated/faults.h"
+
+#include "model/cluster/making/qualities.h"
+
+namespace odradek::kafka {
+
+void SimulatedFaults::inject_on_links(ResolvedStep& step)
+{
+    Engine& engine = context.engine;
+    for (auto const& [from, to] : links_of(step.action, step.targets, step.sides, engine))
+        step.fault.undo.emplace_back(links.add(engine, step.action, step.number(), from, to));
+}
+
+void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo)
+{
+    Engine& engine = context.engine;
+    auto const keep = [&](auto const& all) { undo.insert(undo.end(), all.begin(), all.end()); };
+    switch (action.verb) {
+    case Verb::restart:
+        return processes.restart(node);
+    case Verb::power_loss:
+        lose_power(node, std::get<PowerLossDetails>(action.with).model);
+        undo.emplace_back(PowerOn{node});
+        break;
+    case Verb::disk_wipe:  // The server formats the empty disk when it starts.
+        lose_power(node, std::nullopt);
+        engine.disk(engine.host_of(node)).wipe();
+        context.notes.clear();
+        context.note(words::DiskReplaced{node});
+        undo.emplace_back(PowerOn{node});
+        break;
+    case Verb::disk_corrupt:
+        for (words::BitTurned const& bit : corrupt_disk(engine, action, node, context.cluster))
+            context.note(bit);
+        break;
+    case Verb::disk:
+    case Verb::disk_full:
+    case Verb::disk_fail:
+        return keep(add_disk_faults(engine, action, node, context.cluster));
+    case Verb::clock:
+        processes.before_clock_change(node);
+        return keep(add_clock_faults(engine, std::get<ClockDetails>(action.with), node));
+    default:
+        break;
+    }
+}
+
+void SimulatedFaults::lose_power(NodeId node, std::optional<PowerLoss> model)
+{
+    processes.before_change();
+    Engine& engine = context.engine;
+    HostId const host = engine.host_of(node);
+    bool const had_power = engine.has_power(host);
+    std::vector<sim::LostBytes> const lost =
+        engine.lose_power(host, model ? std::optional{power_loss(*model)} : std::nullopt);
+    if (!had_power)
+        return;
+    for (sim::LostBytes const& file : lost)
+        context.note(
+            words::FileTorn{node, engine.disk(host).path(file.file), file.kept, file.lost});
+    context.observer.process_changed(WorldEvent::Kind::power_lost, node);
+}
+
+void SimulatedFaults::revert(Undo const& change)
+{
+    Engine& engine = context.engine;
+    if (auto const* power = std::get_if<PowerOn>(&change)) {
+        processes.before_change();
+        engine.power_on(engine.host_of(power->node));
+        lifecycle.start(power->node);
+    } else if (auto const* clock = std::get_if<ClockFault>(&change)) {
+        processes.before_clock_change(clock->node);
+        end_fault(engine, *clock);
+    } else if (auto const* disk = std::get_if<DiskFault>(&change))
+        engine.remove_disk_fault(engine.host_of(disk->node), disk->number);
+    else
+        links.end(engine, std::get<LinkFaults::Fault>(change));
+}
+
+void SimulatedFaults::heal_network(std::vector<NodeId> const& nodes,
+                                   std::optional<std::uint32_t> step)
+{
+    std::vector<HostId> hosts;
+    for (NodeId const node : nodes)
+        hosts.push_back(context.engine.host_of(node));
+    links.heal(context.engine, hosts, step);
+}
+
+}  // namespace odradek::kafka

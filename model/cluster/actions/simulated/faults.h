@@ -1,0 +1,24 @@
+// Injects and reverts simulated network, power, disk and clock faults.
+#pragma once
+
+#include "model/cluster/actions/process_lifecycle.h"
+#include "model/cluster/actions/simulated/processes.h"
+
+namespace odradek::kafka {
+
+struct SimulatedFaults {
+    ActionContext const& context;
+    LinkFaults& links;
+    SimulatedProcesses& processes;
+    ProcessLifecycle& lifecycle;
+
+    void inject_on_links(ResolvedStep& step);
+    void inject_on_host(Action const& action, NodeId node, std::vector<Undo>& undo);
+    void revert(Undo const& change);
+    void heal_network(std::vector<NodeId> const& nodes, std::optional<std::uint32_t> step);
+
+private:
+    void lose_power(NodeId node, std::optional<PowerLoss> model);
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,91 @@
+#include "model/cluster/actions/simulated/steps.h"
+
+#include <fmt/format.h>
+
+namespace odradek::kafka {
+
+static std::string step_heading(ResolvedStep const& step, Situation const& cluster)
+{
+    std::string text{to_string(step.action.verb)};
+    if (step.action.target.empty())
+        return text;
+    text += fmt::format(" {} =", to_string(step.action.target));
+    for (NodeId const node : step.targets)
+        text += " " + cluster.name(node);
+    return step.targets.empty() ? text + " (no match)" : text;
+}
+
+bool SimulatedSteps::admits(ResolvedStep const& step)
+{
+    if (!admission_.swarm.has(step.number() - admission_.timeline.script.first_fault()))
+        return false;
+    if (admission_.budget.allows(step.action.verb, step.fault.impact,
+                                 admission_.timeline.active_faults, context_.cluster))
+        return true;
+    ++admission_.skipped;
+    context_.trace(step_heading(step, context_.cluster), words::FaultLeftOut{});
+    return false;
+}
+
+void SimulatedSteps::before_step(ResolvedStep const& step, Deed const& record)
+{
+    ++admission_.applied;
+    context_.notes.clear();
+    if (step.action.verb != Verb::note && step.action.verb != Verb::snapshot)
+        context_.observer.before_change();
+    if (!step.is_chaos)
+        clients_.attribute_to(Asked{record.step, record.at});
+    requests_before_ = clients_.request_count();
+}
+
+void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
+{
+    Action const& action = step.action;
+    Situation const& cluster = context_.cluster;
+    switch (action.verb) {
+    case Verb::partition:
+    case Verb::isolate:
+    case Verb::hold:
+    case Verb::link:
+        return faults_.inject_on_links(step);
+    case Verb::reset_offsets:
+        return clients_.reset_offsets(std::get<ResetOffsetsDetails>(action.with));
+    case Verb::note:
+        context_.notes.emplace_back(std::get<NoteDetails>(action.with).text);
+        return;
+    case Verb::snapshot:
+        cluster.image().for_each_partition([&](TopicPartition id, PartitionRegistration const& is) {
+            context_.notes.emplace_back(fmt::format("{}: leader {} epoch {} isr {}",
+                                                    cluster.names.partition(id), is.leader.value,
+                                                    is.leader_epoch.value, sim::print(is.isr)));
+        });
+        return;
+    default:
+        break;
+    }
+    if (auto plan = admin_plan(action, step.targets, cluster, context_.engine.chance())) {
+        if (plan->drawn)
+            record.action.with = *plan->drawn;
+        return clients_.submit(std::move(*plan));
+    }
+    for (NodeId const node : step.targets)
+        faults_.inject_on_host(action, node, step.fault.undo);
+}
+
+void SimulatedSteps::after_step(ResolvedStep const& step)
+{
+    clients_.attribute_to(std::nullopt);
+    if (context_.notes.empty())
+        context_.note(words::StepDone{clients_.request_count() != requests_before_});
+    context_.observer.trace("", step_heading(step, context_.cluster), context_.notes);
+}
+
+void SimulatedSteps::fault_expired(ActiveFault const& fault, Deed const& record)
+{
+    admission_.budget.ended(fault.impact, context_.engine.now(), context_.cluster.roster);
+    context_.observer.before_change();
+    context_.trace(fmt::format("{} ends", to_string(record.action.verb)),
+                   words::DeedOver{record.action.verb, fault.impact.touched});
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,34 @@
+// Tracks the faults that keep each process down or paused. Faults can overlap: a process recovers
+// when the last one ends.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "model/cluster/engine.h"
+
+namespace odradek::kafka {
+
+class ProcessStates {
+public:
+    struct State {
+        std::uint32_t down_faults{0};
+        std::uint32_t pauses{0};
+        bool excluded{false};  // A KRaft controller before a migration or after its rollback.
+        bool stopping{false};  // It was asked to stop and has not been started since.
+
+        bool must_stay_down() const { return down_faults != 0 || excluded; }
+    };
+
+    explicit ProcessStates(std::size_t processes) : states_(processes) {}
+
+    State& operator[](NodeId node) { return states_[node.value]; }
+    State const& operator[](NodeId node) const { return states_[node.value]; }
+    std::size_t size() const { return states_.size(); }
+
+private:
+    std::vector<State> states_;
+};
+
+}  // namespace odradek::kafka
