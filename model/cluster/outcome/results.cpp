@@ -135,9 +135,12 @@ check::RecordAccount record_account(check::Judges const& judges,
 {
     check::RecordAccount account = judges.account();
     std::uint64_t sent = 0;
-    for (ClientResult const& client : clients)
+    std::uint64_t unsettled = 0;
+    for (ClientResult const& client : clients) {
         sent += client.records_sent;
-    account.unknown += sent - std::min(sent, account.sent());
+        unsettled += client.records_unsettled;
+    }
+    account.unknown += std::min(sent - std::min(sent, account.sent()), unsettled);
     return account;
 }
 

@@ -14,7 +14,8 @@ namespace odradek::kafka {
 
 // `reading`: null where it was not measured.
 std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigures const* reading);
-// The checkers' account, and as unknown the records that never left a producer's buffer.
+// The checkers' account, and as unknown the records that never left a producer's buffer. Only
+// records without a callback can be such, so a larger shortfall stays visible in the total.
 check::RecordAccount record_account(check::Judges const& judges,
                                     std::vector<ClientResult> const& clients);
 std::vector<PartitionResult> partition_results(check::ClusterEnd const& end, Names const& names);
