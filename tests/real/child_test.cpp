@@ -1,4 +1,5 @@
 #include "tools/real/host/child.h"
+#include "tools/real/host/line_reader.h"
 
 #include <array>
 #include <csignal>
@@ -123,6 +124,24 @@ TEST_CASE("a child ends when its owner is killed")
     CHECK(goes_within(child, 10_s));
     ::close(pipe[0]);
     ::close(pipe[1]);
+}
+
+TEST_CASE("lines of several children stay separate, even when they arrive in pieces")
+{
+    Child const first({.command = {"cat"}, .log = {}, .talks = true});
+    Child const second({.command = {"cat"}, .log = {}, .talks = true});
+    cli::LineReader reader;
+    reader.add(first.out());
+    reader.add(second.out());
+    auto const echo = [&](Child const& child, std::string_view text) {
+        REQUIRE(::write(child.in(), text.data(), text.size()) > 0);
+        std::string lines;
+        reader.read(20_s, [&](std::string_view line) { lines.append(line).append("|"); });
+        return lines;
+    };
+    CHECK(echo(first, "one\ntw") == "one|");
+    CHECK(echo(second, "other\n") == "other|");
+    CHECK(echo(first, "o\nthree\n") == "two|three|");
 }
 
 }  // namespace odradek::tests::child_test

@@ -12,7 +12,6 @@
 
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
-#include <poll.h>
 
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
@@ -100,10 +99,8 @@ public:
     bool comes(Condition const& condition)
     {
         RealClock const since;
-        while (!condition() && since.now().ns < patience.ns) {
-            pollfd said{clients_->out(), POLLIN, 0};
-            ::poll(&said, 1, 100);
-        }
+        while (!condition() && since.now().ns < patience.ns)
+            clients_->wait_for_output(sim::Duration{100'000'000});
         return condition();
     }
     bool comes(std::string const& client, std::string const& kind, std::size_t count)

@@ -1,37 +1,90 @@
 #include "tests/real/loopback.h"
 
-#include <sys/poll.h>
+#include <doctest/doctest.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <sys/socket.h>
 
 namespace odradek::tests {
 
 namespace {
 
-bool comes(cli::RelaySocket const& socket, int milliseconds = 20'000)
+bool becomes_ready(TestSocket const& socket, short event, int milliseconds = 20'000)
 {
-    pollfd wanted{socket.file(), POLLIN, 0};
+    pollfd wanted{socket.descriptor.number(), event, 0};
     return poll(&wanted, 1, milliseconds) == 1;
+}
+
+// `attach` is bind() or connect(). A failure shows when the socket is used.
+TestSocket loopback_socket(std::uint16_t port, int (*attach)(int, sockaddr const*, socklen_t))
+{
+    int const descriptor = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int const enabled = 1;
+    setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &enabled, sizeof enabled);
+    sockaddr_in const address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+    attach(descriptor, reinterpret_cast<sockaddr const*>(&address), sizeof address);
+    return {sim::Descriptor{descriptor}};
 }
 
 }  // namespace
 
-std::string hear(cli::RelaySocket const& socket, std::size_t count)
+TestSocket TestSocket::listening()
 {
-    std::string heard;
-    while (heard.size() < count && comes(socket)) {
-        std::string room(count - heard.size(), '\0');
-        cli::RelaySocket::Moved const got = socket.read(room.data(), room.size());
-        heard += room.substr(0, got.bytes);
-        if (got.end != cli::RelaySocket::Moved::End::open)
-            return heard + (got.end == cli::RelaySocket::Moved::End::closed ? "." : "!");
-    }
-    return heard;
+    return loopback_socket(0, [](int descriptor, sockaddr const* at, socklen_t size) {
+        REQUIRE(::bind(descriptor, at, size) == 0);
+        return ::listen(descriptor, SOMAXCONN);
+    });
 }
 
-bool is_silent(cli::RelaySocket const& socket) { return !comes(socket, 0); }
+TestSocket TestSocket::connected_to(std::uint16_t port) { return loopback_socket(port, ::connect); }
 
-cli::RelaySocket Listener::next_caller() const
+std::size_t TestSocket::write(std::string_view bytes) const
 {
-    return comes(door) ? door.accept() : cli::RelaySocket{};
+    ssize_t const count =
+        ::send(descriptor.number(), bytes.data(), bytes.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+    return count < 0 ? 0 : static_cast<std::size_t>(count);
+}
+
+bool TestSocket::becomes_writable(int milliseconds) const
+{
+    return becomes_ready(*this, POLLOUT, milliseconds);
+}
+
+void TestSocket::reset()
+{
+    linger const none{1, 0};
+    setsockopt(descriptor.number(), SOL_SOCKET, SO_LINGER, &none, sizeof none);
+    close();
+}
+
+std::string hear(TestSocket const& socket, std::size_t count)
+{
+    std::string bytes(count, '\0');
+    std::size_t size = 0;
+    while (size < count && becomes_ready(socket, POLLIN)) {
+        ssize_t const got = ::recv(socket.descriptor.number(), &bytes[size], count - size, 0);
+        if (got <= 0)
+            return bytes.substr(0, size) + (got == 0 ? "." : "!");
+        size += static_cast<std::size_t>(got);
+    }
+    return bytes.substr(0, size);
+}
+
+bool is_silent(TestSocket const& socket) { return !becomes_ready(socket, POLLIN, 0); }
+
+std::uint16_t Listener::port() const
+{
+    sockaddr_in address{};
+    socklen_t size = sizeof address;
+    getsockname(door.descriptor.number(), reinterpret_cast<sockaddr*>(&address), &size);
+    return ntohs(address.sin_port);
+}
+
+TestSocket Listener::next_caller() const
+{
+    REQUIRE(becomes_ready(door, POLLIN));
+    return {sim::Descriptor{::accept4(door.descriptor.number(), nullptr, nullptr, SOCK_CLOEXEC)}};
 }
 
 }  // namespace odradek::tests

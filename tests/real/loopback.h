@@ -1,25 +1,37 @@
-// Servers and callers of a test's own, on 127.0.0.1.
+// Servers and callers for the relay tests, on 127.0.0.1.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
-#include "tools/real/relay/relay_socket.h"
+#include "sim/storage/posix_directory.h"
 
 namespace odradek::tests {
 
-// So many bytes, or all until the connection ends: then "." or "!", for a reset, is behind them.
-// Waits for what must come; a test that waits in vain fails after 20 s.
-std::string hear(cli::RelaySocket const& socket, std::size_t count);
-bool is_silent(cli::RelaySocket const& socket);
+struct TestSocket {
+    sim::Descriptor descriptor;
 
-// A process that listens, and what others have connected to it.
+    static TestSocket listening();
+    static TestSocket connected_to(std::uint16_t port);
+    // Does not block. Returns the number of bytes written.
+    std::size_t write(std::string_view bytes) const;
+    bool becomes_writable(int milliseconds) const;
+    void close() { descriptor = {}; }
+    void reset();
+};
+
+// Reads `count` bytes, or gives up after 20 s. If the connection ends first, appends "." for a
+// close or "!" for a reset.
+std::string hear(TestSocket const& socket, std::size_t count);
+bool is_silent(TestSocket const& socket);
+
 struct Listener {
-    cli::RelaySocket door{cli::RelaySocket::listening()};
+    TestSocket door{TestSocket::listening()};
 
-    std::uint16_t port() const { return door.port(); }
-    cli::RelaySocket next_caller() const;
+    std::uint16_t port() const;
+    TestSocket next_caller() const;
 };
 
 }  // namespace odradek::tests

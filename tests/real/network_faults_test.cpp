@@ -23,8 +23,8 @@ struct World {
     NetworkFaults faults{relays, {"broker-1", "broker-2", "shop[0]", "shop[1]"}};
 
     struct Call {
-        RelaySocket caller;
-        RelaySocket server;
+        TestSocket caller;
+        TestSocket server;
     };
     Call broker_2{connect("broker-2-fetcher-0")};
     Call shop_0{connect("shop[0]")};
@@ -34,7 +34,7 @@ struct World {
     Call connect(std::string const& client_id) const
     {
         std::string const first = request_of(client_id, "");
-        Call call{RelaySocket::connected_to(port), {}};
+        Call call{TestSocket::connected_to(port), {}};
         call.caller.write(first);
         call.server = broker_1.next_caller();
         CHECK(hear(call.server, first.size()) == first);

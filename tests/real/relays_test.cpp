@@ -1,5 +1,7 @@
 #include "tools/real/relay/relays.h"
 
+#include <filesystem>
+
 #include <doctest/doctest.h>
 
 #include <fcntl.h>
@@ -16,8 +18,8 @@ namespace {
 
 // A connection that is open: both ends, and what the caller has said first.
 struct Call {
-    RelaySocket caller;
-    RelaySocket server;
+    TestSocket caller;
+    TestSocket server;
     std::string first;
 };
 
@@ -29,10 +31,10 @@ struct Cluster {
     std::uint16_t to_1{relays.open("broker-1", 1, broker_1.port())};
     std::uint16_t to_2{relays.open("broker-2", 2, broker_2.port())};
 
-    static RelaySocket call(std::uint16_t port, std::string const& client_id)
+    static TestSocket call(std::uint16_t port, std::string const& client_id)
     {
-        RelaySocket caller = RelaySocket::connected_to(port);
-        CHECK(caller.write(request_of(client_id, "hello")).bytes != 0);
+        TestSocket caller = TestSocket::connected_to(port);
+        caller.write(request_of(client_id, "hello"));  // Fails if the relay has already reset it.
         return caller;
     }
     Call connect_to_1(std::string const& client_id) const
@@ -63,7 +65,7 @@ TEST_CASE("who calls a relay talks to the server behind it, both ways and to the
     std::size_t written = 0;
     std::string heard;
     while (heard.size() < answer.size()) {
-        written += call.server.write(std::string_view{answer}.substr(written)).bytes;
+        written += call.server.write(std::string_view{answer}.substr(written));
         heard += hear(call.caller, written - heard.size());
     }
     CHECK(heard == answer);
@@ -107,11 +109,11 @@ TEST_CASE("who calls in a cut reaches the server when it is mended")
 {
     Cluster cluster;
     cluster.relays.set("broker-1", "shop[0]", {.held = true});
-    RelaySocket const caller = Cluster::call(cluster.to_1, "shop[0]");
+    TestSocket const caller = Cluster::call(cluster.to_1, "shop[0]");
     let_pass(cluster.connect_to_1("shop[1]"));
     CHECK(is_silent(cluster.broker_1.door));
     cluster.relays.set("broker-1", "shop[0]", {});
-    RelaySocket const server = cluster.broker_1.next_caller();
+    TestSocket const server = cluster.broker_1.next_caller();
     std::string const first = request_of("shop[0]", "hello");
     CHECK(hear(server, first.size()) == first);
 }
@@ -140,7 +142,7 @@ TEST_CASE("of a process that was hung up nothing is heard, until it is let back"
     cluster.relays.hang_up("shop[0]");
     shop.caller.write("still here");
     CHECK(hear(shop.server, 10) == ".");
-    RelaySocket const again = Cluster::call(cluster.to_1, "shop[0]");
+    TestSocket const again = Cluster::call(cluster.to_1, "shop[0]");
     CHECK(hear(again, 10).size() == 1);
     let_pass(other);
     CHECK(is_silent(cluster.broker_1.door));
@@ -170,19 +172,49 @@ TEST_CASE("a server that is not there ends the calls to it")
 
 TEST_CASE("no child inherits a relay's connections")
 {
-    Listener const listener;
-    RelaySocket const caller = RelaySocket::connected_to(listener.port());
-    RelaySocket const accepted = listener.next_caller();
-    for (RelaySocket const* const socket : {&listener.door, &caller, &accepted})
-        CHECK((fcntl(socket->file(), F_GETFD) & FD_CLOEXEC) != 0);
+    auto const inheritable = [] {
+        int count = 0;
+        for (auto const& entry : std::filesystem::directory_iterator("/proc/self/fd"))
+            if ((fcntl(std::stoi(entry.path().filename()), F_GETFD) & FD_CLOEXEC) == 0)
+                ++count;
+        return count;
+    };
+    int const before = inheritable();
+    Cluster cluster;
+    Call const shop = cluster.connect_to_1("shop[0]");
+    CHECK(inheritable() == before);
+}
+
+TEST_CASE("a reset reaches the other end as a reset")
+{
+    Cluster cluster;
+    Call shop = cluster.connect_to_1("shop[0]");
+    shop.server.reset();
+    CHECK(hear(shop.caller, 10) == "!");
+}
+
+TEST_CASE("a receiver that does not read blocks the sender, and no byte is lost")
+{
+    Cluster cluster;
+    Call shop = cluster.connect_to_1("shop[0]");
+    std::string const block(1 << 20, 'a');
+    std::size_t const limit = 200 * block.size();
+    std::size_t written = 0;
+    while (written < limit && shop.server.becomes_writable(300))
+        written += shop.server.write(block);
+    CHECK(written < limit);
+    let_pass(cluster.connect_to_1("shop[1]"));
+    shop.server.close();
+    std::string const received = hear(shop.caller, written + 1);
+    CHECK(received.find('.') == written);
 }
 
 TEST_CASE("a server sees the scenario's client id, while faults still hit a single client")
 {
     Cluster cluster;
     cluster.relays.rewrite_client_ids({{"shop[0]", {"backfill", "backfill"}}});
-    RelaySocket const caller = Cluster::call(cluster.to_1, "shop[0]");
-    RelaySocket const server = cluster.broker_1.next_caller();
+    TestSocket const caller = Cluster::call(cluster.to_1, "shop[0]");
+    TestSocket const server = cluster.broker_1.next_caller();
     std::string const expected = request_of("backfill", "hello");
     CHECK(hear(server, expected.size()) == expected);
     cluster.relays.set("shop[0]", "broker-1", {.held = true});

@@ -4,8 +4,6 @@
 #include <set>
 #include <utility>
 
-#include <poll.h>
-
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -257,9 +255,7 @@ private:
     void look(sim::Instant until)
     {
         constexpr sim::Duration step = 20_ms;
-        sim::Duration const wait = std::clamp(until - now(), 0_ms, step);
-        pollfd heard{clients_->out(), POLLIN, 0};
-        ::poll(&heard, 1, static_cast<int>(wait.ms()));
+        clients_->wait_for_output(std::clamp(until - now(), 0_ms, step));
         sim::Instant const before = now();
         for (MetadataChange const& change : tail_.read_on())
             journal_.add(change);

@@ -1,225 +1,255 @@
 #include "tools/real/relay/relay_connection.h"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
+
+#include "tools/real/relay/relay_caller.h"
 
 namespace odradek::cli {
 
 namespace {
 
 using namespace sim::literals;
+using AsioError = boost::system::error_code;
 
-constexpr sim::TcpRules tcp_of_connections{};
-// socket.connection.setup.timeout.ms as Kafka has it.
+constexpr sim::TcpRules handshake_rules{};
+// Kafka's default for socket.connection.setup.timeout.ms.
 constexpr sim::Duration setup_timeout = 10_s;
-// More than Kafka ever has under way on one connection, and less than memory.
-constexpr std::size_t most_under_way = 64 * 1024 * 1024;
+// Back pressure starts here. Kafka never has this much in flight on one connection.
+constexpr std::size_t max_bytes_in_flight = 64 * 1024 * 1024;
 
-RelayConnection::End opposite(RelayConnection::End end)
+sim::Instant steady_now()
 {
-    using End = RelayConnection::End;
-    return end == End::caller ? End::server : End::caller;
+    return {std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count()};
 }
 
 }  // namespace
 
-RelayConnection::RelayConnection(RelayWatch& watch, std::uint64_t name, RelaySocket caller,
-                                 std::string server, std::uint16_t behind)
-    : watch_(watch), server_(std::move(server)), behind_(behind)
+RelayConnection::RelayConnection(Tcp::socket caller, std::string server, std::uint16_t server_port,
+                                 std::span<char> read_buffer, Router router)
+    : caller_{std::move(caller)},
+      server_{Tcp::socket(caller_.socket.get_executor()), std::move(server)},
+      server_port_(server_port),
+      read_buffer_(read_buffer),
+      router_(std::move(router)),
+      timer_(caller_.socket.get_executor())
 {
-    caller_.socket = std::move(caller);
-    caller_.name = name;
-    server_end_.name = name + 1;
-    watch_.add(caller_.socket, name);
 }
 
-void RelayConnection::calls(std::string caller, RelayPath& to_server, RelayPath& to_caller,
-                            sim::Chance& chance, sim::Instant now)
+void RelayConnection::route(std::string caller, RelayPath& to_server, RelayPath& to_caller,
+                            sim::Chance& chance)
 {
-    caller_name_ = std::move(caller);
-    to_server_ = &to_server;
-    to_caller_ = &to_caller;
-    lanes_.emplace(
-        Lanes{RelayLane{to_server, to_caller, chance}, RelayLane{to_caller, to_server, chance}});
-    // A SYN there and its answer back; if one is lost, another SYN.
-    began_ = syn_at_ = now;
-    while (to_server.loses_packet(chance) || to_caller.loses_packet(chance))
-        syn_at_ = began_ + tcp_of_connections.connect_retry_after(syns_++);
+    caller_.process = std::move(caller);
+    caller_.path = &to_server;
+    server_.path = &to_caller;
+    caller_.lane.emplace(to_server, to_caller, chance);
+    server_.lane.emplace(to_caller, to_server, chance);
+    // The SYN is retransmitted until neither it nor the SYN-ACK is lost.
+    handshake_start_ = syn_at_ = steady_now();
+    while (syn_at_ < handshake_start_ + setup_timeout &&
+           (to_server.loses_packet(chance) || to_caller.loses_packet(chance)))
+        syn_at_ = handshake_start_ + handshake_rules.connect_retry_after(syn_retries_++);
     syn_at_ = syn_at_ + to_server.latency(chance) + to_caller.latency(chance);
-    connect(now);
-    hand_on(End::caller, std::exchange(first_words_, {}), now);
-    look(now);
+    forward(caller_, std::exchange(unrouted_bytes_, {}));
 }
 
-void RelayConnection::connect(sim::Instant now)
+void RelayConnection::simulate_handshake(sim::Instant now)
 {
-    if (is_connected_ || !caller_.socket.is_open())
+    if (handshake_done_ || !caller_.socket.is_open())
         return;
-    if (now >= began_ + setup_timeout) {
+    if (now >= handshake_start_ + setup_timeout) {
         reset();
-        return;
-    }
-    if (now < syn_at_)
-        return;
-    if (to_server_->is_cut() || to_caller_->is_cut()) {
+    } else if (caller_.path->is_cut() || server_.path->is_cut()) {
         while (syn_at_ <= now)
-            syn_at_ = began_ + tcp_of_connections.connect_retry_after(syns_++);
-        return;
+            syn_at_ = handshake_start_ + handshake_rules.connect_retry_after(syn_retries_++);
+    } else if (syn_at_ <= now && !caller_.path->is_held() && !server_.path->is_held()) {
+        handshake_done_ = true;
+        connect_to_server();
     }
-    if (to_server_->is_held() || to_caller_->is_held())
-        return;
-    is_connected_ = true;
-    server_end_.socket = RelaySocket::connected_to(behind_);
-    if (server_end_.socket.is_open())
-        watch_.add(server_end_.socket, server_end_.name);
-    else
-        lanes_->to_caller.reset(now);
 }
 
-void RelayConnection::read(End end, std::span<char> room, sim::Instant now)
+void RelayConnection::connect_to_server()
 {
-    RelaySocket& socket = side(end).socket;
-    if (!socket.is_open())
+    open_socket(server_.socket);
+    if (!server_.socket.is_open()) {
+        server_.lane->reset(steady_now());
         return;
-    RelaySocket::Moved const got = socket.read(room.data(), room.size());
-    std::string_view const bytes{room.data(), got.bytes};
-    if (!has_caller()) {
-        first_words_ += bytes;
-        if (got.end != RelaySocket::Moved::End::open)
+    }
+    // The socket is neither read nor written until it is connected.
+    server_.is_full = server_.awaits_read = server_.awaits_write = true;
+    auto connected = [this, self = shared_from_this()](AsioError error) {
+        server_.is_full = server_.awaits_read = server_.awaits_write = false;
+        if (error && server_.socket.is_open()) {
+            close_socket(server_.socket);
+            server_.lane->reset(steady_now());
+        }
+        update();
+    };
+    server_.socket.async_connect(loopback_endpoint(server_port_), std::move(connected));
+}
+
+void RelayConnection::read(Side& from)
+{
+    if (!from.socket.is_open())
+        return;
+    AsioError error;
+    std::size_t const count =
+        from.socket.read_some(boost::asio::buffer(read_buffer_.data(), read_buffer_.size()), error);
+    if (error == boost::asio::error::would_block)
+        return;
+    std::string_view const bytes{read_buffer_.data(), count};
+    if (!is_routed()) {
+        unrouted_bytes_ += bytes;
+        if (error)
             reset();
-        return;
-    }
-    if (got.end == RelaySocket::Moved::End::open) {
-        hand_on(end, bytes, now);
+        else if (auto const client_id = client_id_of(unrouted_bytes_))
+            router_(*this, *client_id);
+    } else if (!error) {
+        forward(from, bytes);
     } else {
-        socket.close();
-        if (got.end == RelaySocket::Moved::End::reset || side(end).is_reset)
-            lane_from(end).reset(now);
+        close_socket(from.socket);
+        if (error == boost::asio::error::eof && !from.is_reset)
+            from.lane->close(steady_now());
         else
-            lane_from(end).close(now);
+            from.lane->reset(steady_now());
     }
-    look(now);
 }
 
 std::size_t RelayConnection::Side::write(std::string_view bytes)
 {
-    RelaySocket::Moved const moved = socket.write(bytes);
-    is_full = moved.bytes == 0;
-    is_reset |= moved.end == RelaySocket::Moved::End::reset;
-    return moved.bytes;
+    AsioError error;
+    std::size_t const count =
+        socket.write_some(boost::asio::buffer(bytes.data(), bytes.size()), error);
+    is_full = count == 0;
+    is_reset |= error && error != boost::asio::error::would_block;
+    return count;
 }
 
-void RelayConnection::writable(End end, sim::Instant now)
+void RelayConnection::forward(Side& from, std::string_view bytes)
 {
-    side(end).is_full = false;
-    look(now);
-}
-
-void RelayConnection::hand_on(End from, std::string_view bytes, sim::Instant now)
-{
-    RelayLane& lane = lane_from(from);
-    Side& to = side(opposite(from));
+    Side& to = peer_of(from);
     std::string rewritten;
-    if (rewriter_ && from == End::caller) {
+    if (rewriter_ && &from == &caller_) {
         rewritten = rewriter_->rewrite(bytes);
         bytes = rewritten;
     }
-    if (bytes.empty())
-        return;
-    // As a rule nothing is in the way.
-    if (lane.is_idle() && to.socket.is_open() && !to.is_full) {
+    // The usual case needs no buffering: there is no fault and no backlog.
+    if (!bytes.empty() && from.lane->is_idle() && to.socket.is_open() && !to.is_full) {
         std::size_t const written = to.write(bytes);
-        lane.skip(bytes.substr(0, written));
+        from.lane->skip(bytes.substr(0, written));
         bytes.remove_prefix(written);
     }
-    if (!bytes.empty())
-        lane.send(now, bytes);
+    from.lane->send(steady_now(), bytes);
 }
 
-void RelayConnection::look(sim::Instant now)
+void RelayConnection::update()
 {
-    if (!has_caller())
-        return;
-    connect(now);
-    if (is_connected_)
-        deliver(End::server, now);
-    deliver(End::caller, now);
-    watch(End::caller);
-    watch(End::server);
+    if (is_routed()) {
+        sim::Instant const now = steady_now();
+        simulate_handshake(now);
+        if (handshake_done_)
+            deliver(server_, now);
+        deliver(caller_, now);
+    }
+    await_socket(caller_);
+    await_socket(server_);
+    await_deadline();
 }
 
-void RelayConnection::deliver(End to, sim::Instant now)
+void RelayConnection::deliver(Side& to, sim::Instant now)
 {
-    End const from = opposite(to);
-    RelayLane& lane = lane_from(from);
-    Side& receiver = side(to);
-    while (!is_over() && receiver.takes_more()) {
-        RelayLane::Arrival const what = lane.arrives(now);
+    Side& from = peer_of(to);
+    RelayLane& lane = *from.lane;
+    while (!is_closed() && to.accepts_more()) {
+        RelayLane::Arrival const arrival = lane.arrives(now);
         if (lane.has_given_up())
-            side(from).socket.reset();
-        if (what == RelayLane::Arrival::nothing)
+            reset_socket(from.socket);
+        if (arrival == RelayLane::Arrival::nothing)
             return;
-        if (what == RelayLane::Arrival::reset) {
+        if (arrival == RelayLane::Arrival::reset) {
             reset();
-        } else if (!receiver.socket.is_open()) {
-            // Its host answers that it has no such connection.
+        } else if (!to.socket.is_open()) {
+            // The receiver's host no longer knows the connection and responds with RST.
             if (!lane.refuse(now))
                 return;
-            lane_from(to).reset(now);
-        } else if (what == RelayLane::Arrival::end) {
-            receiver.socket.close();
-            side(from).socket.close();
+            to.lane->reset(now);
+        } else if (arrival == RelayLane::Arrival::end) {
+            close_socket(to.socket);
+            close_socket(from.socket);
         } else {
-            lane.take(receiver.write(lane.bytes()));
+            lane.take(to.write(lane.bytes()));
         }
     }
 }
 
-void RelayConnection::watch(End end)
+// Waits for readiness instead of starting a transfer, because a fault may begin in the meantime.
+void RelayConnection::await_socket(Side& side)
 {
-    Side& here = side(end);
-    if (!here.socket.is_open())
+    if (!side.socket.is_open())
         return;
-    bool const reads = lane_from(end).size() < most_under_way;
-    using For = RelayWatch::For;
-    For const now_for = reads ? (here.is_full ? For::both : For::reading)
-                              : (here.is_full ? For::writing : For::neither);
-    if (now_for != std::exchange(here.watched, now_for))
-        watch_.change(here.socket, here.name, now_for);
+    bool const may_read = !side.lane || side.is_reset || side.lane->size() < max_bytes_in_flight;
+    if (may_read && !std::exchange(side.awaits_read, true))
+        side.socket.async_wait(Tcp::socket::wait_read,
+                               [self = shared_from_this(), &side](AsioError) {
+                                   side.awaits_read = false;
+                                   self->read(side);
+                                   self->update();
+                               });
+    if (side.is_full && !std::exchange(side.awaits_write, true))
+        side.socket.async_wait(Tcp::socket::wait_write,
+                               [self = shared_from_this(), &side](AsioError) {
+                                   side.awaits_write = side.is_full = false;
+                                   self->update();
+                               });
 }
 
-sim::Instant RelayConnection::next() const
+void RelayConnection::await_deadline()
 {
-    if (!has_caller() || is_over())
+    sim::Instant const next = next_deadline();
+    if (next == std::exchange(deadline_, next))
+        return;
+    timer_.cancel();
+    if (next == sim::Instant::never())
+        return;
+    timer_.expires_at(std::chrono::steady_clock::time_point(std::chrono::nanoseconds(next.ns)));
+    timer_.async_wait([self = shared_from_this()](AsioError cancelled) {
+        if (cancelled)
+            return;
+        self->deadline_ = sim::Instant::never();
+        self->update();
+    });
+}
+
+sim::Instant RelayConnection::next_deadline() const
+{
+    if (!is_routed() || is_closed())
         return sim::Instant::never();
-    sim::Instant at = caller_.takes_more() ? lanes_->to_caller.next() : sim::Instant::never();
-    if (is_connected_)
-        return server_end_.takes_more() ? std::min(at, lanes_->to_server.next()) : at;
-    bool const is_held = to_server_->is_held() || to_caller_->is_held();
-    at = std::min(at, began_ + setup_timeout);
-    return is_held ? at : std::min(at, syn_at_);
+    sim::Instant at = caller_.accepts_more() ? server_.lane->next() : sim::Instant::never();
+    if (handshake_done_)
+        return server_.accepts_more() ? std::min(at, caller_.lane->next()) : at;
+    at = std::min(at, handshake_start_ + setup_timeout);
+    return caller_.path->is_held() || server_.path->is_held() ? at : std::min(at, syn_at_);
 }
 
-void RelayConnection::lose(std::string const& process, sim::Instant now)
+void RelayConnection::disconnect(std::string const& process)
 {
-    if (process != server_ && process != caller_name_)
+    Side& side = process == server_.process ? server_ : caller_;
+    if (process != side.process)
         return;
-    if (!has_caller() || !is_connected_) {
+    if (!handshake_done_) {
         reset();
-        return;
+    } else if (side.socket.is_open()) {
+        close_socket(side.socket);
+        side.lane->close(steady_now());
     }
-    End const end = process == server_ ? End::server : End::caller;
-    if (!side(end).socket.is_open())
-        return;
-    side(end).socket.close();
-    lane_from(end).close(now);
-    look(now);
+    update();
 }
 
 void RelayConnection::reset()
 {
-    caller_.socket.reset();
-    server_end_.socket.reset();
+    reset_socket(caller_.socket);
+    reset_socket(server_.socket);
 }
 
 }  // namespace odradek::cli

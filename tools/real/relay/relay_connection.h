@@ -1,17 +1,20 @@
-// One connection through a relay: from who called to the server behind it. What one end sends is
-// kept here until it arrives at the other.
+// One relayed connection between a caller and a server. Bytes are buffered here until the injected
+// network faults let them arrive.
 //
-// One thing differs from a network that is cut: the caller's own kernel has connected it at once,
-// so a cut shows as a first request without an answer, not as a SYN without one. The server hears
-// of it when a SYN would have got through, and the caller is let go when Kafka's patience with a
-// SYN ends.
+// Unlike in a real network partition, the caller's connect() succeeds at once, so the caller sees a
+// first request without a response instead of a lost SYN. The relay connects to the server when a
+// SYN would have arrived, and resets the caller when Kafka's connection setup timeout expires.
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+
+#include <boost/asio/steady_timer.hpp>
 
 #include "sim/random/chance.h"
 #include "sim/time.h"
@@ -19,81 +22,67 @@
 #include "tools/real/relay/relay_lane.h"
 #include "tools/real/relay/relay_path.h"
 #include "tools/real/relay/relay_socket.h"
-#include "tools/real/relay/relay_watch.h"
 
 namespace odradek::cli {
 
-class RelayConnection {
+class RelayConnection : public std::enable_shared_from_this<RelayConnection> {
 public:
-    enum class End : std::uint8_t { caller, server };
+    // Receives the client id of the first request, and must call route() or reset().
+    using Router = std::function<void(RelayConnection&, std::string const& client_id)>;
 
-    // In `watch` its ends are called `name` and `name + 1`.
-    RelayConnection(RelayWatch& watch, std::uint64_t name, RelaySocket caller, std::string server,
-                    std::uint16_t behind);
+    // Call update() to start. Connections on one thread may share `read_buffer`.
+    RelayConnection(Tcp::socket caller, std::string server, std::uint16_t server_port,
+                    std::span<char> read_buffer, Router router);
 
-    std::string const& server() const { return server_; }
-    // What the caller has said before anybody knew who it is.
-    std::string const& first_words() const { return first_words_; }
-    bool has_caller() const { return lanes_.has_value(); }
-    // Before calls().
     void rewrite_client_id(QuotaClientIds const& ids) { rewriter_.emplace(ids); }
-    void calls(std::string caller, RelayPath& to_server, RelayPath& to_caller, sim::Chance& chance,
-               sim::Instant now);
+    void route(std::string caller, RelayPath& to_server, RelayPath& to_caller, sim::Chance& chance);
 
-    // An end has something to say, which is read into `room`, or can hear more.
-    void read(End end, std::span<char> room, sim::Instant now);
-    void writable(End end, sim::Instant now);
-    // Hands on what arrives by now.
-    void look(sim::Instant now);
-    sim::Instant next() const;  // When to look again; a change of its paths is another reason.
-
-    // This process was killed: whatever it had at this connection is gone.
-    void lose(std::string const& process, sim::Instant now);
+    // Delivers the bytes that are due and waits for the next event. Call it when a path changes.
+    void update();
+    // Closes the end that belongs to a killed process, if there is one.
+    void disconnect(std::string const& process);
     void reset();
-    bool is_over() const { return !caller_.socket.is_open() && !server_end_.socket.is_open(); }
+    bool is_closed() const { return !caller_.socket.is_open() && !server_.socket.is_open(); }
 
 private:
     struct Side {
-        RelaySocket socket;
-        std::uint64_t name{0};
-        bool is_full{false};   // It takes no more for now.
-        bool is_reset{false};  // Writing has shown it; what it has said before is still read.
-        RelayWatch::For watched{RelayWatch::For::reading};
+        Tcp::socket socket;
+        std::string process{};
+        RelayPath* path{nullptr};  // The path and the lane lead away from this side.
+        std::optional<RelayLane> lane{};
+        bool is_full{false};   // The socket accepts no more bytes for now.
+        bool is_reset{false};  // A write failed. Bytes received earlier are still read.
+        bool awaits_read{false};
+        bool awaits_write{false};
 
         std::size_t write(std::string_view bytes);
-        bool takes_more() const { return !is_full || !socket.is_open(); }
-    };
-    struct Lanes {
-        RelayLane to_server;
-        RelayLane to_caller;
+        bool accepts_more() const { return !is_full || !socket.is_open(); }
     };
 
-    Side& side(End end) { return end == End::caller ? caller_ : server_end_; }
-    RelayLane& lane_from(End end)
-    {
-        return end == End::caller ? lanes_->to_server : lanes_->to_caller;
-    }
-    void hand_on(End from, std::string_view bytes, sim::Instant now);
-    void connect(sim::Instant now);
-    void deliver(End to, sim::Instant now);
-    void watch(End end);
+    bool is_routed() const { return caller_.lane.has_value(); }
+    Side& peer_of(Side const& side) { return &side == &caller_ ? server_ : caller_; }
+    void simulate_handshake(sim::Instant now);
+    void connect_to_server();
+    void read(Side& from);
+    void forward(Side& from, std::string_view bytes);
+    void deliver(Side& to, sim::Instant now);
+    void await_socket(Side& side);
+    void await_deadline();
+    sim::Instant next_deadline() const;
 
-    RelayWatch& watch_;
     Side caller_;
-    Side server_end_;
-    std::string server_;
-    std::uint16_t behind_;
-    std::string caller_name_;
-    std::string first_words_;
+    Side server_;
+    std::uint16_t server_port_;
+    std::span<char> read_buffer_;
+    Router router_;
+    boost::asio::steady_timer timer_;
+    sim::Instant deadline_{sim::Instant::never()};
+    std::string unrouted_bytes_;
     std::optional<ClientIdRewriter> rewriter_;
-    std::optional<Lanes> lanes_;
-    RelayPath* to_server_{nullptr};
-    RelayPath* to_caller_{nullptr};
-    // Until the server has heard of it.
-    bool is_connected_{false};
-    sim::Instant began_;
+    bool handshake_done_{false};
+    sim::Instant handshake_start_;
     sim::Instant syn_at_;
-    int syns_{0};
+    int syn_retries_{0};
 };
 
 }  // namespace odradek::cli

@@ -1,49 +1,22 @@
-// Sockets of the relays, on 127.0.0.1 only. They never block, and no child inherits them.
+// Creates the relays' Asio sockets: loopback only, non-blocking and closed on exec.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <string_view>
-#include <utility>
+
+#include <boost/asio/ip/tcp.hpp>
 
 namespace odradek::cli {
 
-class RelaySocket {
-public:
-    RelaySocket() = default;
-    explicit RelaySocket(int file) : file_(file) {}
-    RelaySocket(RelaySocket&& other) noexcept : file_(std::exchange(other.file_, -1)) {}
-    RelaySocket& operator=(RelaySocket&& other) noexcept
-    {
-        std::swap(file_, other.file_);
-        return *this;
-    }
-    ~RelaySocket() { close(); }
+using Tcp = boost::asio::ip::tcp;
 
-    // At a free port. UserError when there is none.
-    static RelaySocket listening();
-    // Not open when nobody listens at the port.
-    static RelaySocket connected_to(std::uint16_t port);
-    // Who wants to talk to a listening one; not open: nobody does.
-    RelaySocket accept() const;
+Tcp::endpoint loopback_endpoint(std::uint16_t port);
+// Throws boost::system::system_error if no port is free.
+void listen_on_free_port(Tcp::acceptor& acceptor);
+// These two leave the socket closed if they fail.
+void open_socket(Tcp::socket& socket);
+Tcp::socket accept_socket(Tcp::acceptor& acceptor);
 
-    bool is_open() const { return file_ != -1; }
-    int file() const { return file_; }
-    std::uint16_t port() const;
-
-    void close();
-    void reset();  // The other end learns that something was wrong.
-
-    // How many bytes; none: later. The connection may have ended.
-    struct Moved {
-        std::size_t bytes{0};
-        enum class End : std::uint8_t { open, closed, reset } end{End::open};
-    };
-    Moved read(char* into, std::size_t room) const;
-    Moved write(std::string_view bytes) const;
-
-private:
-    int file_{-1};
-};
+void close_socket(Tcp::socket& socket);  // Sends FIN.
+void reset_socket(Tcp::socket& socket);  // Sends RST.
 
 }  // namespace odradek::cli

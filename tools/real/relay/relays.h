@@ -19,10 +19,10 @@
 
 namespace odradek::cli {
 
-// How messages get from one process to another. As built: at once, all of them.
+// The faults on the path from one process to another. The default is none.
 struct Way {
     bool cut{false};   // Nothing passes.
-    bool held{false};  // What is sent waits, and arrives in order when this ends.
+    bool held{false};  // Messages wait, and arrive in order when the hold ends.
     // Each one adds its latency, its loss and its resets; the smallest bandwidth counts.
     std::vector<kafka::LinkSettings> links{};
 
@@ -36,15 +36,15 @@ public:
     Relays(Relays const&) = delete;
     Relays& operator=(Relays const&) = delete;
 
-    // The port in front of what `server` listens at; one that is free. A server may have several.
-    // `node` is its node.id, by which other servers are told apart when they call.
-    std::uint16_t open(std::string const& server, std::int32_t node, std::uint16_t behind);
-    // A door of one caller alone, whose words do not tell who it is: they are not Kafka's.
+    // Opens a relay to one listener of `server` and returns the relay's port. `node` is the
+    // server's node.id, which identifies its outgoing connections.
+    std::uint16_t open(std::string const& server, std::int32_t node, std::uint16_t server_port);
+    // Opens a relay reserved for one caller, for protocols without a client id (ZooKeeper).
     std::uint16_t open_for(std::string const& caller, std::string const& server,
-                           std::uint16_t behind);
+                           std::uint16_t server_port);
 
-    // How messages of one process reach another from now on, requests and answers alike. All of
-    // `pairs` (from, to) change at the same moment.
+    // Sets the faults of each (from, to) pair, for requests and responses. All pairs change
+    // atomically.
     void set(std::map<std::pair<std::string, std::string>, Way> const& pairs);
     void set(std::string const& from, std::string const& to, Way const& way)
     {
@@ -54,13 +54,13 @@ public:
     // Servers see these client ids on later connections; by client name.
     void rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids);
 
-    // The process was killed: its connections end, none of its begins, and nothing is heard of it.
+    // Closes the connections of a killed process, and resets new ones until let_back().
     void hang_up(std::string const& process);
     void let_back(std::string const& process);
 
 private:
-    struct Running;
-    std::unique_ptr<Running> running_;
+    struct EventLoop;
+    std::unique_ptr<EventLoop> loop_;
 };
 
 }  // namespace odradek::cli

@@ -1,22 +1,17 @@
 #include "tools/real/workloads/clients.h"
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <csignal>
 #include <utility>
 
 #include <nlohmann/json.hpp>
-#include <poll.h>
-#include <sys/epoll.h>
 #include <unistd.h>
 
-#include "sim/storage/posix_directory.h"
 #include "tools/real/host/kafka_home.h"
 #include "tools/real/host/real_clock.h"
 #include "tools/real/workloads/client_program.h"
 #include "tools/terminal/signals.h"
-#include "tools/text/user_error.h"
 #include "tools/text/whole_file.h"
 
 namespace odradek::cli {
@@ -31,10 +26,8 @@ constexpr std::size_t last_words_bytes = 2000;
 
 Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
                  std::vector<std::string> const& apart)
-    : log_(folder + "/clients.log"), heard_from_(epoll_create1(EPOLL_CLOEXEC))
+    : log_(folder + "/clients.log")
 {
-    if (heard_from_ < 0)
-        throw io_error(log_, sim::error_text(errno));
     std::vector<std::string> const command{home.java,
                                            "-XX:+UseSerialGC",
                                            "-XX:TieredStopAtLevel=1",
@@ -46,39 +39,33 @@ Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::strin
                                            "odradek.Main",
                                            bootstrap};
     for (std::size_t i = 0; i <= apart.size(); ++i) {
-        processes_.push_back({Child({.command = command, .log = log_, .talks = true}), {}});
+        processes_.push_back(Child({.command = command, .log = log_, .talks = true}));
         if (i > 0)
             apart_.emplace(apart[i - 1], i);
-        epoll_event event{};
-        event.events = EPOLLIN;
-        epoll_ctl(heard_from_, EPOLL_CTL_ADD, processes_.back().child.out(), &event);
+        output_.add(processes_.back().out());
     }
 }
 
-Clients::~Clients()
-{
-    processes_.clear();
-    ::close(heard_from_);
-}
+Clients::~Clients() = default;
 
 void Clients::begin(RealClock const& clock)
 {
-    for (Process& process : processes_)
+    for (Child& process : processes_)
         write(process, {{"id", ++last_order_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
 }
 
-Clients::Process& Clients::process_of(json const& order)
+Child& Clients::process_of(json const& order)
 {
     auto const apart = apart_.find(order.value("client", std::string{}));
     return processes_[apart == apart_.end() ? 0 : apart->second];
 }
 
-// Who is gone hears nothing; is_running() tells.
-void Clients::write(Process& to, json const& order)
+// Ignores a dead process, which is_running() reports.
+void Clients::write(Child& to, json const& order)
 {
     std::string const line = order.dump() + "\n";
     for (std::size_t at = 0; at < line.size();) {
-        ssize_t const written = ::write(to.child.in(), line.data() + at, line.size() - at);
+        ssize_t const written = ::write(to.in(), line.data() + at, line.size() - at);
         if (written < 0 && errno != EINTR)
             return;
         at += static_cast<std::size_t>(std::max<ssize_t>(written, 0));
@@ -92,37 +79,14 @@ std::int64_t Clients::order(json order)
     return last_order_;
 }
 
-void Clients::listen(sim::Duration patience)
+void Clients::wait_for_output(sim::Duration timeout)
 {
-    pollfd any{heard_from_, POLLIN, 0};
-    if (::poll(&any, 1, static_cast<int>(patience.ms())) <= 0)
-        return;
-    std::array<char, 1 << 16> piece{};
-    for (Process& process : processes_) {
-        pollfd ready{process.child.out(), POLLIN, 0};
-        while (::poll(&ready, 1, 0) > 0) {
-            ssize_t const bytes = ::read(ready.fd, piece.data(), piece.size());
-            if (bytes <= 0) {
-                // It is gone, and would be readable for ever.
-                epoll_ctl(heard_from_, EPOLL_CTL_DEL, ready.fd, nullptr);
-                break;
-            }
-            process.rest.append(piece.data(), static_cast<std::size_t>(bytes));
-        }
-        std::size_t begin = 0;
-        for (std::size_t end = process.rest.find('\n'); end != std::string::npos;
-             end = process.rest.find('\n', begin)) {
-            kept_.push_back(json::parse(process.rest.begin() + static_cast<std::ptrdiff_t>(begin),
-                                        process.rest.begin() + static_cast<std::ptrdiff_t>(end)));
-            begin = end + 1;
-        }
-        process.rest.erase(0, begin);
-    }
+    output_.read(timeout, [this](std::string_view line) { kept_.push_back(json::parse(line)); });
 }
 
 std::vector<json> Clients::heard()
 {
-    listen({});
+    wait_for_output({});
     return std::exchange(kept_, {});
 }
 
@@ -132,7 +96,7 @@ json Clients::ask(json order, sim::Duration patience)
     std::int64_t const number = this->order(std::move(order));
     while (sim::Duration{since.now().ns} < patience && is_running() && !interrupted_flag()) {
         constexpr sim::Duration look_again{100'000'000};
-        listen(std::min(patience, look_again));
+        wait_for_output(std::min(patience, look_again));
         auto const answer = std::find_if(kept_.begin(), kept_.end(), [&](json const& said) {
             return said.value("answer", std::int64_t{0}) == number;
         });
@@ -147,9 +111,9 @@ json Clients::ask(json order, sim::Duration patience)
 
 void Clients::catch_up(sim::Duration patience)
 {
-    // What is asked of nobody is answered at once, behind everything else.
+    // A command for no client gets an immediate response, after all earlier output.
     std::int64_t const first = last_order_ + 1;
-    for (Process& process : processes_)
+    for (Child& process : processes_)
         write(process, {{"id", ++last_order_}, {"do", "seek"}, {"client", ""}});
     auto const is_it = [&](json const& said) {
         return said.value("answer", std::int64_t{0}) >= first;
@@ -160,7 +124,7 @@ void Clients::catch_up(sim::Duration patience)
            is_running() && !interrupted_flag()) {
         constexpr sim::Duration look_again{100'000'000};
         std::size_t const known = kept_.size();
-        listen(look_again);
+        wait_for_output(look_again);
         auto const answers =
             std::remove_if(kept_.begin() + static_cast<std::ptrdiff_t>(known), kept_.end(), is_it);
         answered += static_cast<std::size_t>(kept_.end() - answers);
@@ -171,19 +135,19 @@ void Clients::catch_up(sim::Duration patience)
 void Clients::pause(std::string const& client)
 {
     if (auto const apart = apart_.find(client); apart != apart_.end())
-        processes_[apart->second].child.signal(SIGSTOP);
+        processes_[apart->second].signal(SIGSTOP);
 }
 
 void Clients::resume(std::string const& client)
 {
     if (auto const apart = apart_.find(client); apart != apart_.end())
-        processes_[apart->second].child.signal(SIGCONT);
+        processes_[apart->second].signal(SIGCONT);
 }
 
 bool Clients::is_running()
 {
     return std::all_of(processes_.begin(), processes_.end(),
-                       [](Process& process) { return process.child.is_running(); });
+                       [](Child& process) { return process.is_running(); });
 }
 
 std::string Clients::last_words() const

@@ -12,6 +12,7 @@
 
 #include "sim/time.h"
 #include "tools/real/host/child.h"
+#include "tools/real/host/line_reader.h"
 
 namespace odradek::cli {
 
@@ -20,54 +21,46 @@ class RealClock;
 
 class Clients {
 public:
-    // Compiles the Java program first, where this Kafka has not seen it yet. `bootstrap`: as Kafka
-    // writes it, the doors of all brokers; `folder`: where its log goes. `apart`: clients with a
-    // process of their own, because they will stand still. The admin can be asked at once; it
-    // creates the topics.
+    // Compiles the Java program on first use of this Kafka release, and starts it. `bootstrap` is
+    // bootstrap.servers; `folder` receives the log. Each client in `apart` gets its own process, so
+    // that it can be paused. The admin client accepts commands at once.
     Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
             std::vector<std::string> const& apart = {});
-    // Whatever still runs is killed.
+    // Kills the processes.
     ~Clients();
     Clients(Clients const&) = delete;
     Clients& operator=(Clients const&) = delete;
 
-    // Time 0 is set. Before it no client is started.
+    // Sets time 0. No client starts before it.
     void begin(RealClock const& clock);
-    // Gives the order a number and writes it; does not wait.
+    // Sends a command without waiting, and returns its id.
     std::int64_t order(nlohmann::json order);
-    // Readable when there is something to hear.
-    int out() const { return heard_from_; }
-    // What was said since: facts, and answers to orders. Does not wait. Each client's facts come in
-    // order; those of several may be a little late.
+    // Waits up to `timeout` for output, and queues it for heard().
+    void wait_for_output(sim::Duration timeout);
+    // Returns the new observations and responses without waiting. They are in order for each
+    // client, but not across clients.
     std::vector<nlohmann::json> heard();
-    // Waits for the answer; what is said meanwhile is kept for heard(). No answer in that time
-    // counts as REQUEST_TIMED_OUT.
+    // Sends a command and returns its response, or REQUEST_TIMED_OUT. Other output is queued.
     nlohmann::json ask(nlohmann::json order, sim::Duration patience);
-    // Waits until all is here that was said before, for heard(): they speak faster than we read
-    // when there are many records.
+    // Waits until all earlier output is queued. Under load, clients write faster than we read.
     void catch_up(sim::Duration patience);
-    // One of those apart stands still, as in a long garbage collection, and goes on.
+    // Suspends a client that has its own process, like a long garbage collection.
     void pause(std::string const& client);
     void resume(std::string const& client);
     bool is_running();
-    // The end of its log, for who must say why it is gone.
+    // The end of the log, for error messages.
     std::string last_words() const;
 
 private:
-    struct Process {
-        Child child;
-        std::string rest;  // Of a line that has yet to come.
-    };
-    Process& process_of(nlohmann::json const& order);
-    void write(Process& to, nlohmann::json const& order);
-    void listen(sim::Duration patience);
+    Child& process_of(nlohmann::json const& order);
+    void write(Child& to, nlohmann::json const& order);
 
     std::string log_;
-    std::vector<Process> processes_;            // The first has the admin.
-    std::map<std::string, std::size_t> apart_;  // Which of them is whose.
+    std::vector<Child> processes_;              // The first has the admin.
+    std::map<std::string, std::size_t> apart_;  // Index into processes_, by client.
     std::vector<nlohmann::json> kept_;
     std::int64_t last_order_{0};
-    int heard_from_{-1};
+    LineReader output_;
 };
 
 }  // namespace odradek::cli
