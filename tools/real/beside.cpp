@@ -38,23 +38,26 @@ void refuse_other_options(RunArguments const& arguments)
         char const* instead;
     };
     for (Other const& other : std::array<Other, 9>{{
-             {"--until", !arguments.until.empty(), "--set /run/duration=10s makes it shorter"},
-             {"--story", arguments.story, "what happens is told while it does"},
-             {"--backend", !arguments.backend.empty(), "real servers have files of their own"},
-             {"--data", !arguments.data.empty(), "--out keeps what the servers have written"},
-             {"--no-fsync", arguments.no_fsync, "log.flush.interval.messages is Kafka's own key"},
-             {"--jobs", !arguments.jobs.empty(), "the simulated seeds take all cores"},
+             {"--until", !arguments.until.empty(),
+              "use --set /run/duration=10s to shorten the run"},
+             {"--story", arguments.story, "a real run always prints its steps as they happen"},
+             {"--backend", !arguments.backend.empty(), "real servers manage their own files"},
+             {"--data", !arguments.data.empty(), "use --out to keep the servers' files"},
+             {"--no-fsync", arguments.no_fsync, "set Kafka's log.flush.interval.messages instead"},
+             {"--jobs", !arguments.jobs.empty(), "the simulated seeds always use all cores"},
              {"--check-determinism", !arguments.check_determinism.empty(),
-              "no two real runs are the same"},
-             {"--check-reckoning", arguments.check_reckoning, "real servers reckon nothing"},
-             {"--print-resolved", arguments.print_resolved, "it shows a scenario without --real"},
+              "real runs are not deterministic"},
+             {"--check-reckoning", arguments.check_reckoning, "real runs do not fast-forward"},
+             {"--print-resolved", arguments.print_resolved,
+              "omit --real to print the resolved scenario"},
          }})
         if (other.given)
-            throw usage_error(fmt::format("{} makes no sense with --real", other.name),
+            throw usage_error(fmt::format("{} cannot be used with --real", other.name),
                               other.instead);
     if (arguments.seed == "random")
-        throw usage_error("--seed random makes no sense with --real",
-                          "the seed decides whom broker:* means, and which simulated run is shown");
+        throw usage_error("--seed random cannot be used with --real",
+                          "pass a number: the seed resolves selectors such as broker:* and picks "
+                          "the simulated run to show");
 }
 
 bool is_release(std::string const& given)
@@ -72,10 +75,9 @@ kafka::KafkaVersion version_of(std::string const& given)
         kafka::parse_kafka_version(given.substr(0, given.find('.', given.find('.') + 1)));
     auto const& known = kafka::simulated_versions();
     if (!version || std::find(known.begin(), known.end(), *version) == known.end())
-        throw usage_error(
-            fmt::format("--real: there is no simulated Kafka {} to compare with", given),
-            fmt::format("{} to {} are simulated", to_string(known.front()),
-                        to_string(known.back())));
+        throw usage_error(fmt::format("--real: the simulator does not support Kafka {}", given),
+                          fmt::format("choose a version from {} to {}", to_string(known.front()),
+                                      to_string(known.back())));
     return *version;
 }
 
@@ -96,9 +98,9 @@ std::string another_release(std::string const& file, RunArguments const& argumen
     if (as_written.has_errors())
         return {};
     std::string const version = to_string(as_written.variants.front().run.kafka);
-    return fmt::format("odradek: the file is written for Kafka {}, and right there: --real {}.0 "
-                       "runs it as it is\n",
-                       version, version);
+    return fmt::format(
+        "odradek: the scenario is valid for Kafka {}; use --real {}.0 to run it unchanged\n",
+        version, version);
 }
 
 std::shared_ptr<kafka::Scenario const> only_variant(std::string const& file,
@@ -108,8 +110,9 @@ std::shared_ptr<kafka::Scenario const> only_variant(std::string const& file,
     std::vector<std::size_t> const chosen = chosen_variants(variants, arguments.variant);
     if (chosen.size() > 1)
         throw usage_error(
-            fmt::format("{} has {} variants, and --real runs one", file, chosen.size()),
-            fmt::format("--variant {} is the first", shell_word(variants[chosen.front()].variant)));
+            fmt::format("{} has {} variants, but --real can run only one", file, chosen.size()),
+            fmt::format("choose one, for example --variant {}",
+                        shell_word(variants[chosen.front()].variant)));
     auto scenario = std::make_shared<kafka::Scenario>(variants[chosen.front()]);
     if (!arguments.seed.empty())
         scenario->run.seed = read_seed("--seed", arguments.seed);
@@ -186,7 +189,7 @@ ExitCode run_beside_real(RunArguments const& arguments)
     ProgressLine progress(!arguments.quiet);
     SeedRange const seeds = seeds_beside(arguments, *scenario);
     sides.simulated = simulate_seeds(scenario, seeds.first, seeds.count, [&](std::size_t done) {
-        progress.say(fmt::format("{} of {} simulated seeds", done, seeds.count));
+        progress.say(fmt::format("simulated {} of {} seeds", done, seeds.count));
     });
     progress.clear();
     if (interrupted_flag())
@@ -199,7 +202,7 @@ ExitCode run_beside_real(RunArguments const& arguments)
                                        Paint{shows_color(arguments.color, stdout)}));
     std::fflush(stdout);
     if (!sides.real.record.storage_failure.empty())
-        fmt::print(stderr, "odradek: the run could not be kept: {}\n",
+        fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
                    sides.real.record.storage_failure);
     fmt::print(stderr, "repeat: {}\n", sides.repeat_real);
     return interrupted_flag() ? ExitCode::interrupted : code_of(sides);

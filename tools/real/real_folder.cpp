@@ -32,7 +32,7 @@ static void trim_indexes(std::string const& folder)
         off_t const whole = (written + time_entry - 1) / time_entry * time_entry;
         off_t const end = path.ends_with(".timeindex") ? whole : written;
         if (written >= 0 && end < size && ::ftruncate(index, end) != 0)
-            fmt::print(stderr, "odradek: {}: stays as large as it is\n", path);
+            fmt::print(stderr, "odradek: {}: cannot trim the preallocated index file\n", path);
         ::close(index);
     }
 }

@@ -111,7 +111,7 @@ public:
                        [this](std::string const& line) { happened(line); });
         make_topics();
         if (interrupted_flag())
-            throw UserError{ExitCode::interrupted, {}, "interrupted before anything was done"};
+            throw UserError{ExitCode::interrupted, {}, "interrupted before the scenario started"};
         run_.began_after = clock_.now() - sim::Instant{};
     }
 
@@ -122,13 +122,13 @@ public:
         tail_.begin(clock_.zero_ns());
         clients_->begin(clock_);
         begun_ = true;
-        happened("every server serves: the scenario begins");
+        happened("all servers are ready; the scenario starts");
         stage_->begin();
         sim::Instant const end = sim::Instant{} + scenario_->run.duration;
         while (clock_.now() < end && !interrupted_flag())
             look(std::min(end, stage_->next()));
         if (interrupted_flag())
-            happened("interrupted: the servers are stopped, and nothing after this counts");
+            happened("interrupted: stopping the servers and ignoring later events");
         else
             settle();
         return end_run(out);
@@ -149,7 +149,7 @@ private:
     void settle()
     {
         healed_ = clock_.now();
-        happened("the end of the scenario's duration: all is healed");
+        happened("the settle phase starts; all faults are healed");
         stage_->heal(healed_);
         without_leader_.heal();
         settling_ = true;
@@ -176,16 +176,16 @@ private:
         for (kafka::NodeId const server : cast_.roster().servers()) {
             std::string const& name = cast_.name(server);
             if (stage_->gave_up(server))
-                return name + " has stopped by itself";
+                return name + " had exited unexpectedly";
             if (servers_.is_running(name) && !servers_.is_ready(name))
-                return name + " has not finished starting";
+                return name + " had not finished starting";
         }
         if (!serving_controller())
-            return "there is no active controller";
+            return "there was no active controller";
         if (std::string amiss = what_is_amiss(tail_.image(), scenario_->cluster); !amiss.empty())
             return amiss;
         if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().gone))
-            return journal_.names().client(*client) + " still gets no acknowledgement";
+            return journal_.names().client(*client) + " was still waiting for an acknowledgement";
         return {};
     }
 
@@ -211,7 +211,7 @@ private:
         nlohmann::json const response = clients_->ask(config_order(details), timeout);
         if (std::string const error = response.value("error", ""); !error.empty())
             notices_.push_back({"step-refused", "",
-                                fmt::format("{} was refused: {} ({})", subject, error,
+                                fmt::format("{} was rejected: {} ({})", subject, error,
                                             response.value("message", "")),
                                 true});
     }
@@ -299,7 +299,7 @@ private:
     {
         std::string const client = fact.value("client", "");
         std::string const what =
-            fmt::format("{} gave up by itself: {}", client, fact.value("why", ""));
+            fmt::format("{} stopped with an error: {}", client, fact.value("why", ""));
         happened(what);
         notices_.push_back({"client-gave-up", client, what, fact.value("neverBegan", false)});
     }
@@ -311,12 +311,13 @@ private:
                 continue;
             std::string const& name = cast_.name(server);
             journal_.gave_up(clock_.now(), name);
-            happened(fmt::format("{} gave up by itself: {}", name, servers_.last_words(name)));
+            happened(fmt::format("{} exited unexpectedly: {}", name, servers_.last_words(name)));
         }
         if (!clients_->is_running())
             throw UserError{ExitCode::internal,
                             {},
-                            "the clients' process has ended: " + clients_->last_words()};
+                            "the Java client process exited unexpectedly: " +
+                                clients_->last_words()};
     }
 
     RealRun end_run(std::string const& out)

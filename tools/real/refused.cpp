@@ -25,14 +25,14 @@ struct RefusedVerb {
 };
 
 constexpr std::array<RefusedVerb, 7> refused_verbs{{
-    {Verb::power_loss, "nobody knows what was flushed",
-     "a disk step before it says since when nothing is: \"with\": { \"fsync\": \"60s\" }"},
-    {Verb::disk, "the disk is this machine's", "pause makes a server stand still"},
-    {Verb::disk_full, "the disk is this machine's", ""},
-    {Verb::disk_corrupt, "the disk is this machine's", ""},
-    {Verb::disk_fail, "the disk is this machine's", "crash ends a server as well"},
-    {Verb::disk_wipe, "the disk is this machine's", ""},
-    {Verb::clock, "real servers have the clock of this machine", ""},
+    {Verb::power_loss, "Odradek cannot tell which data has been flushed",
+     "add an earlier disk step that stalls flushes: \"with\": { \"fsync\": \"60s\" }"},
+    {Verb::disk, "real servers use this machine's disk", "use pause to stall a server"},
+    {Verb::disk_full, "real servers use this machine's disk", ""},
+    {Verb::disk_corrupt, "real servers use this machine's disk", ""},
+    {Verb::disk_fail, "real servers use this machine's disk", "use crash to stop a server"},
+    {Verb::disk_wipe, "real servers use this machine's disk", ""},
+    {Verb::clock, "real servers use this machine's clock", ""},
 }};
 
 // What can be seen of a real cluster while it runs: its metadata log, what clients are told, and
@@ -128,22 +128,25 @@ public:
         for (std::size_t i = 0; i < scenario_.timeline.size(); ++i)
             look_at(scenario_.timeline[i], fmt::format("/timeline/{}", i));
         if (scenario_.chaos)
-            refuse("/chaos", "faults that are drawn from the seed are not done to real servers",
-                   "steps of the timeline are");
+            refuse("/chaos", "random faults are not supported with --real",
+                   "write the faults as timeline steps");
         kafka::ProtocolSwitches const usual = kafka::default_switches(scenario_.run.kafka);
         for (kafka::Switch const& rule : kafka::all_switches())
             if (rule.get(scenario_.protocol) != rule.get(usual))
                 refuse(fmt::format("/protocol/{}", rule.name),
-                       fmt::format("a real Kafka {} has its own rules",
+                       fmt::format("protocol switches cannot be changed on real Kafka {}",
                                    to_string(scenario_.run.kafka)),
-                       "leave it out, or run a release that has this one");
+                       "remove the switch, or run a release that has this behaviour");
         for (kafka::Workload const& workload : scenario_.workloads)
             if (!is_login_name(workload.user) && !sasl_users(scenario_).empty())
                 refuse(workload.source.pointer + "/user",
-                       "a real client cannot log in by this name",
+                       "a real client cannot log in with this user name",
                        "use printable ASCII without double quotes and backslashes");
         if (scenario_.storage.by_default.capacity_bytes)
-            refuse("/storage/default/capacity", "the disk is this machine's", "");
+            refuse("/storage/default/capacity",
+                   "a disk capacity is not supported with --real: real servers use this machine's "
+                   "disk",
+                   "");
         for (NotForRealClients const& one : not_for_real_clients(scenario_))
             refuse(one.where.pointer, one.what, one.instead);
         return said_.sorted();
@@ -162,19 +165,19 @@ private:
         for (RefusedVerb const& refused : refused_verbs)
             if (refused.verb == action.verb && !by_hand)
                 refuse(pointer + "/do",
-                       fmt::format("{} cannot be done for real: {}", to_string(action.verb),
+                       fmt::format("{} is not supported with --real: {}", to_string(action.verb),
                                    refused.why),
                        refused.instead);
         if (scenario_.cluster.zookeeper && parts_ensemble(action))
-            refuse(pointer + "/do", "the network between real servers of ZooKeeper is not cut",
-                   "brokers and controllers can be cut off from them, and pause makes one stand "
-                   "still");
+            refuse(pointer + "/do",
+                   "network faults between ZooKeeper servers are not supported with --real",
+                   "partition brokers or controllers from ZooKeeper, or pause a ZooKeeper server");
         auto const* when = std::get_if<kafka::When>(&step.trigger);
         if (std::string const unseen = when == nullptr ? "" : unseen_for_real(when->when);
             !unseen.empty())
             refuse(pointer + "/when",
-                   fmt::format("{} cannot be seen of a real cluster while it runs", unseen),
-                   "metadata changes, what clients are told and what brokers append can");
+                   fmt::format("{} cannot be observed on a running real cluster", unseen),
+                   "trigger the step on a metadata change, a client event or a log append");
     }
 
     void refuse(std::string const& pointer, std::string const& what, std::string const& instead)
@@ -234,15 +237,16 @@ std::string not_the_same(kafka::Scenario const& scenario)
         own.emplace_back("disks");
     std::vector<std::string> all;
     if (!own.empty())
-        all.push_back(fmt::format("real servers have this machine's {}, not the file's",
-                                  fmt::join(own, " and ")));
+        all.push_back(
+            fmt::format("real servers use this machine's {} instead of the scenario's settings",
+                        fmt::join(own, " and ")));
     std::vector<std::string> unmeasured;
     for (kafka::MetricBound const& bound : scenario.expect.metrics)
         if (!is_measured_for_real(bound) &&
             std::find(unmeasured.begin(), unmeasured.end(), bound.metric) == unmeasured.end())
             unmeasured.push_back(bound.metric);
     if (!unmeasured.empty())
-        all.push_back(fmt::format("bounds of {} are not judged of the real side",
+        all.push_back(fmt::format("the real run does not check the bounds on {}",
                                   fmt::join(unmeasured, ", ")));
     return fmt::format("{}", fmt::join(all, "; "));
 }

@@ -16,7 +16,7 @@ final class BrokersMatch {
             KafkaConsumer.class.getMethod("subscribe", type, ConsumerRebalanceListener.class)
                 .invoke(kafka, type.getConstructor(String.class).newInstance(pattern), listener);
         } catch (ReflectiveOperationException unknown) {
-            throw new KafkaException("no broker of this Kafka reads a pattern of topics", unknown);
+            throw new KafkaException("broker-side topic patterns need Kafka 4.0 or newer", unknown);
         }
     }
 }

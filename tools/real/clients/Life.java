@@ -102,7 +102,7 @@ abstract class Life {
         } catch (InterruptedException | InterruptException ended) {
             // It was killed, or had nothing to finish.
         } catch (RuntimeException error) {
-            ClientLog.write("ERROR", name + " gives up", error);
+            ClientLog.write("ERROR", name + " stopped with an error", error);
             giveUp(error);
         } finally {
             say(fact("ClientFinished"));

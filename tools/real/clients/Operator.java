@@ -70,7 +70,7 @@ final class Operator {
     void take(JsonNode order) {
         Step step = Steps.of(order.get("do").asText());
         if (step == null)
-            throw new IllegalArgumentException("nobody does " + order.get("do"));
+            throw new IllegalArgumentException("unknown command: " + order.get("do"));
         // Questions change nothing, and need not wait.
         (order.get("do").asText().equals("describe") ? attempts : turns)
             .execute(() -> Output.say(perform(step, order)));

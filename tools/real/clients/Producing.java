@@ -149,7 +149,8 @@ final class Producing implements AutoCloseable {
         try {
             kafka.beginTransaction();
         } catch (KafkaException error) {
-            ClientLog.write("WARN", life.name + " begins nothing: " + error.getMessage(), null);
+            ClientLog.write("WARN", life.name + " cannot begin a transaction: " + error.getMessage(),
+                            null);
             fenced = isFenced(Failure.of(error));
             return false;
         }

@@ -133,7 +133,8 @@ final class TransformLife extends Life {
             } catch (InterruptException over) {
                 throw over;
             } catch (KafkaException error) {
-                ClientLog.write("WARN", name + " aborts: " + error.getMessage(), null);
+                ClientLog.write("WARN", name + " aborts its transaction: " + error.getMessage(),
+                            null);
                 commit = false;
             }
         Producing.Outcome outcome = producer.end(number, commit);

@@ -18,7 +18,7 @@ final class Worker {
     Worker(String name, Processing processing, Reading reading) {
         this.processing = processing;
         this.reading = reading;
-        thread = new Thread(this::run, name + " works");
+        thread = new Thread(this::run, name + " worker");
         thread.setDaemon(true);
         thread.start();
     }

@@ -30,7 +30,7 @@ std::string changed_server(std::string const& server, MetadataFrom from)
     bool const is_controller = server.starts_with("controller-");
     switch (from) {
     case MetadataFrom::both:
-        return server + (is_controller ? " starts" : " knows of both sides");
+        return server + (is_controller ? " starts" : " in migration mode");
     case MetadataFrom::log:
         return server + (is_controller ? " without ZooKeeper" : " in KRaft mode");
     case MetadataFrom::zookeeper:
@@ -132,7 +132,7 @@ std::string migration_table(MigrationCourse const& simulated, MigrationCourse co
     for (std::size_t i = 0; i < told.size(); ++i)
         if (!told[i])
             add(simulated.phases()[i].name, &simulated.phases()[i], nullptr);
-    text += fmt::format(row, "  no controller acts", "", took(simulated.without_controller()), "",
+    text += fmt::format(row, "  no active controller", "", took(simulated.without_controller()), "",
                         took(real.without_controller()));
     return text + "\n";
 }

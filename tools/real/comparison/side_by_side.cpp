@@ -25,7 +25,7 @@ std::string title(Sides const& sides, Paint const& paint)
     kafka::Scenario const& scenario = *sides.scenario;
     kafka::ClusterSpec const& cluster = scenario.cluster;
     auto const& zookeeper = cluster.zookeeper;
-    return fmt::format("{}  on a real Kafka {}  {}, {}  {} + {} to settle\n\n",
+    return fmt::format("{}  on real Kafka {}  {}, {}  {} + {} to settle\n\n",
                        paint.strong(scenario.name), sides.release,
                        counted(static_cast<std::uint64_t>(cluster.brokers.count), "broker"),
                        counted(static_cast<std::uint64_t>(zookeeper ? zookeeper->count
@@ -73,6 +73,14 @@ std::string range_text(ComparedFigure const& compared)
     return lowest == highest ? lowest : lowest + ".." + highest;
 }
 
+// Metric names are part of the JSON output and must not change.
+std::string row_label(std::string const& name)
+{
+    if (name == "worked on twice")
+        return "processed twice";
+    return name == "unknown" ? "outcome unknown" : name;
+}
+
 std::string table(std::vector<ComparedFigure> const& figures, std::string const& seeds,
                   Paint const& paint)
 {
@@ -84,9 +92,9 @@ std::string table(std::vector<ComparedFigure> const& figures, std::string const&
         if (figure.about != about)
             text += fmt::format("  {}\n", sim::one_line(figure.about));
         about = figure.about;
-        char const* const missing = compared.judged ? "-" : "not judged";
+        char const* const missing = compared.judged ? "-" : "not checked";
         std::string const line = fmt::format(
-            fmt::runtime(row), "  " + figure.name,
+            fmt::runtime(row), "  " + row_label(figure.name),
             compared.simulated ? value_text(figure.is, *compared.simulated) : "-",
             range_text(compared), compared.is_real ? value_text(figure.is, figure.value) : missing);
         text += "  " + (compared.outside ? paint.warning(line + "  *") : line) + "\n";
@@ -97,16 +105,15 @@ std::string table(std::vector<ComparedFigure> const& figures, std::string const&
 // What no simulated run has, so that nobody looks for it in the other column.
 std::string not_compared(RealRun const& real)
 {
-    std::string text =
-        "What this machine takes to compute and to write is not simulated: times are "
-        "held to be equal within 1 s";
+    std::string text = "This machine's CPU and disk delays are not simulated, so durations are "
+                       "compared with a tolerance of 1 s";
     if (!real.starts.empty()) {
         auto const [least, most] = std::minmax_element(
             real.starts.begin(), real.starts.end(),
             [](auto const& one, auto const& other) { return one.took < other.took; });
         std::string const fastest = value_text(SideFigure::Is::time, least->took.ns);
         std::string const slowest = value_text(SideFigure::Is::time, most->took.ns);
-        text += fmt::format(", and within what servers took to start again, {}",
+        text += fmt::format(" plus server restart time ({})",
                             fastest == slowest ? fastest : fastest + " to " + slowest);
     }
     return paragraph("  ", 2, text + ".") + "\n";
@@ -117,11 +124,11 @@ std::string happened_text(RealRun const& real)
     std::vector<RealRun::Happening> all = real.happened;
     for (RealRun::ServerStart const& start : real.starts)
         all.push_back(
-            {start.at + start.took, fmt::format("{} serves, {} after its start", start.server,
+            {start.at + start.took, fmt::format("{} is ready {} after starting", start.server,
                                                 value_text(SideFigure::Is::time, start.took.ns))});
     std::stable_sort(all.begin(), all.end(),
                      [](auto const& one, auto const& other) { return one.at < other.at; });
-    std::string text = "  what was done\n";
+    std::string text = "  timeline of the real run\n";
     for (RealRun::Happening const& happening : all)
         text +=
             fmt::format("  {:>9}  {}\n", moment_text(happening.at), sim::one_line(happening.what));
@@ -141,14 +148,14 @@ std::string summary(Sides const& sides, std::vector<ComparedFigure> const& figur
         std::count_if(figures.begin(), figures.end(),
                       [](ComparedFigure const& compared) { return compared.outside; });
     if (code == ExitCode::interrupted)
-        return fmt::format("{}  Kafka {}  {}: compared with nothing\n", paint.warning(verdict),
+        return fmt::format("{}  Kafka {}  {}: results not compared\n", paint.warning(verdict),
                            sides.release, sides.real.record.result.inconclusive_because);
-    return fmt::format("{}  Kafka {}  as {} of {}  {} of {} outside{}\n",
+    return fmt::format("{}  Kafka {}  same verdict as {} of {}  {} of {} out of range{}\n",
                        code == ExitCode::held           ? paint.good(verdict)
                        : code == ExitCode::inconclusive ? paint.warning(verdict)
                                                         : paint.bad(verdict),
                        sides.release, alike, counted(sides.simulated.size(), "seed"), outside,
-                       counted(figures.size(), "figure"), outside == 0 ? "" : " (*)");
+                       counted(figures.size(), "metric"), outside == 0 ? "" : " (*)");
 }
 
 }  // namespace

@@ -76,7 +76,10 @@ std::string made_once(KafkaHome const& kafka, std::string const& folder)
     if (!fs::exists(archive)) {
         FileLock const turn(fs::path(folder).parent_path().string() + "/.lock");
         if (!fs::exists(archive)) {
-            fmt::print(stderr, "odradek: making Kafka {} start faster (once)\n", kafka.release);
+            fmt::print(stderr,
+                       "odradek: building a JVM class archive so that Kafka {} starts faster "
+                       "(first use only)\n",
+                       kafka.release);
             std::string const work = archive + ".new";
             fs::remove_all(work);
             fs::create_directories(work);

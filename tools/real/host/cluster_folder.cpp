@@ -73,7 +73,7 @@ ClusterFolder::ClusterFolder()
     std::string made = (where / (prefix() + "XXXXXX")).string();
     if (::mkdtemp(made.data()) == nullptr)
         throw io_error(where.string(),
-                       fmt::format("no folder can be made there: {}", std::strerror(errno)));
+                       fmt::format("cannot create a folder: {}", std::strerror(errno)));
     path_ = made;
     lock_ = lock(path_, O_CREAT);
     remover_.emplace(removing_after_us(path_));

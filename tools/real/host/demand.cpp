@@ -60,8 +60,8 @@ std::string to_string(Demand const& demand)
     auto const seconds = [](sim::Duration time) {
         return sim::to_string((time + second / 2) / second * second);
     };
-    return fmt::format("{} servers and their clients are {} processes with some {}.{} GB of "
-                       "memory; they start in some {} and run for at most {}",
+    return fmt::format("{} servers and their clients need {} processes and about {}.{} GB of "
+                       "memory; startup takes about {} and the run at most {}",
                        demand.servers, demand.servers + 1, demand.memory_mb / 1'000,
                        demand.memory_mb % 1'000 / 100, seconds(demand.start), seconds(demand.run));
 }
@@ -82,12 +82,13 @@ std::int64_t free_memory_mb()
 void check_memory(Demand const& demand, std::int64_t free_mb)
 {
     if (demand.memory_mb > free_mb)
-        throw UserError{ExitCode::memory,
-                        {},
-                        fmt::format("{} servers and their clients take some {} MB of memory, and "
-                                    "this machine has {} MB free",
-                                    demand.servers, demand.memory_mb, free_mb),
-                        "fewer brokers need less"};
+        throw UserError{
+            ExitCode::memory,
+            {},
+            fmt::format(
+                "{} servers and their clients need about {} MB of memory, but only {} MB is free",
+                demand.servers, demand.memory_mb, free_mb),
+            "use fewer brokers, or free some memory"};
 }
 
 }  // namespace odradek::cli

@@ -42,8 +42,8 @@ std::uint32_t first_port(std::uint32_t end)
     auto const [rest, error] = std::from_chars(text.data(), text.data() + text.size(), port);
     if (error != std::errc{} || rest != text.data() + text.size() || port < 1'024 ||
         port > highest_port)
-        throw usage_error("ODRADEK_KAFKA_PORT=" + std::string(text) + " is no port",
-                          "a number from 1024 to 65000");
+        throw usage_error("ODRADEK_KAFKA_PORT=" + std::string(text) + " is not a valid port",
+                          "use a number from 1024 to 65000");
     return port;
 }
 
@@ -52,7 +52,7 @@ sim::Descriptor taken(std::uint32_t port)
 {
     sim::Descriptor listener{::socket(AF_INET, SOCK_STREAM, 0)};
     if (!listener)
-        throw io_error("127.0.0.1", "no socket can be made: " + sim::error_text(errno));
+        throw io_error("127.0.0.1", "cannot create a socket: " + sim::error_text(errno));
     fcntl(listener.number(), F_SETFD, FD_CLOEXEC);
     sockaddr_in address{};
     address.sin_family = AF_INET;

@@ -21,9 +21,9 @@ constexpr int oldest_java = 17;  // Brokers since 4.0 need it (KIP-1013), and so
 
 std::string java_advice()
 {
-    return fmt::format("a real run needs Java {} or newer: `default-jdk-headless` on Debian and "
-                       "Ubuntu, or JAVA_HOME",
-                       oldest_java);
+    return fmt::format(
+        "install Java {} or newer (`default-jdk-headless` on Debian and Ubuntu), or set JAVA_HOME",
+        oldest_java);
 }
 
 // 0: it is not known.
@@ -68,9 +68,10 @@ std::string find_java()
     std::string java = home == nullptr || *home == '\0' ? program_in_path("java")
                                                         : std::string(home) + "/bin/java";
     if (java.empty())
-        throw UserError{ExitCode::io, {}, "there is no Java", java_advice()};
+        throw UserError{ExitCode::io, {}, "cannot find Java", java_advice()};
     if (access(java.c_str(), X_OK) != 0)
-        throw UserError{ExitCode::io, {}, "there is no " + java, "mend or unset JAVA_HOME"};
+        throw UserError{
+            ExitCode::io, {}, "cannot find the executable " + java, "correct or unset JAVA_HOME"};
     std::error_code ignored;
     if (std::filesystem::path const real = std::filesystem::canonical(java, ignored); !ignored)
         java = real.string();

@@ -65,10 +65,10 @@ kafka::KafkaVersion simulated_version(std::string const& release)
     auto const& known = kafka::simulated_versions();
     auto const version = version_in_release(release);
     if (!version || std::find(known.begin(), known.end(), *version) == known.end())
-        throw usage_error(
-            fmt::format("Kafka {} is not simulated, so nothing can stand beside it", release),
-            fmt::format("releases from {}.0 to {}.x are", kafka::to_string(known.front()),
-                        kafka::to_string(known.back())));
+        throw usage_error(fmt::format("the simulator does not support Kafka {}", release),
+                          fmt::format("choose a release from {}.0 to {}.x",
+                                      kafka::to_string(known.front()),
+                                      kafka::to_string(known.back())));
     return *version;
 }
 
@@ -102,15 +102,15 @@ KafkaHome home_of(Jars const& jars)
 KafkaHome home_in_folder(std::string const& folder)
 {
     if (!std::filesystem::is_directory(folder))
-        throw UserError{ExitCode::usage, folder, "is neither a release of Kafka nor a folder",
-                        "a release such as 4.4.0, or the folder that Kafka was unpacked into"};
+        throw UserError{ExitCode::usage, folder, "is neither a Kafka release nor a folder",
+                        "pass a release such as 4.4.0, or the path of a Kafka installation"};
     Jars const jars = jars_of(folder);
     if (jars.release.empty())
-        throw UserError{ExitCode::usage, folder, "has no Kafka in it",
-                        "the folder that Kafka was unpacked into has libs/kafka-clients-*.jar"};
+        throw UserError{ExitCode::usage, folder, "is not a Kafka installation",
+                        "pass the folder that contains libs/kafka-clients-*.jar"};
     if (!jars.has_server)
-        throw UserError{ExitCode::usage, folder, "has Kafka's clients, but no server",
-                        "libs/kafka_2.13-*.jar has it"};
+        throw UserError{ExitCode::usage, folder, "contains Kafka's client jar but no server jar",
+                        "use an installation that includes libs/kafka_2.13-*.jar"};
     return home_of(jars);
 }
 
@@ -139,8 +139,9 @@ KafkaHome find_kafka(std::string const& given)
         return home_in_folder(given);
     kafka::KafkaVersion const version = simulated_version(given);
     if (numbers != 3)
-        throw usage_error(fmt::format("{} is no release of Kafka", given),
-                          fmt::format("say it in full, such as {}.0", kafka::to_string(version)));
+        throw usage_error(
+            fmt::format("{} is not a full Kafka release number", given),
+            fmt::format("use three numbers, such as {}.0", kafka::to_string(version)));
     if (char const* const home = std::getenv("KAFKA_HOME"); home != nullptr && *home != '\0')
         if (Jars const jars = jars_of(home); jars.release == given && jars.has_server)
             return home_of(jars);

@@ -59,8 +59,8 @@ UserError not_fetched(std::string const& release, std::string const& log)
     if (is_unpublished(release, log))
         return {ExitCode::usage,
                 {},
-                fmt::format("there is no release {} of Kafka", release),
-                "such as 4.4.0, or a folder with Kafka in it"};
+                fmt::format("Maven cannot find Kafka release {}", release),
+                "pass a release such as 4.4.0, or the path of a Kafka installation"};
     std::istringstream lines(log);
     constexpr std::string_view mark = "[ERROR] ";
     for (std::string line; std::getline(lines, line);) {
@@ -69,11 +69,11 @@ UserError not_fetched(std::string const& release, std::string const& log)
             continue;
         return {ExitCode::io,
                 {},
-                fmt::format("Maven could not fetch Kafka {}: {}", release,
+                fmt::format("Maven could not download Kafka {}: {}", release,
                             line.substr(at + mark.size())),
-                "KAFKA_HOME may name a folder with that release"};
+                "set KAFKA_HOME to an installation of that release"};
     }
-    return {ExitCode::io, {}, fmt::format("Maven could not fetch Kafka {}", release), {}};
+    return {ExitCode::io, {}, fmt::format("Maven could not download Kafka {}", release), {}};
 }
 
 void fetch(std::string const& release, std::string const& folder)
@@ -82,9 +82,9 @@ void fetch(std::string const& release, std::string const& folder)
         throw UserError{
             ExitCode::io,
             {},
-            fmt::format("Kafka {} is not here, and there is no Maven to fetch it", release),
-            "install `maven`, or name a folder with that release"};
-    fmt::print(stderr, "odradek: fetching Kafka {} (some 50 MB, once)\n", release);
+            fmt::format("cannot download Kafka {} because Maven is not installed", release),
+            "install `maven`, or pass the path of a Kafka installation"};
+    fmt::print(stderr, "odradek: downloading Kafka {} (about 50 MB, first use only)\n", release);
     std::string const work = folder + ".new";
     std::filesystem::remove_all(work);  // Of a fetcher that was killed.
     std::filesystem::create_directories(work);
@@ -112,8 +112,10 @@ std::string kafka_cache()
     for (auto const& [variable, below] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", "/.cache"}})
         if (char const* const value = std::getenv(variable); value != nullptr && *value == '/')
             return std::string(value) + below + "/odradek/kafka";
-    throw UserError{
-        ExitCode::io, {}, "there is no place for Kafka's jars", "set HOME or XDG_CACHE_HOME"};
+    throw UserError{ExitCode::io,
+                    {},
+                    "cannot determine the cache folder for Kafka's jars",
+                    "set HOME or XDG_CACHE_HOME"};
 }
 
 std::string published_kafka(std::string const& release)

@@ -289,11 +289,10 @@ std::vector<kafka::MetadataRecord> MetadataInFile::records_of(kafka::BatchInFile
     if (problem)
         throw UserError{ExitCode::io,
                         {},
-                        fmt::format("the record at offset {} of the metadata log cannot be read: "
-                                    "{}",
+                        fmt::format("cannot read the metadata record at offset {}: {}",
                                     batch.base_offset + static_cast<std::int64_t>(records.size()),
                                     problem->what),
-                        "a newer Kafka than this program knows may have written it"};
+                        "the log may come from a Kafka release that Odradek does not support yet"};
     return records;
 }
 

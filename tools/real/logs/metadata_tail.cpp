@@ -225,10 +225,11 @@ struct MetadataTail::Reading {
     {
         auto const path = newest_snapshot(copy.log->folder());
         if (!path)
-            throw io_error(copy.log->folder(),
-                           fmt::format("begins at offset {}, and there is no snapshot of what was "
-                                       "before",
-                                       copy.log->start()));
+            throw io_error(
+                copy.log->folder(),
+                fmt::format(
+                    "the log starts at offset {}, but no snapshot covers the earlier records",
+                    copy.log->start()));
         std::string const bytes = read_file(path->path);
         kafka::BatchReader reader(bytes);
         std::vector<kafka::MetadataRecord> all;
@@ -307,7 +308,7 @@ std::vector<MetadataChange> MetadataTail::read_on()
                 changes.push_back(*std::move(change));
         } catch (sim::BrokenLaw const& broken) {
             throw io_error(reading.copies.front().folder,
-                           fmt::format("the metadata log cannot be followed at offset {}: {}",
+                           fmt::format("cannot replay the metadata log at offset {}: {}",
                                        batch.base, sim::to_string(broken)));
         }
     }

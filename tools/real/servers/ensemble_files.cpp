@@ -75,10 +75,10 @@ void delete_znodes(std::vector<std::string> const& paths, std::string const& con
     for (std::string const& path : paths)
         words += "delete " + path + "\n";
     if (::write(shell.in(), words.data(), words.size()) < 0)
-        throw io_error(log, "ZooKeeper's shell does not listen");
+        throw io_error(log, "cannot send commands to the ZooKeeper shell");
     shell.close_in();
     if (!shell.wait(30_s))
-        throw io_error(log, "ZooKeeper's shell does not end");
+        throw io_error(log, "the ZooKeeper shell did not exit within 30 s");
 }
 
 }  // namespace odradek::cli

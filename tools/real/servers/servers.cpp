@@ -146,7 +146,7 @@ Servers::~Servers() { stop(); }  // All at once.
 Servers::Server& Servers::find(std::string const& server) const
 {
     auto const found = std::find(names_.begin(), names_.end(), server);
-    ENSURE(found != names_.end(), "a server is asked for by its name");
+    ENSURE(found != names_.end(), "the server name exists");
     return *servers_[static_cast<std::size_t>(found - names_.begin())];
 }
 
@@ -173,10 +173,10 @@ void Servers::start_and_await(std::vector<std::string> const& servers)
             if (interrupted_flag())
                 throw UserError{ExitCode::interrupted, {}, "interrupted"};
             if (!is_running(name))
-                throw UserError{ExitCode::io, name, "has not started: " + last_words(name)};
+                throw UserError{ExitCode::io, name, "failed to start: " + last_words(name)};
             if (since.now().ns > start_patience.ns)
                 throw UserError{ExitCode::io, name,
-                                fmt::format("does not serve after {} s: {}",
+                                fmt::format("is not ready after {} s: {}",
                                             start_patience.ms() / 1'000, last_words(name))};
             constexpr int step_ms = 50;
             ::poll(nullptr, 0, step_ms);
@@ -286,7 +286,7 @@ void Servers::shut_down(std::string const& server)
 void Servers::start(std::string const& server, KafkaHome const* other)
 {
     Server& one = find(server);
-    ENSURE(!is_running(server), "a server that is started is down");
+    ENSURE(!is_running(server), "a server is stopped before it is started");
     if (other != nullptr)
         one.kafka = *other;
     std::vector<std::string> command{one.kafka.java, heap(one.plan)};
@@ -314,7 +314,7 @@ void Servers::start(std::string const& server, KafkaHome const* other)
 void Servers::migrate(std::string const& server, MetadataFrom from)
 {
     Server& one = find(server);
-    ENSURE(!is_running(server), "who is to have other files is down");
+    ENSURE(!is_running(server), "a server is stopped before it is reconfigured for migration");
     // Brokers have agreed on a name for the cluster.
     for (auto const& other : servers_)
         if (from == MetadataFrom::both && !one.plan.is_broker && other->plan.is_broker)

@@ -10,19 +10,19 @@ std::string what_is_amiss(kafka::MetadataImage const& image, kafka::ClusterSpec 
 {
     for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
         if (kafka::BrokerId const id{cluster.brokers.first_id + i}; !image.is_active(id))
-            return fmt::format("broker-{} is not back", id.value);
+            return fmt::format("broker-{} had not rejoined the cluster", id.value);
     std::string amiss;
     image.for_each_partition(
         [&](kafka::TopicPartition id, kafka::PartitionRegistration const& partition) {
             if (!amiss.empty())
                 return;
             if (partition.leader == kafka::no_broker)
-                amiss = fmt::format("nobody leads {}", image.name_of(id));
+                amiss = fmt::format("{} had no leader", image.name_of(id));
             else if (partition.reassigning())
-                amiss = fmt::format("{} is being moved", image.name_of(id));
+                amiss = fmt::format("{} was still being reassigned", image.name_of(id));
             for (kafka::BrokerId const replica : partition.replicas)
                 if (std::count(partition.isr.begin(), partition.isr.end(), replica) == 0)
-                    amiss = fmt::format("broker-{} is not in sync with {}", replica.value,
+                    amiss = fmt::format("broker-{} was not in the ISR of {}", replica.value,
                                         image.name_of(id));
         });
     return amiss;

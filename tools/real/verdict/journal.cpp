@@ -19,12 +19,12 @@ std::string change_text(kafka::PartitionChanged const& change, kafka::Names cons
 {
     std::string const partition = names.partition(change.partition);
     if (change.leader_changed && change.leader == kafka::no_broker)
-        return fmt::format("{} has no leader (isr {})", partition, sim::print(change.isr));
+        return fmt::format("{} has no leader (ISR {})", partition, sim::print(change.isr));
     if (change.leader_changed)
-        return fmt::format("broker-{} is elected leader of {} (epoch {}{}, isr {})",
+        return fmt::format("broker-{} is elected leader of {} (epoch {}{}, ISR {})",
                            change.leader.value, partition, change.leader_epoch.value,
                            change.unclean ? ", unclean" : "", sim::print(change.isr));
-    return fmt::format("{} has leader broker-{} and isr {}", partition, change.leader.value,
+    return fmt::format("{} has leader broker-{} and ISR {}", partition, change.leader.value,
                        sim::print(change.isr));
 }
 
@@ -44,7 +44,7 @@ std::string story_line(kafka::Observation const& fact, kafka::Names const& names
     if (auto const* change = get_if<kafka::PartitionChanged>(&fact))
         return change_text(*change, names);
     if (auto const* cut = get_if<kafka::LogTruncated>(&fact))
-        return fmt::format("broker-{} truncates its log of {} from {} to {}", cut->broker.value,
+        return fmt::format("broker-{} truncates {} from offset {} to {}", cut->broker.value,
                            names.partition(cut->partition), cut->from.value, cut->to.value);
     return {};
 }
@@ -275,7 +275,7 @@ void Journal::crashed(sim::Instant at, std::string const& process)
 void Journal::gave_up(sim::Instant at, std::string const& server)
 {
     ++facts_->halts;
-    happened(at, server + " gives up by itself");
+    happened(at, server + " exits unexpectedly");
 }
 
 std::vector<Journal::Line> Journal::story() const

@@ -83,8 +83,8 @@ RealState::Lack RealState::furthest_behind() const
     auto const most = std::max_element(
         all.begin(), all.end(), [](auto const& a, auto const& b) { return a.records < b.records; });
     std::string const partition = names_.partition(most->partition);
-    return {fmt::format("readers are {} records behind, {} of them {} in {}", lag().value_or(0),
-                        most->records, names_.client(most->client), partition),
+    return {fmt::format("total consumer lag is {} records; the largest lag is {}, for {} on {}",
+                        lag().value_or(0), most->records, names_.client(most->client), partition),
             partition};
 }
 

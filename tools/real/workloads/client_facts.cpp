@@ -56,7 +56,7 @@ Enum by_words(std::string const& text)
     for (std::size_t i = 0; i < count; ++i)
         if (text == to_string(static_cast<Enum>(i)))
             return static_cast<Enum>(i);
-    throw std::runtime_error("no such value: " + text);
+    throw std::runtime_error("unknown value in a client observation: " + text);
 }
 
 }  // namespace
@@ -82,7 +82,7 @@ public:
     {
         if (auto const number = facts_.client(name))
             return *number;
-        throw std::runtime_error("nobody is called " + name);
+        throw std::runtime_error("unknown client: " + name);
     }
     std::uint32_t client() const { return client(text("client")); }
     kafka::TopicPartition partition(nlohmann::json const& json) const
@@ -298,7 +298,7 @@ std::optional<kafka::Observation> ClientFacts::read_known(std::string const& kin
         },
         PlainFacts{});
     if (!found)
-        throw std::runtime_error("no client of Kafka states " + kind);
+        throw std::runtime_error("unknown kind of client observation: " + kind);
     return found;
 }
 

@@ -324,10 +324,10 @@ std::vector<NotForRealClients> not_for_real_clients(kafka::Scenario const& scena
         if (reader->group->commit == kafka::GroupSpec::Commit::automatic &&
             reader->group->offset == kafka::GroupSpec::CommitOffset::last_record)
             found.push_back({workload.source,
-                             fmt::format("{} commits its last record by the clock, where Java's "
-                                         "consumer commits its position",
+                             fmt::format("{} auto-commits the offset of its last record, but the "
+                                         "Java consumer can only auto-commit its position",
                                          workload.name),
-                             "say \"commit\": \"sync\" or \"async\""});
+                             "set \"commit\" to \"sync\" or \"async\""});
     }
     return found;
 }

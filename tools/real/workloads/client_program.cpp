@@ -43,8 +43,10 @@ void compile(KafkaHome const& home, std::string const& folder)
 {
     std::string const javac = std::filesystem::path(home.java).parent_path() / "javac";
     if (access(javac.c_str(), X_OK) != 0)
-        throw UserError{ExitCode::io, javac, "Kafka's clients cannot be compiled without it",
-                        "install a JDK: `default-jdk-headless` on Debian and Ubuntu"};
+        throw UserError{
+            ExitCode::io, javac,
+            "cannot find the Java compiler, which is needed to build the client program",
+            "install a JDK: `default-jdk-headless` on Debian and Ubuntu"};
     std::vector<std::string> command{javac, class_file_release, "-cp", home.class_path,
                                      "-d",  "classes"};
     for (JavaFile const& file : client_sources()) {
@@ -58,10 +60,10 @@ void compile(KafkaHome const& home, std::string const& folder)
             throw UserError{ExitCode::interrupted, {}, "interrupted"};
         }
     if (compiler.exit_code() != 0)
-        throw UserError{ExitCode::io, folder + "/javac.log",
-                        fmt::format("Kafka {} has other clients than those that a real run needs",
-                                    home.release),
-                        "3.9, 4.1 and 4.4 are known to do"};
+        throw UserError{
+            ExitCode::io, folder + "/javac.log",
+            fmt::format("the client program does not compile against Kafka {}", home.release),
+            "use a tested version: 3.9, 4.1 or 4.4"};
 }
 
 }  // namespace

@@ -106,7 +106,7 @@ json Clients::ask(json order, sim::Duration patience)
         kept_.erase(answer);
         return found;
     }
-    return {{"answer", number}, {"error", "REQUEST_TIMED_OUT"}, {"message", "no answer"}};
+    return {{"answer", number}, {"error", "REQUEST_TIMED_OUT"}, {"message", "no response"}};
 }
 
 void Clients::catch_up(sim::Duration patience)
