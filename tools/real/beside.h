@@ -1,4 +1,5 @@
-// `odradek run FILE --real RELEASE`: the scenario on a real Kafka, beside the simulated one.
+// Implements `odradek run FILE --real RELEASE`: runs a scenario on real Kafka and compares the
+// result with simulated runs.
 #pragma once
 
 #include "tools/exit_code.h"

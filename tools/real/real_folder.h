@@ -1,5 +1,5 @@
-// The folder that a real run leaves behind with --out: what every run's folder has, and below
-// `servers/` the files of its brokers and controllers. Every tool that only reads takes it.
+// Writes the run folder of a real run (--out): the usual files, plus the brokers' and controllers'
+// data under `servers/`. All read-only commands can open it.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// A scenario on real brokers of this machine: from the start of the servers to the judges' verdict.
+// Runs a scenario on real Kafka processes on this machine, from server startup to the verdict.
 #pragma once
 
 #include <map>

@@ -1,5 +1,5 @@
-// What of a scenario cannot be done to a real cluster on this machine: said by name and place
-// before anything starts.
+// Finds the parts of a scenario that a real cluster does not support, so that they can be reported
+// with their location before any server starts.
 #pragma once
 
 #include <string>

@@ -3,8 +3,8 @@ package odradek;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.locks.LockSupport;
 
-// When an application has a record to send: at even distances, at random, in bursts, or as soon as
-// the last send() has returned. The schedule is laid anew with each life and each change of rate.
+// Schedules a producer's records: evenly, randomly, in bursts, or as soon as send() returns. The
+// schedule restarts with each incarnation and each change of rate.
 final class Arrivals {
     private static final int BURST_MAX = 99;
 

@@ -4,8 +4,8 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 
-// subscribe(SubscriptionPattern), which brokers read (RE2/J), since Kafka 4.0: asked for by name,
-// as this is compiled against older ones too.
+// Subscribes with a broker-side pattern (RE2/J, since Kafka 4.0). Uses reflection, because this
+// program is also compiled against older releases.
 final class BrokersMatch {
     private BrokersMatch() {}
 

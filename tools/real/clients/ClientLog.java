@@ -6,8 +6,8 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MarkerIgnoringBase;
 import org.slf4j.helpers.MessageFormatter;
 
-// Where Kafka's clients log to. Some of what they decide they say nowhere else: where they go on in
-// a partition, which producer id they have, what an attempt to send has come to.
+// Captures the log of Kafka's clients, which is the only source for position resets, producer ids
+// and the results of individual send attempts.
 final class ClientLog extends MarkerIgnoringBase {
     private static final long serialVersionUID = 1L;
     private static final String ID = "clientId=";

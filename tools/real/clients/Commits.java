@@ -6,7 +6,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-// Is told of every commit that counts, also of those that the consumer makes by the clock.
+// Reports every successful offset commit, including auto-commits.
 public final class Commits implements ConsumerInterceptor<byte[], byte[]> {
     static final String READING = "odradek.reading";
 

@@ -3,8 +3,7 @@ package odradek;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.SplittableRandom;
 
-// Draws of one client: by the distributions that a scenario knows, in the order in which the
-// client asks.
+// Draws one client's random values from the scenario's distributions.
 final class Draws {
     private static final double P99 = 2.3263478740408408;  // Of the standard normal distribution.
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-// One line of JSON for the program: what a client did or was told, or the answer to an order.
-// Written by hand, as there are thousands a second.
+// One line of JSON output: an observation or the response to a command. It is formatted directly,
+// because there are thousands per second.
 final class Fact {
     private static final JsonStringEncoder ENCODER = JsonStringEncoder.getInstance();
 

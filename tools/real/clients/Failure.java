@@ -4,7 +4,7 @@ import java.util.Set;
 import org.apache.kafka.common.errors.TransactionAbortedException;
 import org.apache.kafka.common.protocol.Errors;
 
-// Kafka's name of what went wrong, and what it proves.
+// Kafka's name for an error, and the outcome that the error implies.
 final class Failure {
     // Answers after which nothing of the attempt is in a log.
     private static final Set<Errors> REFUSALS = Set.of(

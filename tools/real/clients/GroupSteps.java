@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
-// What is asked about groups and their offsets, as kafka-consumer-groups does it.
+// Admin operations on groups and their offsets, like kafka-consumer-groups.
 final class GroupSteps {
     private GroupSteps() {}
 

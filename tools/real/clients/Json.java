@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// What an order says, as Java has it.
+// Reads the fields of a JSON command.
 final class Json {
     private Json() {}
 

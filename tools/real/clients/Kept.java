@@ -2,7 +2,7 @@ package odradek;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-// What an application keeps of its own when its process dies, and when it is closed.
+// Application state that survives a crash or a shutdown.
 final class Kept {
     final Draws draws;
     volatile long nextRecord;

@@ -8,8 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InterruptException;
 
-// An application with its client of Kafka, from the start of its process to its end. It has a
-// thread of its own.
+// One incarnation of an application and its Kafka client, running on its own thread.
 abstract class Life {
     protected final String name;
     protected final JsonNode order;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-// The clients of a scenario with Kafka's own clients, and an admin. Reads orders, one a line, and
-// answers each; ends with its input. Argument: bootstrap.servers.
+// Runs a scenario's clients and an admin client. Reads one command per line, responds to each, and
+// exits at the end of its input. Argument: bootstrap.servers.
 public final class Main {
     private static final Map<String, Life> CLIENTS = new ConcurrentHashMap<>();
     private static final Map<String, Kept> KEPT = new ConcurrentHashMap<>();

@@ -15,10 +15,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
-// Who asks the cluster for what a scenario's steps want: one thing after the other, each until it
-// has a final answer or its time is over. An Admin asks whatever broker it likes, and one that
-// stands still takes the question and never answers; so after a while another Admin asks too, and
-// the first good answer counts.
+// Runs admin commands in order, each until it has a final response or times out. An Admin may pick
+// a paused broker that never responds, so a second Admin retries after a while and the first
+// successful response wins.
 final class Operator {
     private static final int ADMINS = 5;
     private static final long PATIENCE_MS = 500;

@@ -8,8 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.LinkedBlockingQueue;
 
-// What is said to the program. Nobody who says something waits for who reads it: a client that
-// did would be a slower one.
+// Queues output lines, so that a slow reader never slows down a client.
 final class Output {
     private static final LinkedBlockingQueue<String> LINES = new LinkedBlockingQueue<>();
 

@@ -3,7 +3,7 @@ package odradek;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
-// How long an application works on what it was given: on each poll, or on each record.
+// The time an application takes to process a poll or a record.
 final class Processing {
     private final Draws draws;
     private volatile JsonNode takes;

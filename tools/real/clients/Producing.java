@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-// A KafkaProducer, and what is said of its records and transactions.
+// Wraps a KafkaProducer and reports its records and transactions.
 final class Producing implements AutoCloseable {
     // The only place that knows the partition of a record before it is settled.
     private static final Field RESULT = result();

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-// A KafkaConsumer, and what is said of what it has and is given.
+// Wraps a KafkaConsumer and reports its assignments and the records it receives.
 final class Reading implements ConsumerRebalanceListener {
     private static final Comparator<TopicPartition> ORDER =
         Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);

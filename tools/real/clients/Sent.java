@@ -4,7 +4,7 @@ import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-// A record that was given to send(), until its producer says what has become of it.
+// A record that was passed to send() and has no outcome yet.
 final class Sent implements Callback {
     private final Producing by;
     private final String topic;

@@ -32,7 +32,7 @@ import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-// What a step of a timeline asks the cluster for, by its verb.
+// Maps timeline actions to admin requests.
 final class Steps {
     private static final Map<String, Operator.Step> ALL = Map.ofEntries(
         Map.entry("create-topic", Steps::createTopic),

@@ -1,4 +1,4 @@
 package odradek;
 
-// A record that a consumer was given, as far as facts speak of it.
+// The fields of a consumed record that observations report.
 record Told(long offset, String sender, long number) {}

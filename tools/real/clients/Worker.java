@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-// Another thread of an application, which works on what polls have given while the first polls on.
+// Processes polled records on a second thread while the first keeps polling.
 final class Worker {
     private final Processing processing;
     private final Reading reading;

@@ -1,5 +1,4 @@
-// The figures of a real run, each with what the simulator says of it and whether it could have come
-// from there.
+// Compares each metric of a real run with its range over the simulated seeds.
 #pragma once
 
 #include <cstddef>

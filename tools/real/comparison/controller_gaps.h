@@ -1,4 +1,4 @@
-// How long a real cluster had no controller that decides, all times together.
+// Measures the total time for which a real cluster had no active controller.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
-// The way of a cluster from ZooKeeper to KRaft, as a simulated and a real one went it: the states
-// of the migration's driver, and the servers that were restarted.
+// Records the phases of a ZooKeeper-to-KRaft migration in a simulated or real run: migration driver
+// states and server restarts.
 #pragma once
 
 #include <map>

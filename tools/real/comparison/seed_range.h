@@ -1,5 +1,4 @@
-// What the simulator says of a scenario that is also run for real: the run of the scenario's own
-// seed, and how far other seeds differ from it.
+// Simulates a range of seeds, starting with the scenario's own, as the baseline for a real run.
 #pragma once
 
 #include <cstdint>

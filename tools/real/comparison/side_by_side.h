@@ -1,5 +1,5 @@
-// What came of a scenario on a real Kafka, beside what the simulator says of it: the verdicts, what
-// the real run broke, and what happened in numbers, with a mark at each that no seed gives.
+// Formats the comparison of a real run with simulated runs: verdicts, violations and metrics.
+// Metrics outside the simulated range are marked.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// What happened in a run, as figures by which a simulated and a real one can be compared.
+// Extracts the metrics by which simulated and real runs are compared.
 #pragma once
 
 #include <cstdint>

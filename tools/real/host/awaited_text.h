@@ -1,4 +1,4 @@
-// Whether a text comes in a file that grows: what a server logs once it serves.
+// Watches a growing log file for a message, such as a server's startup line.
 #pragma once
 
 #include <ios>

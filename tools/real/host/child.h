@@ -1,5 +1,4 @@
-// A process of ours on this machine. Whatever ends us ends it: the destructor, and the kernel when
-// we are killed.
+// A child process. The destructor kills it, and so does the kernel if this process is killed.
 #pragma once
 
 #include <string>

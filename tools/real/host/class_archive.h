@@ -1,5 +1,5 @@
-// Kafka's classes as a JVM has them in memory once it serves (JEP 350). With them a server takes
-// half the work to start.
+// Builds a JVM class data sharing archive (JEP 350) for Kafka, which halves the CPU time of a
+// server's startup.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// The folder that a real cluster lives in, under the system's temporary one. It goes with the run,
-// also when that is killed; what is left all the same goes with the next.
+// The temporary folder of a real cluster. It is removed when the run ends or is killed. The next
+// run removes any leftovers.
 #pragma once
 
 #include <optional>

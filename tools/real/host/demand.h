@@ -1,4 +1,4 @@
-// What a real run takes of this machine, said and checked before anything of it starts.
+// Estimates the memory and time that a real run needs, and checks the memory before it starts.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// What one run does for all: others wait until it is done, or gone.
+// A lock between processes, so that only one of several concurrent runs fills a shared cache.
 #pragma once
 
 #include <string>

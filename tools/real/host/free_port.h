@@ -1,4 +1,4 @@
-// Ports on loopback for servers that come back to them after they were killed.
+// Allocates loopback ports that a server can bind again after a crash.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The Java of this machine, as far as a real Kafka needs it.
+// Locates the Java installation and provides JVM options for Kafka.
 #pragma once
 
 #include <string>

@@ -1,5 +1,4 @@
-// Where a real Kafka is: a folder that the user has, or the jars that its project publishes, kept
-// in a cache.
+// Locates a Kafka release: either the user's installation or the cached published jars.
 #pragma once
 
 #include <string>

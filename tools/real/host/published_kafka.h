@@ -1,4 +1,4 @@
-// The jars of a release as Kafka's project publishes them, brought by Maven once and kept.
+// Downloads the published jars of a Kafka release with Maven and caches them.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// The time of a real run: what a simulated run calls an instant, counted by this machine's
-// monotonic clock. Java's System.nanoTime() reads the same one on Linux.
+// The clock of a real run: sim::Instant values taken from the monotonic clock, which Java's
+// System.nanoTime() also reads on Linux.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Something that is done again and again beside real servers, on the machine that they have: what
-// takes long is done more seldom, so that it never takes more than a tenth of a core.
+// Limits a repeated task to a tenth of one core, so that it does not slow down the real servers.
+// The longer the task takes, the less often it runs.
 #pragma once
 
 #include "sim/time.h"

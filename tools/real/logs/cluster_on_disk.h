@@ -1,5 +1,5 @@
-// A real cluster as its servers have left it on their disks: what is committed of the metadata, and
-// every replica's log. What the judges of a run, and the tools of Kafka, are told of its end.
+// Reads the final state of a real cluster from disk: the committed metadata and every replica's
+// log. The checkers and the kafka-* commands use it.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Files that others write: whether there is anything new in one, and what.
+// Detects and reads changes to files that another process writes.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// A record of __consumer_offsets as far as tools and judges want it: what a group has committed, or
-// which generation it is in.
+// Decodes committed offsets and group generations from records of __consumer_offsets.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// A log of a real Kafka, read from its folder while a server writes it: what it got since somebody
-// last looked, and what was cut off it again. Cheap when nothing has happened.
+// Tails a Kafka log while a server writes it, and reports appends and truncations since the
+// previous read. A read is cheap if nothing has changed.
 #pragma once
 
 #include <cstdint>

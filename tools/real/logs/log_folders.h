@@ -1,5 +1,5 @@
-// Where a real server keeps what: its log.dirs, the folders of partitions in them, and the small
-// text files beside them. Source: LogManager, MetaProperties, OffsetCheckpointFile.
+// Finds a real server's log.dirs, partition folders, checkpoints and meta.properties. Source:
+// LogManager, MetaProperties, OffsetCheckpointFile.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Records of a real metadata log as the model has them. A real topic's id is a random UUID; here it
-// gets the next number, in order of creation.
+// Converts records of a real metadata log to the model's types. Random topic UUIDs are mapped to
+// sequential ids in order of creation.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
-// What the controllers of a real cluster have committed, read from their logs on the disk while
-// they write them, and said in the words of a simulated run: records, an image, observations. With
-// ZooKeeper it is read from there, until the metadata log takes its place.
+// Tails the controllers' metadata logs and converts committed batches to the model's records, image
+// and observations. In ZooKeeper mode it reads ZooKeeper's log until the migration.
 #pragma once
 
 #include <cstdint>

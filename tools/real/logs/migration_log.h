@@ -1,6 +1,5 @@
-// What a real controller says in its server's log of its own state. Source:
-// org.apache.kafka.metadata.migration.KRaftMigrationDriver, transitionTo(), and
-// kafka.controller.KafkaController, onControllerFailover().
+// Reads controller state changes from a real server's application log. Source:
+// KRaftMigrationDriver.transitionTo() and KafkaController.onControllerFailover().
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
-// Records in the logs of real brokers, known again by their values: each begins with its sender's
-// name and its number, as in a simulated run. Every record is a batch of its own here, as clients
-// speak of single records.
+// Identifies records in real logs by their values, which start with the producer's name and a
+// sequence number, as in a simulated run. Each record becomes its own batch, because the clients
+// report single records.
 #pragma once
 
 #include <cstdint>

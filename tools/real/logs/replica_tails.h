@@ -1,5 +1,4 @@
-// The logs of all replicas of a real cluster, read while its brokers write them: who has appended
-// what, and who has cut it off again.
+// Tails the logs of all replicas of a real cluster and reports appends and truncations.
 #pragma once
 
 #include <cstdint>

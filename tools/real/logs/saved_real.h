@@ -1,5 +1,4 @@
-// The folder of a real run: its cluster as it was at the end, read from the files that its servers
-// have left there. For Kafka's own tools.
+// Loads the final cluster state from the run folder of a real run, for the kafka-* commands.
 #pragma once
 
 #include <map>

@@ -1,5 +1,5 @@
-// What a real ZooKeeper ensemble has decided, read from its servers' transaction logs while they
-// write them. Source: org.apache.zookeeper.server.persistence.FileTxnLog, util.SerializeUtils.
+// Tails the transaction logs of a real ZooKeeper ensemble and returns committed transactions.
+// Source: org.apache.zookeeper.server.persistence.FileTxnLog, util.SerializeUtils.
 #pragma once
 
 #include <cstddef>

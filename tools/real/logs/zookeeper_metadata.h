@@ -1,5 +1,5 @@
-// The metadata of a real cluster with ZooKeeper as one history: what its znodes say, and, once it
-// is migrated, what the metadata log says instead (KIP-866).
+// Builds one metadata history for a real ZooKeeper-mode cluster: from its znodes before a
+// migration, and from the metadata log afterwards (KIP-866).
 #pragma once
 
 #include <cstdint>

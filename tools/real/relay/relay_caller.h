@@ -1,4 +1,4 @@
-// Who is calling: what the first request of a connection says of its sender.
+// Identifies the caller of a connection from the client id in its first request.
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,6 @@
-// What is under way from one end of a connection to the other, and when it arrives, by the rules of
-// TCP: in order, and nothing is lost until the connection breaks. Over a cut path it is sent again
-// and again, each time after twice as long, until it gets through or TCP gives up.
-//
-// Knows no socket and no clock: who asks says what time it is.
+// Schedules the bytes in flight in one direction of a connection by TCP's rules: they arrive in
+// order, and none is lost unless the connection breaks. During a partition they are retransmitted
+// with exponential backoff until TCP times out. Uses no socket or clock.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
-// One direction between two processes of a real cluster. What a message meets on it is reckoned by
-// the simulator's own rules for links (sim/network/link.h), in real time.
+// One direction between two processes of a real cluster. It applies the simulator's link model
+// (sim/network/link.h) in real time.
 #pragma once
 
 #include <cstdint>

@@ -1,10 +1,7 @@
-// A relay stands before each server of a real cluster: whoever wants to talk to it talks to a port
-// of ours. So the network between real processes can be cut, held up, slowed down and made lossy,
-// by pair and direction, without any rights on this machine.
-//
-// Who is calling is read from the first request of a connection: clients are called as in the
-// scenario, "shop[0]", and servers have names for their channels that tell their node id
-// (relay_caller.h). All of it happens on 127.0.0.1, in one thread.
+// TCP proxies in front of the servers of a real cluster. They partition, hold, delay and drop
+// traffic per pair of processes and per direction, without root privileges. The client id of the
+// first request identifies the caller: "shop[0]" for a client, or a name containing the node id for
+// a server (relay_caller.h). All relays share one thread and use only 127.0.0.1.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
-// Who there is in the cluster of a scenario: the processes of a simulated one that never runs, by
-// the names that they have there. So the same selectors mean the same processes, and what is drawn
-// from the seed is the same.
+// Lists the processes of a scenario by building a simulated cluster that never runs. Names,
+// selectors and seeded random choices therefore match those of the simulated run.
 #pragma once
 
 #include <cstdint>

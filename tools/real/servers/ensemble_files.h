@@ -1,5 +1,4 @@
-// A real ZooKeeper ensemble: what its servers are told before they start, how others find them, and
-// its own shell.
+// Configures a real ZooKeeper ensemble, builds zookeeper.connect and runs the ZooKeeper shell.
 #pragma once
 
 #include <cstdint>

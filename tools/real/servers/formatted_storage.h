@@ -1,6 +1,6 @@
-// The log directories of a server before its first start, as `kafka-storage format` leaves them,
-// without the second of a JVM that it takes for each. Source:
-// org.apache.kafka.metadata.storage.Formatter, BootstrapMetadata, RecordsSnapshotWriter.
+// Formats a server's log directories like `kafka-storage format`, which would cost a second of JVM
+// startup per server. Source: org.apache.kafka.metadata.storage.Formatter, BootstrapMetadata,
+// RecordsSnapshotWriter.
 #pragma once
 
 #include <cstdint>

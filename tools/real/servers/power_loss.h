@@ -1,6 +1,5 @@
-// What a power loss takes from a real server, done by hand: the server is killed, and of what its
-// disk had not flushed files keep a part. Known is that nothing was flushed since the disk stood
-// still: from such a step on a file's end then is all that is sure of it.
+// Emulates a power loss by truncating the log segments of a killed server. Only data written before
+// the step that stalled its flushes is guaranteed to survive.
 #pragma once
 
 #include <cstdint>

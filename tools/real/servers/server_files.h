@@ -1,6 +1,5 @@
-// What the servers of a scenario are told before they start: who there is, where each keeps its
-// logs, and its server.properties. The scenario's keys are Kafka's own and are taken as they are,
-// except for those that say where a server listens or writes: there, ours count.
+// Plans the servers of a scenario: names, log directories and server.properties. The scenario's
+// Kafka settings are copied unchanged, except for listeners and paths, which are overridden.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// The servers of a scenario's cluster as real processes on this machine's loopback. Others reach
-// each of them through the relay before it, whose port is the one that it advertises.
+// Runs a scenario's servers as real processes on the loopback interface. Each server advertises the
+// port of its relay, so that its traffic is subject to network faults.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Whether a real cluster is well again, so that its run can end: in a simulated one all of `settle`
-// passes at once, here nobody waits longer than there is something to wait for.
+// Checks whether a real cluster has recovered and its traffic has drained, so that the settle phase
+// can end early.
 #pragma once
 
 #include <cstdint>

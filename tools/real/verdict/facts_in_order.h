@@ -1,6 +1,5 @@
-// The observations of a real run in order of time, as judges want them. Of a record in a log it is
-// known only between which two looks it came there; what else is known says more: who acknowledges
-// it has it, and so has whoever is elected with it.
+// Sorts the observations of a real run by time for the checkers. An append is only known to lie
+// between two polls of the log; acknowledgements and leader elections narrow that interval.
 #pragma once
 
 #include <cstdint>

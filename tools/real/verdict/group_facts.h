@@ -1,5 +1,4 @@
-// What coordinators of groups state in a simulated run, made of what can be seen of real ones: the
-// log of the topic in which they keep everything, and what their members say.
+// Reconstructs group coordinator observations from __consumer_offsets and the members' reports.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
-// What happened in a real run: what clients did and were told, what the metadata log says, what the
-// logs of brokers held, what was done to the cluster. All of it is stated as observations, as a
-// simulated run does; in the end it is put in order of time and told to the same judges.
+// Collects the events of a real run as observations: client reports, metadata changes, log contents
+// and injected faults. They are later sorted and passed to the simulator's checkers.
 #pragma once
 
 #include <functional>

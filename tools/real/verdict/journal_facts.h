@@ -1,4 +1,4 @@
-// What a journal keeps, for who judges it.
+// The state of a Journal, exposed to the code that evaluates the run.
 #pragma once
 
 #include <cstdint>

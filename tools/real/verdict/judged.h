@@ -1,5 +1,4 @@
-// The verdict over a real run: the same laws, the same expectations and the same numbers as over a
-// simulated one.
+// Evaluates a real run with the simulator's invariants, expectations and metrics.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Which laws a real run can put to the test: what they look at is told by clients, by the metadata
-// log or by the logs at the end. What is inside a broker's memory nobody sees.
+// The invariants that a real run can check from client reports, the metadata log and the partition
+// logs. Invariants about a broker's in-memory state are excluded.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-// Bounds of a scenario's metrics, as far as they can be measured of a real run. How long something
-// took is this machine's, too: a bound of a time is kept if it is within what counts as equal.
+// Checks those metric bounds of a scenario that a real run can measure. Bounds on durations get a
+// tolerance for this machine's delays.
 #pragma once
 
 #include <cstdint>

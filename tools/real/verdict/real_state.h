@@ -1,5 +1,5 @@
-// What end states of a scenario ask of a real cluster beyond its logs: how far readers are behind,
-// and which members have what, by what clients said.
+// Derives consumer lag and partition assignments from client reports, for a scenario's expectations
+// about the final state.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// What coordinators of transactions state in a simulated run, made of what can be seen of real
-// ones: the log of the topic in which they keep them, and what producers are told at the end.
+// Reconstructs transaction coordinator observations from __transaction_state and the results that
+// producers report.
 #pragma once
 
 #include <cstdint>

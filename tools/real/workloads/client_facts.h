@@ -1,6 +1,6 @@
-// What real clients say in lines of JSON (tools/real/README.md), as the observations that simulated
-// clients state. A fact's fields are those of its observation, in camelCase; a partition is
-// "topic" and "partition", a record is its number.
+// Converts the Java clients' JSON lines (tools/real/clients/README.md) to observations. Fields have
+// the observation's names in camelCase. A partition is given as "topic" and "partition", and a
+// record by its number.
 #pragma once
 
 #include <cstdint>

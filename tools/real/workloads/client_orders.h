@@ -1,5 +1,5 @@
-// What real clients are told to do (clients.h), made of what a scenario says. Every order has a
-// `do`; units are nanoseconds and bytes, names are Kafka's.
+// Builds the JSON commands for the Java clients (clients.h) from a scenario. Every command has a
+// `do` field. Units are nanoseconds and bytes, and names follow Kafka.
 #pragma once
 
 #include <cstdint>

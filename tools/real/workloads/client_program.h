@@ -1,5 +1,4 @@
-// The Java program with Kafka's clients (tools/real/clients/), which this program carries along and
-// compiles against the Kafka that is to run.
+// Compiles the embedded Java client program (tools/real/clients/) against a Kafka release.
 #pragma once
 
 #include <string>

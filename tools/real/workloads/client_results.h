@@ -1,4 +1,4 @@
-// What each client of a real run did and was told, in numbers.
+// Counts the records and measures the latencies of each client in a real run.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
-// The clients of a scenario on a real cluster: Kafka's own, from Java, all in one process, with an
-// admin client beside them. They are told what to do and say what they did in lines of JSON
-// (tools/real/clients/README.md). What stands in an order: client_orders.h.
+// Runs a scenario's workloads and an admin client on Kafka's Java clients. They receive commands
+// (client_orders.h) and report observations as JSON lines (tools/real/clients/README.md).
 #pragma once
 
 #include <cstdint>
