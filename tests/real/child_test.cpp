@@ -41,10 +41,10 @@ bool is_there(pid_t pid)
     return ::kill(pid, 0) == 0 && line.find(") Z ") == std::string::npos;
 }
 
-bool goes_within(pid_t pid, sim::Duration patience)
+bool goes_within(pid_t pid, sim::Duration timeout)
 {
     RealClock const since;
-    while (is_there(pid) && since.now().ns < patience.ns)
+    while (is_there(pid) && since.now().ns < timeout.ns)
         ::poll(nullptr, 0, 5);
     return !is_there(pid);
 }
@@ -53,7 +53,7 @@ bool goes_within(pid_t pid, sim::Duration patience)
 
 TEST_CASE("a child that talks hears us, and is heard")
 {
-    Child child({.command = {"cat"}, .log = {}, .talks = true});
+    Child child({.command = {"cat"}, .log = {}, .piped = true});
     REQUIRE(::write(child.in(), "well\n", 5) == 5);
     CHECK(line_from(child) == "well");
     child.close_in();
@@ -86,7 +86,7 @@ TEST_CASE("a program that is not there is named")
 TEST_CASE("who does not end when asked is killed, also while it is paused")
 {
     Child stubborn(
-        {.command = {"sh", "-c", "trap '' TERM; echo up; while :; do :; done"}, .talks = true});
+        {.command = {"sh", "-c", "trap '' TERM; echo up; while :; do :; done"}, .piped = true});
     CHECK(line_from(stubborn) == "up");
     stubborn.signal(SIGSTOP);
     stubborn.end(100_ms);
@@ -98,7 +98,7 @@ TEST_CASE("a child ends with its owner, and so does what it has started")
 {
     pid_t grandchild = 0;
     {
-        Child child({.command = {"sh", "-c", "sleep 600 & echo $!; wait"}, .talks = true});
+        Child child({.command = {"sh", "-c", "sleep 600 & echo $!; wait"}, .piped = true});
         grandchild = std::stoi(line_from(child));
         CHECK(is_there(grandchild));
     }
@@ -128,8 +128,8 @@ TEST_CASE("a child ends when its owner is killed")
 
 TEST_CASE("lines of several children stay separate, even when they arrive in pieces")
 {
-    Child const first({.command = {"cat"}, .log = {}, .talks = true});
-    Child const second({.command = {"cat"}, .log = {}, .talks = true});
+    Child const first({.command = {"cat"}, .log = {}, .piped = true});
+    Child const second({.command = {"cat"}, .log = {}, .piped = true});
     cli::LineReader reader;
     reader.add(first.out());
     reader.add(second.out());

@@ -139,11 +139,11 @@ TEST_CASE("what Java's consumer cannot commit is named before a real run begins"
 {
     std::string const group = R"({"billing": {"type": "consumer-group", "group": "billing",
         "topics": ["orders"], "commitOffset": "last-record", "commit": )";
-    auto const found = not_for_real_clients(scenario_with(group + R"("auto"}})"));
+    auto const found = unsupported_workloads(scenario_with(group + R"("auto"}})"));
     REQUIRE(found.size() == 1);
     CHECK(found.front().what.starts_with("billing commits its last record by the clock"));
     CHECK(found.front().where.pointer == "/workloads/billing");
-    CHECK(not_for_real_clients(scenario_with(group + R"("sync"}})")).empty());
+    CHECK(unsupported_workloads(scenario_with(group + R"("sync"}})")).empty());
 }
 
 TEST_CASE("clients get their scenario's id and user only if it sets a quota")

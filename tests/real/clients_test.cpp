@@ -28,7 +28,7 @@ using nlohmann::json;
 
 namespace {
 
-constexpr sim::Duration patience = 240_s;
+constexpr sim::Duration timeout = 240_s;
 
 KafkaHome kafka_home()
 {
@@ -66,14 +66,14 @@ public:
         servers_.start();
         clients_.emplace(home_, servers_.bootstrap(), folder_.path());
         for (kafka::Topic const& topic : scenario_.topics) {
-            json const answer = ask(create_order(topic));
+            json const answer = ask(create_topic_command(topic));
             REQUIRE_MESSAGE(!answer.contains("error"), answer.dump());
         }
         clock_.begin();
         clients_->begin(clock_);
     }
 
-    json ask(json order) { return clients_->ask(std::move(order), patience); }
+    json request(json order) { return clients_->ask(std::move(order), timeout); }
     void start(std::string const& workload, std::int32_t index = 0)
     {
         for (kafka::Workload const& is : scenario_.workloads)
@@ -99,7 +99,7 @@ public:
     bool comes(Condition const& condition)
     {
         RealClock const since;
-        while (!condition() && since.now().ns < patience.ns)
+        while (!condition() && since.now().ns < timeout.ns)
             clients_->wait_for_output(sim::Duration{100'000'000});
         return condition();
     }
@@ -182,7 +182,7 @@ TEST_CASE("a real client that is killed falls silent, and its next life goes on 
     shop.crash("shop[0]");
     std::size_t const said = shop.facts("shop[0]", "RecordsSent").size();
     std::int64_t const last = *shop.numbers("shop[0]", "RecordsSent").rbegin();
-    shop.ask(describe_order({}));
+    shop.ask(describe_command({}));
     CHECK(shop.facts("shop[0]", "RecordsSent").size() == said);
     CHECK(shop.facts("shop[0]", "ClientFinished").empty());
 
@@ -196,13 +196,13 @@ TEST_CASE("what real brokers refuse is said by Kafka's name of the error")
     Shop shop("{}");
     kafka::Topic orders;
     orders.name = "orders";
-    CHECK(shop.ask(create_order(orders))["error"] == "TOPIC_ALREADY_EXISTS");
+    CHECK(shop.ask(create_topic_command(orders))["error"] == "TOPIC_ALREADY_EXISTS");
     kafka::ConfigDetails config;
     config.topic = "orders";
     config.set["retention.mss"] = "1";
-    CHECK(shop.ask(config_order(config))["error"] == "INVALID_CONFIG");
+    CHECK(shop.ask(config_command(config))["error"] == "INVALID_CONFIG");
     config.set = {{"retention.ms", "100000"}};
-    CHECK_FALSE(shop.ask(config_order(config)).contains("error"));
+    CHECK_FALSE(shop.ask(config_command(config)).contains("error"));
     kafka::Action gone;
     gone.verb = kafka::Verb::delete_group;
     gone.with = kafka::DeleteGroupDetails{"billing"};

@@ -11,18 +11,19 @@ using namespace odradek::sim::literals;
 
 TEST_CASE("what a real run takes is said before it starts")
 {
-    CHECK(to_string(Demand{.servers = 4, .memory_mb = 1'570, .start = 13'750_ms, .run = 90_s}) ==
+    CHECK(to_string(ResourceEstimate{
+              .servers = 4, .memory_mb = 1'570, .start = 13'750_ms, .run = 90_s}) ==
           "4 servers and their clients are 5 processes with some 1.5 GB of memory; they start in "
           "some 14 s and run for at most 90 s");
 }
 
 TEST_CASE("a machine without the memory for a real run is told so before anything starts")
 {
-    Demand const demand{.servers = 4, .memory_mb = 1'570};
-    CHECK_NOTHROW(check_memory(demand, 1'570));
+    ResourceEstimate const estimate{.servers = 4, .memory_mb = 1'570};
+    CHECK_NOTHROW(check_memory(estimate, 1'570));
     CHECK(free_memory_mb() > 0);
     try {
-        check_memory(demand, 1'000);
+        check_memory(estimate, 1'000);
         FAIL("it would have started");
     } catch (UserError const& error) {
         CHECK(error.code == ExitCode::memory);

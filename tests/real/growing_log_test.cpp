@@ -33,13 +33,13 @@ TEST_CASE("what is cut off a log is told; a log whose folder is gone was deleted
     std::string const segment = folder + "/00000000000000000000.log";
     cli::write_file(segment, batch_at(0) + batch_at(1) + batch_at(2));
     GrowingLog log(folder);
-    CHECK(log.read_on().batches.size() == 3);
+    CHECK(log.read_new().batches.size() == 3);
 
     cli::write_file(segment, batch_at(0) + batch_at(1));
-    CHECK(log.read_on().cut_to == 2);
+    CHECK(log.read_new().truncated_to == 2);
 
     std::filesystem::rename(folder, folder + ".0-delete");
-    CHECK(!log.read_on(false).cut_to);
+    CHECK(!log.read_new(false).truncated_to);
 }
 
 }  // namespace odradek::tests::growing_log_test

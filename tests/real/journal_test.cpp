@@ -15,7 +15,7 @@
 #include "sim/storage/posix_backend.h"
 #include "tests/support/heard_clients.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/verdict/judged.h"
+#include "tools/real/verdict/evaluation.h"
 #include "tools/real/verdict/judged_laws.h"
 #include "tools/text/whole_file.h"
 
@@ -76,14 +76,14 @@ struct Told {
         tail.begin_at(kafka::run_begins.ms());
         return tail;
     }
-    static void read_on(Journal& journal, MetadataTail& tail, sim::Instant now)
+    static void read_new(Journal& journal, MetadataTail& tail, sim::Instant now)
     {
-        for (MetadataChange const& change : tail.read_on())
+        for (MetadataChange const& change : tail.read_new())
             journal.add(change);
         journal.metadata_until(now);
         journal.look(now);
     }
-    Judged judged(Journal& journal) const
+    Evaluation judged(Journal& journal) const
     {
         std::vector<ServerFolder> servers = brokers;
         servers.insert(servers.end(), controllers.begin(), controllers.end());
@@ -93,7 +93,7 @@ struct Told {
         end.settled_for = scenario->run.settle;
         for (ServerFolder const& server : servers)
             end.running.push_back(server.name);
-        return judge(journal, disks, end);
+        return evaluate_run(journal, disks, end);
     }
     ServerFolder folder_of(sim::NodeId node)
     {
@@ -135,7 +135,7 @@ TEST_CASE("what clients say and disks hold is enough for the verdict of a simula
         Journal journal(told.scenario, told.brokers);
         MetadataTail tail = told.tail();
         told.run([&](Facts const& facts) {
-            told.read_on(journal, tail, told.cluster.now());
+            told.read_new(journal, tail, told.cluster.now());
             for (nlohmann::json const& fact : facts)
                 journal.add(fact);
         });
@@ -311,7 +311,7 @@ TEST_CASE("each judge of real runs speaks when its fact is broken, and is silent
     auto const judge_all = [&](Facts const& said, std::vector<kafka::Observation> const& besides) {
         Journal journal(told.scenario, told.brokers);
         MetadataTail tail = told.tail();
-        told.read_on(journal, tail, told.cluster.now());
+        told.read_new(journal, tail, told.cluster.now());
         if (!besides.empty())
             journal.add(MetadataChange{told.cluster.now(), besides, {}});
         for (nlohmann::json const& fact : said)

@@ -58,7 +58,7 @@ void TestSocket::reset()
     close();
 }
 
-std::string hear(TestSocket const& socket, std::size_t count)
+std::string receive(TestSocket const& socket, std::size_t count)
 {
     std::string bytes(count, '\0');
     std::size_t size = 0;
@@ -77,14 +77,14 @@ std::uint16_t Listener::port() const
 {
     sockaddr_in address{};
     socklen_t size = sizeof address;
-    getsockname(door.descriptor.number(), reinterpret_cast<sockaddr*>(&address), &size);
+    getsockname(socket.descriptor.number(), reinterpret_cast<sockaddr*>(&address), &size);
     return ntohs(address.sin_port);
 }
 
 TestSocket Listener::next_caller() const
 {
-    REQUIRE(becomes_ready(door, POLLIN));
-    return {sim::Descriptor{::accept4(door.descriptor.number(), nullptr, nullptr, SOCK_CLOEXEC)}};
+    REQUIRE(becomes_ready(socket, POLLIN));
+    return {sim::Descriptor{::accept4(socket.descriptor.number(), nullptr, nullptr, SOCK_CLOEXEC)}};
 }
 
 }  // namespace odradek::tests

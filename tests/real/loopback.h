@@ -24,11 +24,11 @@ struct TestSocket {
 
 // Reads `count` bytes, or gives up after 20 s. If the connection ends first, appends "." for a
 // close or "!" for a reset.
-std::string hear(TestSocket const& socket, std::size_t count);
+std::string receive(TestSocket const& socket, std::size_t count);
 bool is_silent(TestSocket const& socket);
 
 struct Listener {
-    TestSocket door{TestSocket::listening()};
+    TestSocket socket{TestSocket::listening()};
 
     std::uint16_t port() const;
     TestSocket next_caller() const;

@@ -37,7 +37,7 @@ struct World {
         Call call{TestSocket::connected_to(port), {}};
         call.caller.write(first);
         call.server = broker_1.next_caller();
-        CHECK(hear(call.server, first.size()) == first);
+        CHECK(receive(call.server, first.size()) == first);
         return call;
     }
     // Of these calls: which requests (>) and answers (<) get through.
@@ -50,16 +50,16 @@ struct World {
         }
         // Relays take turns in order, so whoever is still silent behind this one is cut off.
         for (int i = 0; i < 2; ++i) {
-            CHECK(hear(witness.server, 1) == ">");
-            CHECK(hear(witness.caller, 1) == "<");
+            CHECK(receive(witness.server, 1) == ">");
+            CHECK(receive(witness.caller, 1) == "<");
             witness.caller.write(">");
             witness.server.write("<");
         }
-        CHECK(hear(witness.server, 1) == ">");
-        CHECK(hear(witness.caller, 1) == "<");
+        CHECK(receive(witness.server, 1) == ">");
+        CHECK(receive(witness.caller, 1) == "<");
         for (Call const* const call : {&broker_2, &shop_0, &shop_1}) {
-            passes += is_silent(call->server) ? "" : hear(call->server, 1);
-            passes += is_silent(call->caller) ? "" : hear(call->caller, 1);
+            passes += is_silent(call->server) ? "" : receive(call->server, 1);
+            passes += is_silent(call->caller) ? "" : receive(call->caller, 1);
             passes += ' ';
         }
         return passes;

@@ -72,16 +72,16 @@ TEST_CASE("faults that are drawn from the seed are refused in one line")
 
 TEST_CASE("what is not judged of a real run is said, so that its verdict is not taken for more")
 {
-    auto const said_of = [](std::string const& rest) {
+    auto const proc_value = [](std::string const& rest) {
         ReadResult const read = read_scenario(file_with(rest), "bounds.json");
         REQUIRE_MESSAGE(!read.has_errors(), render(read.diagnostics));
-        return not_the_same(read.variants.front());
+        return ignored_settings(read.variants.front());
     };
-    CHECK(said_of(R"("expect": {"invariants": "all"})") == "");
-    CHECK(said_of(R"("expect": {"metrics": [
+    CHECK(proc_value(R"("expect": {"invariants": "all"})") == "");
+    CHECK(proc_value(R"("expect": {"metrics": [
 {"metric": "transaction.open.time", "p99": {"max": "50ms"}}]})") ==
           "bounds of transaction.open.time are not judged of the real side");
-    CHECK(said_of(R"("expect": {"metrics": [
+    CHECK(proc_value(R"("expect": {"metrics": [
 {"metric": "produce.records.failed", "total": {"max": 0}}]})") == "");
 }
 

@@ -41,7 +41,7 @@ struct Cluster {
     {
         Call call{Cluster::call(to_1, client_id), broker_1.next_caller(),
                   request_of(client_id, "hello")};
-        CHECK(hear(call.server, call.first.size()) == call.first);
+        CHECK(receive(call.server, call.first.size()) == call.first);
         return call;
     }
 };
@@ -50,9 +50,9 @@ struct Cluster {
 void let_pass(Call const& other)
 {
     other.caller.write("ping");
-    CHECK(hear(other.server, 4) == "ping");
+    CHECK(receive(other.server, 4) == "ping");
     other.server.write("pong");
-    CHECK(hear(other.caller, 4) == "pong");
+    CHECK(receive(other.caller, 4) == "pong");
 }
 
 }  // namespace
@@ -66,12 +66,12 @@ TEST_CASE("who calls a relay talks to the server behind it, both ways and to the
     std::string heard;
     while (heard.size() < answer.size()) {
         written += call.server.write(std::string_view{answer}.substr(written));
-        heard += hear(call.caller, written - heard.size());
+        heard += receive(call.caller, written - heard.size());
     }
     CHECK(heard == answer);
     call.caller.write("bye");
     call.caller.close();
-    CHECK(hear(call.server, 10) == "bye.");
+    CHECK(receive(call.server, 10) == "bye.");
 }
 
 TEST_CASE("a cut concerns only its pair, and connections stay open in it")
@@ -88,8 +88,8 @@ TEST_CASE("a cut concerns only its pair, and connections stay open in it")
     CHECK(is_silent(shop.caller));
     cluster.relays.set("shop[0]", "broker-1", {});
     cluster.relays.set("broker-1", "shop[0]", {});
-    CHECK(hear(shop.server, 5) == "lost?");
-    CHECK(hear(shop.caller, 5) == "lost!");
+    CHECK(receive(shop.server, 5) == "lost?");
+    CHECK(receive(shop.caller, 5) == "lost!");
 }
 
 TEST_CASE("servers are known by their channels, and cut off one way")
@@ -99,7 +99,7 @@ TEST_CASE("servers are known by their channels, and cut off one way")
     Call const shop = cluster.connect_to_1("shop[0]");
     cluster.relays.set("broker-1", "broker-2", {.cut = true});
     fetcher.caller.write("fetch");
-    CHECK(hear(fetcher.server, 5) == "fetch");
+    CHECK(receive(fetcher.server, 5) == "fetch");
     fetcher.server.write("records");
     let_pass(shop);
     CHECK(is_silent(fetcher.caller));
@@ -111,11 +111,11 @@ TEST_CASE("who calls in a cut reaches the server when it is mended")
     cluster.relays.set("broker-1", "shop[0]", {.held = true});
     TestSocket const caller = Cluster::call(cluster.to_1, "shop[0]");
     let_pass(cluster.connect_to_1("shop[1]"));
-    CHECK(is_silent(cluster.broker_1.door));
+    CHECK(is_silent(cluster.broker_1.socket));
     cluster.relays.set("broker-1", "shop[0]", {});
     TestSocket const server = cluster.broker_1.next_caller();
     std::string const first = request_of("shop[0]", "hello");
-    CHECK(hear(server, first.size()) == first);
+    CHECK(receive(server, first.size()) == first);
 }
 
 TEST_CASE("what is held arrives in order, and one that has ended in the meantime ends behind it")
@@ -131,7 +131,7 @@ TEST_CASE("what is held arrives in order, and one that has ended in the meantime
     let_pass(other);
     CHECK(is_silent(shop.server));
     cluster.relays.set("shop[0]", "broker-1", {});
-    CHECK(hear(shop.server, 20) == "one two .");
+    CHECK(receive(shop.server, 20) == "one two .");
 }
 
 TEST_CASE("of a process that was hung up nothing is heard, until it is let back")
@@ -141,11 +141,11 @@ TEST_CASE("of a process that was hung up nothing is heard, until it is let back"
     Call const other = cluster.connect_to_1("shop[1]");
     cluster.relays.hang_up("shop[0]");
     shop.caller.write("still here");
-    CHECK(hear(shop.server, 10) == ".");
+    CHECK(receive(shop.server, 10) == ".");
     TestSocket const again = Cluster::call(cluster.to_1, "shop[0]");
-    CHECK(hear(again, 10).size() == 1);
+    CHECK(receive(again, 10).size() == 1);
     let_pass(other);
-    CHECK(is_silent(cluster.broker_1.door));
+    CHECK(is_silent(cluster.broker_1.socket));
     cluster.relays.let_back("shop[0]");
     let_pass(cluster.connect_to_1("shop[0]"));
 }
@@ -156,18 +156,18 @@ TEST_CASE("a server that is hung up is heard by nobody, and hears nobody")
     Call const shop = cluster.connect_to_1("shop[0]");
     Call const fetcher{Cluster::call(cluster.to_2, "broker-1-fetcher-0"),
                        cluster.broker_2.next_caller(), request_of("broker-1-fetcher-0", "hello")};
-    CHECK(hear(fetcher.server, fetcher.first.size()) == fetcher.first);
+    CHECK(receive(fetcher.server, fetcher.first.size()) == fetcher.first);
     cluster.relays.hang_up("broker-1");
-    CHECK(hear(shop.caller, 10) == ".");
-    CHECK(hear(fetcher.server, 10) == ".");
-    CHECK(hear(Cluster::call(cluster.to_1, "shop[1]"), 10).size() == 1);
+    CHECK(receive(shop.caller, 10) == ".");
+    CHECK(receive(fetcher.server, 10) == ".");
+    CHECK(receive(Cluster::call(cluster.to_1, "shop[1]"), 10).size() == 1);
 }
 
 TEST_CASE("a server that is not there ends the calls to it")
 {
     Cluster cluster;
-    cluster.broker_1.door.close();
-    CHECK(hear(Cluster::call(cluster.to_1, "shop[0]"), 10) == "!");
+    cluster.broker_1.socket.close();
+    CHECK(receive(Cluster::call(cluster.to_1, "shop[0]"), 10) == "!");
 }
 
 TEST_CASE("no child inherits a relay's connections")
@@ -190,7 +190,7 @@ TEST_CASE("a reset reaches the other end as a reset")
     Cluster cluster;
     Call shop = cluster.connect_to_1("shop[0]");
     shop.server.reset();
-    CHECK(hear(shop.caller, 10) == "!");
+    CHECK(receive(shop.caller, 10) == "!");
 }
 
 TEST_CASE("a receiver that does not read blocks the sender, and no byte is lost")
@@ -205,7 +205,7 @@ TEST_CASE("a receiver that does not read blocks the sender, and no byte is lost"
     CHECK(written < limit);
     let_pass(cluster.connect_to_1("shop[1]"));
     shop.server.close();
-    std::string const received = hear(shop.caller, written + 1);
+    std::string const received = receive(shop.caller, written + 1);
     CHECK(received.find('.') == written);
 }
 
@@ -216,13 +216,13 @@ TEST_CASE("a server sees the scenario's client id, while faults still hit a sing
     TestSocket const caller = Cluster::call(cluster.to_1, "shop[0]");
     TestSocket const server = cluster.broker_1.next_caller();
     std::string const expected = request_of("backfill", "hello");
-    CHECK(hear(server, expected.size()) == expected);
+    CHECK(receive(server, expected.size()) == expected);
     cluster.relays.set("shop[0]", "broker-1", {.held = true});
     caller.write(request_of("shop[0]", "hello"));
     let_pass(cluster.connect_to_1("audit[0]"));
     CHECK(is_silent(server));
     cluster.relays.set("shop[0]", "broker-1", {});
-    CHECK(hear(server, expected.size()) == expected);
+    CHECK(receive(server, expected.size()) == expected);
 }
 
 TEST_CASE("client ids are rewritten by request type, however the stream is split")

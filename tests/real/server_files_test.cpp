@@ -27,25 +27,26 @@ kafka::Scenario with_cluster(std::string const& cluster)
 std::string value(std::vector<PlannedServer> const& servers, std::string const& name,
                   std::string const& key, bool can_change = false)
 {
-    std::vector<Doors> doors;
+    std::vector<ServerPorts> server_ports;
     std::uint16_t port = 100;
     for (PlannedServer const& server : servers) {
-        Doors door;
+        ServerPorts socket;
         if (server.is_broker)
-            door = {.broker = port, .before_broker = static_cast<std::uint16_t>(port + 1'000)};
+            socket = {.broker = port, .broker_relay = static_cast<std::uint16_t>(port + 1'000)};
         if (server.is_controller) {
-            door.controller = static_cast<std::uint16_t>(port + 50);
-            door.before_controller = static_cast<std::uint16_t>(port + 1'050);
+            socket.controller = static_cast<std::uint16_t>(port + 50);
+            socket.controller_relay = static_cast<std::uint16_t>(port + 1'050);
         }
-        doors.push_back(door);
+        server_ports.push_back(socket);
         ++port;
     }
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (servers[i].name != name)
             continue;
         std::string const text =
-            "\n" + server_properties(servers[i], doors[i],
-                                     quorum_addresses(servers, doors, can_change), can_change);
+            "\n" + server_properties(servers[i], server_ports[i],
+                                     quorum_addresses(servers, server_ports, can_change),
+                                     can_change);
         std::size_t const at = text.find("\n" + key + "=");
         if (at == std::string::npos)
             return "-";

@@ -10,18 +10,18 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/reader.h"
-#include "tools/real/comparison/compared_figures.h"
+#include "tools/real/comparison/compared_metrics.h"
 #include "tools/real/comparison/real_json.h"
 #include "tools/real/comparison/without_leader.h"
-#include "tools/real/servers/wellness.h"
+#include "tools/real/servers/health_check.h"
 #include "tools/run/load.h"
 
 namespace odradek::tests::side_by_side_test {
 
-using cli::ComparedFigure;
+using cli::ComparedMetric;
 using cli::Outcome;
+using cli::RealComparison;
 using cli::RunRecord;
-using cli::Sides;
 using cli::SimulatedRun;
 
 static constexpr std::int64_t second = 1'000'000'000;
@@ -57,9 +57,9 @@ static void lose(RunRecord& run, std::uint64_t records)
 }
 
 // Seeds differ in the latency: 20 s to 22 s.
-static Sides sides_of_a_shop()
+static RealComparison sides_of_a_shop()
 {
-    Sides sides;
+    RealComparison sides;
     sides.scenario = std::make_shared<kafka::Scenario const>();
     sides.release = "4.4.0";
     for (std::int64_t const latency : {20, 21, 22})
@@ -70,10 +70,10 @@ static Sides sides_of_a_shop()
     return sides;
 }
 
-static std::vector<std::string> marked(Sides const& sides)
+static std::vector<std::string> marked(RealComparison const& sides)
 {
     std::vector<std::string> names;
-    for (ComparedFigure const& compared : cli::compare_figures(sides))
+    for (ComparedMetric const& compared : cli::compare_metrics(sides))
         if (compared.outside)
             names.push_back(compared.figure.about + ": " + compared.figure.name);
     return names;
@@ -83,7 +83,7 @@ using Names = std::vector<std::string>;
 
 TEST_CASE("a real figure is marked when no seed gives it")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     CHECK(marked(sides) == Names{});
     sides.real.record.result.elections = 3;
     sides.real.record.result.clients.front().records_acknowledged = 500;
@@ -92,7 +92,7 @@ TEST_CASE("a real figure is marked when no seed gives it")
 
 TEST_CASE("a real figure is as good as a seed that was not run: a little beyond the others")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     for (std::uint64_t i = 0; i < 3; ++i)
         sides.simulated[i].record.result.isr_shrinks = 20 + 4 * i;
     sides.real.record.result.isr_shrinks = 30;
@@ -105,7 +105,7 @@ TEST_CASE("a real figure is as good as a seed that was not run: a little beyond 
 
 TEST_CASE("records that are sent within a second make no difference, unless no seed has any")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     kafka::Scenario scenario;
     scenario.workloads.emplace_back().is = kafka::ProducerWorkload{};  // 100 a second.
     sides.scenario = std::make_shared<kafka::Scenario const>(scenario);
@@ -117,7 +117,7 @@ TEST_CASE("records that are sent within a second make no difference, unless no s
 
 TEST_CASE("what servers take to start again makes no difference to times")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     sides.real.without_leader = {{"orders-0", {14 * second}}};
     CHECK(marked(sides) == Names{"topic orders: without a leader"});
     sides.real.starts = {{"broker-1", {10 * second}, {3 * second}},
@@ -127,7 +127,7 @@ TEST_CASE("what servers take to start again makes no difference to times")
 
 TEST_CASE("a law that only one side has broken is marked")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     lose(sides.real.record, 190);
     CHECK(marked(sides) == Names{"violated: lost-write"});
 
@@ -141,7 +141,7 @@ TEST_CASE("a law that only one side has broken is marked")
 
 TEST_CASE("what some seeds break the real run may break or not")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     lose(sides.simulated.back().record, 190);
     CHECK(marked(sides) == Names{});
     lose(sides.real.record, 100);
@@ -150,7 +150,7 @@ TEST_CASE("what some seeds break the real run may break or not")
 
 TEST_CASE("the exit code is that of the real run, whatever the simulator says")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     for (SimulatedRun& run : sides.simulated)
         lose(run.record, 190);
     CHECK(cli::code_of(sides) == cli::ExitCode::held);
@@ -162,9 +162,9 @@ TEST_CASE("the exit code is that of the real run, whatever the simulator says")
 
 TEST_CASE("the table has both sides and fits into 80 columns")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     sides.real.record.result.elections = 3;
-    std::string const text = cli::sides_text(sides, false, {});
+    std::string const text = cli::comparison_text(sides, false, {});
     CHECK(text.find("  simulated  ok\n  3 seeds    3 ok\n  real       ok\n") != std::string::npos);
     CHECK(text.find("    latency max                 20.0 s        20.0 s..22.0 s      21.0 s\n") !=
           std::string::npos);
@@ -178,9 +178,9 @@ TEST_CASE("the table has both sides and fits into 80 columns")
 
 TEST_CASE("as JSON each figure has its value on both sides and the range of the seeds")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     sides.repeat_real = "odradek run x.json --real 4.4.0";
-    auto const json = nlohmann::json::parse(cli::sides_json(sides));
+    auto const json = nlohmann::json::parse(cli::comparison_json(sides));
     CHECK(json["schema"] == "odradek/real/1");
     CHECK(json["exitCode"] == 0);
     CHECK(json["seeds"] == nlohmann::json{{"held", 3}});
@@ -222,7 +222,7 @@ TEST_CASE("seeds are simulated with how long their partitions had no leader")
 
 TEST_CASE("a single violation on one side only is marked")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     lose(sides.real.record, 1);
     CHECK(marked(sides) == Names{"violated: lost-write"});
 
@@ -234,15 +234,15 @@ TEST_CASE("a single violation on one side only is marked")
 
 TEST_CASE("an invariant that real runs cannot check has no real value and no mark")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     for (SimulatedRun& run : sides.simulated) {
         lose(run.record, 190);
         run.record.result.violations.back().name = "committed-prefix-agree";
         run.record.violation_partitions = {"orders-0"};
     }
     CHECK(marked(sides) == Names{});
-    CHECK(cli::sides_text(sides, false, {}).find("190  not judged\n") != std::string::npos);
-    auto const figure = nlohmann::json::parse(cli::sides_json(sides))["figures"][0];
+    CHECK(cli::comparison_text(sides, false, {}).find("190  not judged\n") != std::string::npos);
+    auto const figure = nlohmann::json::parse(cli::comparison_json(sides))["figures"][0];
     CHECK(figure["name"] == "committed-prefix-agree");
     CHECK(figure["real"].is_null());
     CHECK(figure["judged"] == false);
@@ -277,10 +277,10 @@ TEST_CASE("the real time without a leader is the longest outage between start-up
 
 TEST_CASE("a real run that does not recover is inconclusive, unless it is violated")
 {
-    Sides sides = sides_of_a_shop();
+    RealComparison sides = sides_of_a_shop();
     cli::mark_not_recovered(sides.real.record, "broker-1 is not back");
     CHECK(cli::code_of(sides) == cli::ExitCode::inconclusive);
-    CHECK(cli::sides_json(sides).find("broker-1 is not back") != std::string::npos);
+    CHECK(cli::comparison_json(sides).find("broker-1 is not back") != std::string::npos);
 
     sides = sides_of_a_shop();
     lose(sides.real.record, 1);
@@ -297,7 +297,7 @@ TEST_CASE("a producer is stalled until it gets an acknowledgement after healing,
         return batch;
     };
     sim::Instant const healed{30 * second};
-    cli::Traffic traffic(kafka::Scenario{});
+    cli::TrafficMonitor traffic(kafka::Scenario{});
     traffic.see({10 * second}, kafka::RecordsSent{7, {}, record(0)}, 0);
     traffic.see({11 * second}, kafka::RecordsAcknowledged{7, {}, record(0)}, 0);
     CHECK(!traffic.stalled_producer(healed, {}));

@@ -164,7 +164,7 @@ TEST_CASE("what a majority of the ensemble has written counts, and nothing else"
     ZnodeLog log(ensemble.data_dirs);
     auto const zxids = [&] {
         std::vector<std::int64_t> all;
-        for (ZnodeTransaction const& one : log.read_on())
+        for (ZnodeTransaction const& one : log.read_new())
             all.push_back(one.zxid);
         return all;
     };
@@ -183,7 +183,7 @@ TEST_CASE("znodes say who is there, who leads, and who is the controller")
     Ensemble const ensemble(1);
     ensemble.write(0, "log.1", small_cluster());
     MetadataTail tail = tail_of(ensemble);
-    CHECK(meaning(tail.read_on()) == "led by 1 in epoch 0, 2 in sync; ");
+    CHECK(meaning(tail.read_new()) == "led by 1 in epoch 0, 2 in sync; ");
     CHECK(tail.active_controller() == 2);
     CHECK(tail.image().is_active(BrokerId{1}));
     // The leader's session ends, and the controller elects the other one.
@@ -191,7 +191,7 @@ TEST_CASE("znodes say who is there, who leads, and who is the controller")
         0, "log.6",
         transaction(6, close_session, Jute().number(1, 4).text("/brokers/ids/1").bytes()) +
             transaction(7, set_data, set(orders_0, state(2, 1, "2"))));
-    CHECK(meaning(tail.read_on()) == "led by 2 in epoch 1, 1 in sync, elected; ");
+    CHECK(meaning(tail.read_new()) == "led by 2 in epoch 1, 1 in sync, elected; ");
     CHECK(!tail.image().is_active(BrokerId{1}));
 }
 
@@ -215,7 +215,7 @@ TEST_CASE("once a cluster is migrated, the metadata log goes on with its history
         write_file(log + "/00000000000000000000.log", bytes);
     };
     MetadataTail tail = tail_of(ensemble, {ensemble.folder / "controller"});
-    tail.read_on();
+    tail.read_new();
     CHECK(!tail.active_controller());  // It is on its way from one side to the other.
 
     append({LeaderChangeMessage{BrokerId{3000}, {BrokerId{3000}}, {BrokerId{3000}}}});
@@ -229,13 +229,13 @@ TEST_CASE("once a cluster is migrated, the metadata log goes on with its history
     copied.replicas = copied.isr = {BrokerId{1}, BrokerId{2}};
     copied.leader = BrokerId{1};
     append({TopicRecord{"orders", TopicId{1}}, copied});
-    CHECK(meaning(tail.read_on()).empty());
+    CHECK(meaning(tail.read_new()).empty());
     append({ZkMigrationStateRecord{ZkMigrationState::migration}});
     PartitionChangeRecord elected;
     elected.partition = copied.partition;
     elected.leader = BrokerId{2};
     append({elected});
-    CHECK(meaning(tail.read_on()) == "led by 2 in epoch 1, 2 in sync, elected; ");
+    CHECK(meaning(tail.read_new()) == "led by 2 in epoch 1, 2 in sync, elected; ");
     CHECK(tail.active_controller() == 3000);
     CHECK(tail.image().broker(BrokerId{1})->epoch == BrokerEpoch{1});
 }

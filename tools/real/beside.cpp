@@ -30,7 +30,7 @@ namespace odradek::cli {
 namespace {
 
 // What simulated runs do with files, or how far they go, has no meaning here.
-void refuse_other_options(RunArguments const& arguments)
+void reject_simulation_options(RunArguments const& arguments)
 {
     struct Other {
         char const* name;
@@ -90,7 +90,7 @@ RunArguments as_version(RunArguments arguments, kafka::KafkaVersion version)
 
 // What this release refuses may be right in the one that the file was written for: least sizes and
 // defaults change.
-std::string another_release(std::string const& file, RunArguments const& arguments)
+std::string release_hint(std::string const& file, RunArguments const& arguments)
 {
     if (file == "-")
         return {};
@@ -120,9 +120,9 @@ std::shared_ptr<kafka::Scenario const> only_variant(std::string const& file,
 }
 
 // The simulated runs: --seeds says which, else a hundred from the scenario's own on.
-SeedRange seeds_beside(RunArguments const& arguments, kafka::Scenario const& scenario)
+SeedRange baseline_seeds(RunArguments const& arguments, kafka::Scenario const& scenario)
 {
-    SeedRange seeds{false, 0, seeds_beside_a_real_run};
+    SeedRange seeds{false, 0, baseline_seed_count};
     if (!arguments.seeds.empty())
         seeds = read_seeds_in_a_row(arguments.seeds);
     if (!seeds.has_first)
@@ -144,7 +144,7 @@ std::string repeat_line(std::string const& file, RunArguments const& arguments)
 
 ExitCode run_beside_real(RunArguments const& arguments)
 {
-    refuse_other_options(arguments);
+    reject_simulation_options(arguments);
     bool const json = is_json(arguments.format);
     read_exit_code_style(arguments.exit_code_style);
     RunArguments const as_real = as_version(arguments, version_of(arguments.real));
@@ -161,7 +161,7 @@ ExitCode run_beside_real(RunArguments const& arguments)
     };
     if (read.has_errors()) {
         ExitCode const code = complain(read.diagnostics);
-        fmt::print(stderr, "{}", another_release(file, arguments));
+        fmt::print(stderr, "{}", release_hint(file, arguments));
         return code;
     }
     std::shared_ptr<kafka::Scenario const> const scenario =
@@ -169,11 +169,11 @@ ExitCode run_beside_real(RunArguments const& arguments)
     std::string const text = file == "-" ? std::string{} : find_scenario(file).text;
     if (auto const refused = refused_for_real(*scenario, text); !refused.empty())
         return complain(refused);
-    std::string const other = not_the_same(*scenario);
+    std::string const other = ignored_settings(*scenario);
     if (!other.empty() && !arguments.quiet)
         fmt::print(stderr, "odradek: {}\n", other);
 
-    Sides sides;
+    RealComparison sides;
     sides.scenario = scenario;
     sides.repeat_simulated =
         repeat_line(file, arguments) + " --set " +
@@ -181,13 +181,13 @@ ExitCode run_beside_real(RunArguments const& arguments)
     sides.repeat_real = repeat_line(file, arguments) +
                         (arguments.seeds.empty() ? "" : " --seeds " + arguments.seeds) +
                         " --real " + shell_word(arguments.real);
-    Demand const demand = demand_of(*scenario);
-    check_memory(demand, free_memory_mb());
+    ResourceEstimate const estimate = demand_of(*scenario);
+    check_memory(estimate, free_memory_mb());
     catch_interrupts();
     KafkaHome const kafka = find_kafka(arguments.real);
     sides.release = kafka.release;
     ProgressLine progress(!arguments.quiet);
-    SeedRange const seeds = seeds_beside(arguments, *scenario);
+    SeedRange const seeds = baseline_seeds(arguments, *scenario);
     sides.simulated = simulate_seeds(scenario, seeds.first, seeds.count, [&](std::size_t done) {
         progress.say(fmt::format("simulated {} of {} seeds", done, seeds.count));
     });
@@ -195,11 +195,11 @@ ExitCode run_beside_real(RunArguments const& arguments)
     if (interrupted_flag())
         return ExitCode::interrupted;
     if (!arguments.quiet)
-        fmt::print(stderr, "odradek: {}\n", to_string(demand));
+        fmt::print(stderr, "odradek: {}\n", to_string(estimate));
     sides.real = run_for_real(scenario, kafka, arguments.out);
-    fmt::print("{}", json ? sides_json(sides)
-                          : sides_text(sides, arguments.verbose,
-                                       Paint{shows_color(arguments.color, stdout)}));
+    fmt::print("{}", json ? comparison_json(sides)
+                          : comparison_text(sides, arguments.verbose,
+                                            Paint{shows_color(arguments.color, stdout)}));
     std::fflush(stdout);
     if (!sides.real.record.storage_failure.empty())
         fmt::print(stderr, "odradek: cannot save the run folder: {}\n",

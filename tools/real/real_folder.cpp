@@ -49,8 +49,8 @@ static void move_folder(std::string const& from, std::string const& to)
         throw io_error(to, fmt::format("cannot be written: {}", error.message()));
 }
 
-void need_real_folder(std::string const& out, kafka::Scenario const& scenario,
-                      std::string const& release)
+void prepare_real_folder(std::string const& out, kafka::Scenario const& scenario,
+                         std::string const& release)
 {
     RealOrigin origin;
     origin.release = release;
@@ -58,20 +58,20 @@ void need_real_folder(std::string const& out, kafka::Scenario const& scenario,
     remove_run_folder(path);
 }
 
-std::string leave_real_folder(std::string const& out, kafka::Scenario const& scenario,
-                              RealOutcome const& outcome, Judged const& judged,
-                              Journal const& journal, ClusterOnDisk const& disks)
+std::string save_real_folder(std::string const& out, kafka::Scenario const& scenario,
+                             RealOutcome const& outcome, Evaluation const& evaluation,
+                             Journal const& journal, ClusterOnDisk const& disks)
 {
     RealOrigin origin;
     origin.release = outcome.release;
     origin.zero_ms = outcome.zero_ms;
-    origin.metadata_end = judged.metadata_end.value;
+    origin.metadata_end = evaluation.metadata_end.value;
     for (ServerFolder const& server : disks.servers())
         origin.servers.push_back(server.name);
-    RunFolder folder(out, scenario, judged.record.seed, origin);
+    RunFolder folder(out, scenario, evaluation.record.seed, origin);
     for (Journal::Line const& line : journal.story())
         folder.add_story(fmt::format("{}  {}\n", sim::to_string(line.at), line.text));
-    folder.write_history(judged.history);
+    folder.write_history(evaluation.history);
     std::filesystem::create_directories(folder.path() + "/servers");
     for (ServerFolder const& server : disks.servers())
         trim_indexes(server.path);
@@ -79,8 +79,8 @@ std::string leave_real_folder(std::string const& out, kafka::Scenario const& sce
         move_folder(server.path, folder.path() + "/servers/" + server.name);
     std::error_code none;  // It tells more, and is not needed.
     std::filesystem::copy_file(outcome.clients_log, folder.path() + "/servers/clients.log", none);
-    folder.finish(outcome.result_json, judged.record);
-    RunFolder::point_latest(out, scenario, judged.record.seed, &origin);
+    folder.finish(outcome.result_json, evaluation.record);
+    RunFolder::point_latest(out, scenario, evaluation.record.seed, &origin);
     return folder.path();
 }
 

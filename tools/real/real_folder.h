@@ -7,8 +7,8 @@
 
 #include "model/scenario/scenario.h"
 #include "tools/real/logs/cluster_on_disk.h"
+#include "tools/real/verdict/evaluation.h"
 #include "tools/real/verdict/journal.h"
-#include "tools/real/verdict/judged.h"
 
 namespace odradek::cli {
 
@@ -20,12 +20,12 @@ struct RealOutcome {
 };
 
 // Before anything starts: UserError (74) if there can be none. The folder of an earlier run goes.
-void need_real_folder(std::string const& out, kafka::Scenario const& scenario,
-                      std::string const& release);
+void prepare_real_folder(std::string const& out, kafka::Scenario const& scenario,
+                         std::string const& release);
 // Moves there what servers have left, so that `disks` cannot be read any more. Returns the folder's
 // path. UserError (74).
-std::string leave_real_folder(std::string const& out, kafka::Scenario const& scenario,
-                              RealOutcome const& outcome, Judged const& judged,
-                              Journal const& journal, ClusterOnDisk const& disks);
+std::string save_real_folder(std::string const& out, kafka::Scenario const& scenario,
+                             RealOutcome const& outcome, Evaluation const& evaluation,
+                             Journal const& journal, ClusterOnDisk const& disks);
 
 }  // namespace odradek::cli

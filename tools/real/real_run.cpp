@@ -9,20 +9,20 @@
 
 #include "model/cluster/figures/availability.h"
 #include "tools/real/comparison/controller_gaps.h"
-#include "tools/real/comparison/side_figures.h"
+#include "tools/real/comparison/run_metrics.h"
 #include "tools/real/comparison/without_leader.h"
 #include "tools/real/host/cluster_folder.h"
-#include "tools/real/host/sparing.h"
+#include "tools/real/host/cpu_throttle.h"
 #include "tools/real/logs/cluster_on_disk.h"
 #include "tools/real/logs/metadata_tail.h"
 #include "tools/real/logs/migration_log.h"
 #include "tools/real/real_folder.h"
 #include "tools/real/servers/cast.h"
-#include "tools/real/servers/wellness.h"
+#include "tools/real/servers/health_check.h"
 #include "tools/real/timeline/real_processes.h"
 #include "tools/real/timeline/stage.h"
+#include "tools/real/verdict/evaluation.h"
 #include "tools/real/verdict/journal_facts.h"
-#include "tools/real/verdict/judged.h"
 #include "tools/real/workloads/client_orders.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/result_json.h"
@@ -85,9 +85,9 @@ std::string result_json(std::shared_ptr<kafka::Scenario const> const& scenario,
 }
 
 // One run, from the first process to the last.
-class Running {
+class RealRunner {
 public:
-    Running(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka)
+    RealRunner(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka)
         : scenario_(scenario),
           release_(kafka.release),
           others_(RealProcesses::find_others(*scenario)),
@@ -103,7 +103,7 @@ public:
         });
         tail_.add_zookeeper(servers_.ensemble_data());
         servers_.start();
-        clients_.emplace(kafka, servers_.bootstrap(), folder_.path(), cast_.ever_paused());
+        clients_.emplace(kafka, servers_.bootstrap(), folder_.path(), cast_.clients_to_pause());
         processes_.emplace(servers_, others_, *clients_, relays_, journal_, clock_);
         stage_.emplace(scenario, cast_, *processes_, relays_,
                        Sight{tail_.image(), [this] { return tail_.active_controller(); },
@@ -126,7 +126,7 @@ public:
         stage_->begin();
         sim::Instant const end = sim::Instant{} + scenario_->run.duration;
         while (clock_.now() < end && !interrupted_flag())
-            look(std::min(end, stage_->next()));
+            poll_cluster(std::min(end, stage_->next()));
         if (interrupted_flag())
             happened("interrupted: stopping the servers and ignoring later events");
         else
@@ -156,12 +156,12 @@ private:
         sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
         sim::Instant deadline = healed_ + scenario_->run.settle;
         while (!interrupted_flag() && clock_.now() < std::min(deadline, latest)) {
-            look(sim::Instant::never());
+            poll_cluster(sim::Instant::never());
             if (!processes_->all_serve())
                 deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
-            else if (traffic_.moves(clock_.now()))
+            else if (traffic_.is_flowing(clock_.now()))
                 deadline = std::max(deadline, clock_.now() + 2_s);
-            else if (recovery_problem().empty() && rests())
+            else if (recovery_problem().empty() && is_drained())
                 break;
         }
         unrecovered_ = recovery_problem();
@@ -182,19 +182,20 @@ private:
         }
         if (!serving_controller())
             return "there was no active controller";
-        if (std::string amiss = what_is_amiss(tail_.image(), scenario_->cluster); !amiss.empty())
-            return amiss;
+        if (std::string problem = health_problem(tail_.image(), scenario_->cluster);
+            !problem.empty())
+            return problem;
         if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().gone))
             return journal_.names().client(*client) + " was still waiting for an acknowledgement";
         return {};
     }
 
-    bool rests()
+    bool is_drained()
     {
-        if (!traffic_.rests(clock_.now()))
+        if (!traffic_.is_drained(clock_.now()))
             return false;
         catch_up();
-        return traffic_.rests(clock_.now());
+        return traffic_.is_drained(clock_.now());
     }
 
     // Clients speak faster than they are heard when there are many records.
@@ -202,13 +203,13 @@ private:
     {
         if (!interrupted_flag())
             clients_->catch_up(60_s);
-        look(sim::Instant{});
+        poll_cluster(sim::Instant{});
     }
 
     void configure(kafka::ConfigDetails const& details, std::string const& subject,
                    sim::Duration timeout)
     {
-        nlohmann::json const response = clients_->ask(config_order(details), timeout);
+        nlohmann::json const response = clients_->request(config_command(details), timeout);
         if (std::string const error = response.value("error", ""); !error.empty())
             notices_.push_back({"step-refused", "",
                                 fmt::format("{} was rejected: {} ({})", subject, error,
@@ -219,9 +220,9 @@ private:
     // The scenario's topics, group configurations and quotas are there before time 0.
     void make_topics()
     {
-        constexpr sim::Duration patience = 60_s;
+        constexpr sim::Duration timeout = 60_s;
         for (kafka::Topic const& topic : scenario_->topics) {
-            nlohmann::json const answer = clients_->ask(create_order(topic), patience);
+            nlohmann::json const answer = clients_->request(create_topic_command(topic), timeout);
             if (std::string const error = answer.value("error", ""); !error.empty())
                 notices_.push_back({"topic-not-created", topic.name,
                                     fmt::format("topic {} was never created: {} ({})", topic.name,
@@ -233,35 +234,35 @@ private:
             details.group = name;
             details.set = config;
             if (!config.empty())
-                configure(details, "the configuration of group " + name, patience);
+                configure(details, "the configuration of group " + name, timeout);
         }
         for (std::size_t i = 0; i < scenario_->quotas.size(); ++i) {
             kafka::ConfigDetails details;
             details.user = scenario_->quotas[i].user;
             details.client_id = scenario_->quotas[i].client_id;
             details.set = scenario_->quotas[i].config;
-            configure(details, fmt::format("the quota /quotas/{}", i), patience);
+            configure(details, fmt::format("the quota /quotas/{}", i), timeout);
         }
         RealClock const since;
-        while (!interrupted_flag() && since.now() - sim::Instant{} < patience &&
-               !what_is_amiss(tail_.image(), scenario_->cluster).empty())
-            look(sim::Instant::never());
+        while (!interrupted_flag() && since.now() - sim::Instant{} < timeout &&
+               !health_problem(tail_.image(), scenario_->cluster).empty())
+            poll_cluster(sim::Instant::never());
     }
 
     // What was before time 0 is at 0.
     sim::Instant now() const { return begun_ ? clock_.now() : sim::Instant{}; }
 
     // Waits for a moment, or until `until`, and takes note of all that was seen since.
-    void look(sim::Instant until)
+    void poll_cluster(sim::Instant until)
     {
         constexpr sim::Duration step = 20_ms;
         clients_->wait_for_output(std::clamp(until - now(), 0_ms, step));
         sim::Instant const before = now();
-        for (MetadataChange const& change : tail_.read_on())
+        for (MetadataChange const& change : tail_.read_new())
             journal_.add(change);
         journal_.metadata_until(before);
         // Of thousands of replicas one look takes longer than there is time between two.
-        look_at_replicas_(until == sim::Instant{}, [&] {
+        replica_poll_throttle_(until == sim::Instant{}, [&] {
             journal_.look(now());
             without_leader_.look(now(), tail_.image(), [this](kafka::BrokerId broker) {
                 auto const node = cast_.roster().broker_node(broker);
@@ -276,14 +277,14 @@ private:
         processes_->look();
         for (kafka::Observation const& fact : std::exchange(seen_, {})) {
             std::optional<kafka::NodeId> const there =
-                cast_.who_states(fact, tail_.active_controller());
+                cast_.source_of(fact, tail_.active_controller());
             stage_->see(now(), fact, journal_.names(), there);
             if (auto const client = there ? cast_.roster().client_number(*there) : std::nullopt)
                 traffic_.see(now(), fact, cast_.roster().plans()[*client].workload);
         }
         stage_->go_on(now());
         controller_gaps_.look(now(), serving_controller());
-        look_for_the_dead();
+        detect_exits();
     }
 
     std::optional<std::string> serving_controller()
@@ -304,20 +305,20 @@ private:
         notices_.push_back({"client-gave-up", client, what, fact.value("neverBegan", false)});
     }
 
-    void look_for_the_dead()
+    void detect_exits()
     {
         for (kafka::NodeId const server : cast_.roster().servers()) {
             if (!stage_->gave_up(server) || !dead_.insert(server).second)
                 continue;
             std::string const& name = cast_.name(server);
             journal_.gave_up(clock_.now(), name);
-            happened(fmt::format("{} exited unexpectedly: {}", name, servers_.last_words(name)));
+            happened(fmt::format("{} exited unexpectedly: {}", name, servers_.log_excerpt(name)));
         }
         if (!clients_->is_running())
             throw UserError{ExitCode::internal,
                             {},
                             "the Java client process exited unexpectedly: " +
-                                clients_->last_words()};
+                                clients_->log_excerpt()};
     }
 
     RealRun end_run(std::string const& out)
@@ -325,7 +326,8 @@ private:
         catch_up();
         EndOfRun end;
         end.at = clock_.now();
-        look(sim::Instant{});  // Of a topic that was deleted something may wait for the metadata.
+        poll_cluster(
+            sim::Instant{});  // Of a topic that was deleted something may wait for the metadata.
         end.settled_for = settling_ ? end.at - healed_ : sim::Duration{};
         for (std::string const& name : servers_.names())
             if (servers_.is_running(name))
@@ -336,19 +338,19 @@ private:
         clients_.reset();
         servers_.stop();
         run_.migration = processes_->migration(tail_.zero_ms());
-        kafka::AvailabilityResult const availability = waited_for(end.at);
+        kafka::AvailabilityResult const availability = availability_until(end.at);
         ClusterOnDisk disks(folders(servers_, false), tail_.zero_ms());
-        Judged judged = judge(journal_, disks, end);
+        Evaluation evaluation = evaluate_run(journal_, disks, end);
         if (!interrupted_flag()) {
             std::vector<kafka::Notice> const of_steps = stage_->notices();
             notices_.insert(notices_.end(), of_steps.begin(), of_steps.end());
-            add_notices(judged.record, std::move(notices_), scenario_->expect);
+            add_notices(evaluation.record, std::move(notices_), scenario_->expect);
             if (!unrecovered_.empty())
-                mark_not_recovered(judged.record, unrecovered_);
+                mark_not_recovered(evaluation.record, unrecovered_);
         }
         if (!out.empty())
-            leave_folder(out, judged, disks);
-        run_.record = std::move(judged.record);
+            save_folder(out, evaluation, disks);
+        run_.record = std::move(evaluation.record);
         run_.record.result.availability = availability;
         run_.starts = processes_->starts();
         run_.without_leader = without_leader_.times();
@@ -356,7 +358,7 @@ private:
     }
 
     // What the cluster's users waited for, but for leaders.
-    kafka::AvailabilityResult waited_for(sim::Instant end) const
+    kafka::AvailabilityResult availability_until(sim::Instant end) const
     {
         kafka::AvailabilityResult waited;
         waited.without_controller =
@@ -376,15 +378,15 @@ private:
     }
 
     // What the run has shown is told also when it cannot be kept.
-    void leave_folder(std::string const& out, Judged& judged, ClusterOnDisk const& disks)
+    void save_folder(std::string const& out, Evaluation& evaluation, ClusterOnDisk const& disks)
     {
         try {
-            leave_real_folder(out, *scenario_,
-                              {release_, folder_.path() + "/clients.log", tail_.zero_ms(),
-                               result_json(scenario_, judged.record)},
-                              judged, journal_, disks);
+            save_real_folder(out, *scenario_,
+                             {release_, folder_.path() + "/clients.log", tail_.zero_ms(),
+                              result_json(scenario_, evaluation.record)},
+                             evaluation, journal_, disks);
         } catch (UserError const& error) {
-            judged.record.storage_failure = fmt::format("{}: {}", error.file, error.message);
+            evaluation.record.storage_failure = fmt::format("{}: {}", error.file, error.message);
         }
     }
 
@@ -398,9 +400,9 @@ private:
     Servers servers_;
     MetadataTail tail_;
     Journal journal_;
-    Traffic traffic_;
+    TrafficMonitor traffic_;
     WithoutLeader without_leader_;
-    Sparing look_at_replicas_;
+    CpuThrottle replica_poll_throttle_;
     kafka::Availability availability_;  // Of topics.
     ControllerGaps controller_gaps_;
     std::optional<Clients> clients_;
@@ -423,8 +425,8 @@ RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, Kaf
 {
     catch_interrupts();
     if (!out.empty())
-        need_real_folder(out, *scenario, kafka.release);
-    return Running(scenario, kafka).run(out);
+        prepare_real_folder(out, *scenario, kafka.release);
+    return RealRunner(scenario, kafka).run(out);
 }
 
 }  // namespace odradek::cli

@@ -18,13 +18,13 @@ namespace {
 
 using kafka::Verb;
 
-struct RefusedVerb {
+struct UnsupportedAction {
     Verb verb;
     char const* why;
     char const* instead;
 };
 
-constexpr std::array<RefusedVerb, 7> refused_verbs{{
+constexpr std::array<UnsupportedAction, 7> unsupported_actions{{
     {Verb::power_loss, "Odradek cannot tell which data has been flushed",
      "add an earlier disk step that stalls flushes: \"with\": { \"fsync\": \"60s\" }"},
     {Verb::disk, "real servers use this machine's disk", "use pause to stall a server"},
@@ -65,7 +65,7 @@ constexpr std::array<std::string_view, 3> seen_metrics{"brokers.alive", "partiti
                                                        "partition.leader"};
 
 // May be a server of ZooKeeper.
-bool means_ensemble(kafka::Selector const& selector)
+bool may_select_zookeeper(kafka::Selector const& selector)
 {
     using kafka::SelectorKind;
     return std::any_of(
@@ -79,18 +79,18 @@ bool means_ensemble(kafka::Selector const& selector)
 }
 
 // Its servers find each other without a relay.
-bool parts_ensemble(kafka::Action const& action)
+bool partitions_zookeeper(kafka::Action const& action)
 {
     bool const is_network = action.verb == Verb::partition || action.verb == Verb::isolate ||
                             action.verb == Verb::hold || action.verb == Verb::link;
     return is_network &&
-           (means_ensemble(action.target) ||
-            std::count_if(action.between.begin(), action.between.end(), means_ensemble) > 1);
+           (may_select_zookeeper(action.target) ||
+            std::count_if(action.between.begin(), action.between.end(), may_select_zookeeper) > 1);
 }
 
 // Then nothing is flushed from there on: what a power loss takes is known, and can be taken by
 // hand.
-bool only_flushes_stand_still(kafka::Action const& action)
+bool only_stalls_flushes(kafka::Action const& action)
 {
     auto const* details = std::get_if<kafka::DiskDetails>(&action.with);
     kafka::DiskDetails wanted;
@@ -107,9 +107,9 @@ bool is_login_name(std::string const& user)
                        [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
 }
 
-class Refusing {
+class SupportChecker {
 public:
-    Refusing(kafka::Scenario const& scenario, std::string const& text) : scenario_(scenario)
+    SupportChecker(kafka::Scenario const& scenario, std::string const& text) : scenario_(scenario)
     {
         for (kafka::Workload const& workload : scenario.workloads)
             file_ = workload.source.file;
@@ -147,7 +147,7 @@ public:
                    "a disk capacity is not supported with --real: real servers use this machine's "
                    "disk",
                    "");
-        for (NotForRealClients const& one : not_for_real_clients(scenario_))
+        for (UnsupportedWorkload const& one : unsupported_workloads(scenario_))
             refuse(one.where.pointer, one.what, one.instead);
         return said_.sorted();
     }
@@ -156,24 +156,24 @@ private:
     void look_at(kafka::Step const& step, std::string const& pointer)
     {
         kafka::Action const& action = step.action;
-        bool const by_hand = only_flushes_stand_still(action) ||
+        bool const by_hand = only_stalls_flushes(action) ||
                              (action.verb == Verb::power_loss &&
                               std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(),
                                           [](kafka::Step const& other) {
-                                              return only_flushes_stand_still(other.action);
+                                              return only_stalls_flushes(other.action);
                                           }));
-        for (RefusedVerb const& refused : refused_verbs)
+        for (UnsupportedAction const& refused : unsupported_actions)
             if (refused.verb == action.verb && !by_hand)
                 refuse(pointer + "/do",
                        fmt::format("{} is not supported with --real: {}", to_string(action.verb),
                                    refused.why),
                        refused.instead);
-        if (scenario_.cluster.zookeeper && parts_ensemble(action))
+        if (scenario_.cluster.zookeeper && partitions_zookeeper(action))
             refuse(pointer + "/do",
                    "network faults between ZooKeeper servers are not supported with --real",
                    "partition brokers or controllers from ZooKeeper, or pause a ZooKeeper server");
         auto const* when = std::get_if<kafka::When>(&step.trigger);
-        if (std::string const unseen = when == nullptr ? "" : unseen_for_real(when->when);
+        if (std::string const unseen = when == nullptr ? "" : first_unobservable(when->when);
             !unseen.empty())
             refuse(pointer + "/when",
                    fmt::format("{} cannot be observed on a running real cluster", unseen),
@@ -201,7 +201,7 @@ private:
 
 }  // namespace
 
-std::string unseen_for_real(kafka::Condition const& condition)
+std::string first_unobservable(kafka::Condition const& condition)
 {
     auto const among = [](auto const& known, std::string const& name) {
         return std::find(known.begin(), known.end(), name) != known.end();
@@ -216,7 +216,7 @@ std::string unseen_for_real(kafka::Condition const& condition)
                                          : any != nullptr
                                              ? any->of
                                              : std::get<kafka::NoneOf>(condition.is).of)
-        if (std::string unseen = unseen_for_real(inner); !unseen.empty())
+        if (std::string unseen = first_unobservable(inner); !unseen.empty())
             return unseen;
     return {};
 }
@@ -224,10 +224,10 @@ std::string unseen_for_real(kafka::Condition const& condition)
 std::vector<kafka::Diagnostic> refused_for_real(kafka::Scenario const& scenario,
                                                 std::string const& text)
 {
-    return Refusing(scenario, text).all();
+    return SupportChecker(scenario, text).all();
 }
 
-std::string not_the_same(kafka::Scenario const& scenario)
+std::string ignored_settings(kafka::Scenario const& scenario)
 {
     std::vector<std::string> own;
     if (scenario.network.by_default != kafka::usual_link() || !scenario.network.links.empty())

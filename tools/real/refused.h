@@ -15,9 +15,9 @@ std::vector<kafka::Diagnostic> refused_for_real(kafka::Scenario const& scenario,
                                                 std::string const& text);
 
 // The first event or metric in it that a real cluster does not show; empty: there is none.
-std::string unseen_for_real(kafka::Condition const& condition);
+std::string first_unobservable(kafka::Condition const& condition);
 
 // What is done and yet is not as the file has it, in one line; empty: nothing.
-std::string not_the_same(kafka::Scenario const& scenario);
+std::string ignored_settings(kafka::Scenario const& scenario);
 
 }  // namespace odradek::cli

@@ -37,7 +37,7 @@ final class ClientLog extends MarkerIgnoringBase {
         if (id < 0 || end < 0)
             return;
         int comma = format.indexOf(", ", id);
-        Life client = Main.client(
+        Application client = Main.client(
             format.substring(id + ID.length(), comma >= 0 && comma < end ? comma : end));
         if (client != null)
             client.hear(format.substring(end + 2), places);

@@ -100,10 +100,10 @@ final class Fact {
     }
 
     // Offset, who sent it, its number.
-    Fact with(String name, Iterable<Told> records) {
+    Fact with(String name, Iterable<PolledRecord> records) {
         name(name).append('[');
         String between = "";
-        for (Told record : records) {
+        for (PolledRecord record : records) {
             line.append(between).append('[').append(record.offset()).append(',');
             quote(record.sender(), line);
             line.append(',').append(record.number()).append(']');

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 // Runs a scenario's clients and an admin client. Reads one command per line, responds to each, and
 // exits at the end of its input. Argument: bootstrap.servers.
 public final class Main {
-    private static final Map<String, Life> CLIENTS = new ConcurrentHashMap<>();
-    private static final Map<String, Kept> KEPT = new ConcurrentHashMap<>();
+    private static final Map<String, Application> CLIENTS = new ConcurrentHashMap<>();
+    private static final Map<String, DurableState> KEPT = new ConcurrentHashMap<>();
     private static final List<String> ABOUT_THE_ORDER = List.of("id", "do", "client");
     private static String bootstrap;
 
@@ -31,7 +31,7 @@ public final class Main {
                           + "username=\"" + user + "\" password=\"odradek\";");
     }
 
-    static Life client(String name) {
+    static Application client(String name) {
         return CLIENTS.get(name);
     }
 
@@ -60,7 +60,7 @@ public final class Main {
 
     private static void take(JsonNode order, Operator admin) {
         String name = order.path("client").asText();
-        Life client = CLIENTS.get(name);
+        Application client = CLIENTS.get(name);
         switch (order.get("do").asText()) {
             case "begin" -> Clock.begin(order.get("zero").asLong());
             case "start" -> start(order, name);
@@ -92,20 +92,20 @@ public final class Main {
         Output.say(answer(order));
     }
 
-    private static Kept kept(String client) {
-        return KEPT.computeIfAbsent(client, Kept::new);
+    private static DurableState kept(String client) {
+        return KEPT.computeIfAbsent(client, DurableState::new);
     }
 
     private static void start(JsonNode order, String name) {
-        Kept kept = kept(name);
+        DurableState kept = kept(name);
         if (kept.settings != null) {
             ((ObjectNode) order).remove("processing");
             ((ObjectNode) order).setAll(kept.settings);
         }
-        Life life = switch (order.get("is").asText()) {
-            case "producer" -> new ProducerLife(order, kept);
-            case "reader" -> new ReaderLife(order, kept);
-            default -> new TransformLife(order, kept);
+        Application life = switch (order.get("is").asText()) {
+            case "producer" -> new ProducerApp(order, kept);
+            case "reader" -> new ConsumerApp(order, kept);
+            default -> new TransformApp(order, kept);
         };
         CLIENTS.put(name, life);
         life.begin();

@@ -23,14 +23,14 @@ final class Processing {
         return new Processing(takes, new Draws(draws.below(Long.MAX_VALUE)));
     }
 
-    void work(List<Given> all, Reading reading) throws InterruptedException {
+    void work(List<PolledBatch> all, Reading reading) throws InterruptedException {
         if (!takes.path("perRecord").asBoolean()) {
             one();
-            for (Given given : all)
+            for (PolledBatch given : all)
                 reading.processed(given, given.from(), given.to());
             return;
         }
-        for (Given given : all) {
+        for (PolledBatch given : all) {
             long from = given.from();
             for (var record : given.records()) {
                 one();

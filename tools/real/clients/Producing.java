@@ -24,7 +24,7 @@ final class Producing implements AutoCloseable {
 
     final KafkaProducer<byte[], byte[]> kafka;
 
-    private final Life life;
+    private final Application life;
     private final String transactionalId;
     private final int acks;
     private final Metric underWay;
@@ -36,7 +36,7 @@ final class Producing implements AutoCloseable {
     private boolean committing;  // Somebody may have been asked to.
     private boolean fenced;
 
-    Producing(Life life, Map<String, Object> config) {
+    Producing(Application life, Map<String, Object> config) {
         this.life = life;
         transactionalId = (String) config.get("transactional.id");
         String given = String.valueOf(config.getOrDefault("acks", "all"));
@@ -149,7 +149,8 @@ final class Producing implements AutoCloseable {
         try {
             kafka.beginTransaction();
         } catch (KafkaException error) {
-            ClientLog.write("WARN", life.name + " cannot begin a transaction: " + error.getMessage(),
+            ClientLog.write("WARN",
+                            life.name + " cannot begin a transaction: " + error.getMessage(),
                             null);
             fenced = isFenced(Failure.of(error));
             return false;

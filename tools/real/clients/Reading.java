@@ -25,7 +25,7 @@ final class Reading implements ConsumerRebalanceListener {
 
     final KafkaConsumer<byte[], byte[]> kafka;
 
-    private final Life life;
+    private final Application life;
     private final String group;  // Empty: none.
     private final boolean atMostOnce;
     private final boolean readCommitted;
@@ -37,7 +37,7 @@ final class Reading implements ConsumerRebalanceListener {
     private volatile int generation = -1;
     private volatile boolean paused;
 
-    Reading(Life life, Map<String, Object> given, boolean atMostOnce) {
+    Reading(Application life, Map<String, Object> given, boolean atMostOnce) {
         var config = new HashMap<>(given);
         this.life = life;
         this.atMostOnce = atMostOnce;
@@ -58,11 +58,11 @@ final class Reading implements ConsumerRebalanceListener {
         return life.fact(kind).with("group", group);
     }
 
-    List<Given> poll(Duration timeout) {
+    List<PolledBatch> poll(Duration timeout) {
         ConsumerRecords<byte[], byte[]> polled = kafka.poll(timeout);
         if (!group.isEmpty())
             generation = kafka.groupMetadata().generationId();
-        var all = new ArrayList<Given>();
+        var all = new ArrayList<PolledBatch>();
         for (TopicPartition partition : kafka.assignment()) {
             var records = polled.records(partition);
             Long from = next.get(partition);
@@ -73,7 +73,7 @@ final class Reading implements ConsumerRebalanceListener {
                                               : records.get(records.size() - 1).offset() + 1);
             if (from != null && to == from && records.isEmpty())
                 continue;
-            var given = new Given(partition, tenures.getOrDefault(partition, 0),
+            var given = new PolledBatch(partition, tenures.getOrDefault(partition, 0),
                                   from == null ? records.get(0).offset() : from, to, records);
             next.put(partition, to);
             all.add(given);
@@ -91,7 +91,7 @@ final class Reading implements ConsumerRebalanceListener {
         }
     }
 
-    private void consumed(Given given) {
+    private void consumed(PolledBatch given) {
         OptionalLong lag = kafka.currentLag(given.partition());
         life.say(life.fact("RecordsConsumed")
                      .at(given.partition())
@@ -104,12 +104,12 @@ final class Reading implements ConsumerRebalanceListener {
     }
 
     // Once it has given a partition up, it begins anew there: what it was given before is another's.
-    boolean has(Given given) {
+    boolean has(PolledBatch given) {
         return given.tenure() == tenures.getOrDefault(given.partition(), 0);
     }
 
     // Its application is done with them. Only groups are asked what has become of records.
-    void processed(Given given, long from, long to) {
+    void processed(PolledBatch given, long from, long to) {
         if (!group.isEmpty() && has(given))
             life.say(fact("RecordsProcessed").at(given.partition()).with("from", from)
                          .with("to", to));

@@ -100,7 +100,7 @@ final class Records {
     }
 
     // Who has sent it, and its number there; somebody else's record has neither.
-    static Told told(ConsumerRecord<byte[], byte[]> record) {
+    static PolledRecord told(ConsumerRecord<byte[], byte[]> record) {
         Header header = record.headers().lastHeader(SENT_AS);
         if (header == null)
             return told(record.offset(), record.value());
@@ -109,7 +109,7 @@ final class Records {
     }
 
     // "shop[0]:41 ..."
-    private static Told told(long offset, byte[] value) {
+    private static PolledRecord told(long offset, byte[] value) {
         int colon = 0;
         while (value != null && colon < value.length && value[colon] != ':')
             ++colon;
@@ -120,6 +120,6 @@ final class Records {
         if (value == null || at == colon + 1 || at >= value.length || value[at] != ' ' ||
             colon == 0 || value[colon - 1] != ']')
             return null;
-        return new Told(offset, new String(value, 0, colon, StandardCharsets.UTF_8), number);
+        return new PolledRecord(offset, new String(value, 0, colon, StandardCharsets.UTF_8), number);
     }
 }

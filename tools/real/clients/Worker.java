@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Worker {
     private final Processing processing;
     private final Reading reading;
-    private final BlockingQueue<List<Given>> handed = new LinkedBlockingQueue<>();
-    private final BlockingQueue<List<Given>> done = new LinkedBlockingQueue<>();
+    private final BlockingQueue<List<PolledBatch>> handed = new LinkedBlockingQueue<>();
+    private final BlockingQueue<List<PolledBatch>> done = new LinkedBlockingQueue<>();
     private final AtomicInteger open = new AtomicInteger();
     private final Thread thread;
 
@@ -36,13 +36,13 @@ final class Worker {
     }
 
     // Of others somebody else works now.
-    private List<Given> mine(List<Given> given) {
+    private List<PolledBatch> mine(List<PolledBatch> given) {
         var kept = new ArrayList<>(given);
         kept.removeIf(one -> !reading.has(one));
         return kept;
     }
 
-    void hand(List<Given> given) {
+    void hand(List<PolledBatch> given) {
         open.incrementAndGet();
         handed.add(given);
     }
@@ -52,8 +52,8 @@ final class Worker {
     }
 
     // The next that it is done with; null: none yet.
-    List<Given> takeDone() {
-        List<Given> given = done.poll();
+    List<PolledBatch> takeDone() {
+        List<PolledBatch> given = done.poll();
         if (given == null)
             return null;
         open.decrementAndGet();

@@ -5,7 +5,7 @@
 
 #include <fmt/core.h>
 
-#include "tools/real/comparison/side_figures.h"
+#include "tools/real/comparison/run_metrics.h"
 
 namespace odradek::cli {
 
@@ -110,7 +110,7 @@ std::string migration_table(MigrationCourse const& simulated, MigrationCourse co
         return phase == nullptr ? "-" : moment_text(phase->at);
     };
     auto const took = [](std::optional<sim::Duration> time) {
-        return time ? value_text(SideFigure::Is::time, time->ns) : "-";
+        return time ? value_text(RunMetric::Is::time, time->ns) : "-";
     };
     std::string text = fmt::format(row, "migration", "simulated", "took", "real", "took");
     auto const add = [&](std::string const& name, Phase const* one, Phase const* other) {

@@ -9,7 +9,7 @@
 
 #include "model/versions/version.h"
 #include "tools/build_version.h"
-#include "tools/real/comparison/compared_figures.h"
+#include "tools/real/comparison/compared_metrics.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/result_json.h"
 #include "tools/text/json_text.h"
@@ -25,24 +25,24 @@ Json number_or_null(std::optional<std::int64_t> number)
     return number ? Json(*number) : Json(nullptr);
 }
 
-std::string_view unit_of(SideFigure::Is is)
+std::string_view unit_of(RunMetric::Is is)
 {
     switch (is) {
-    case SideFigure::Is::count:
+    case RunMetric::Is::count:
         return "times";
-    case SideFigure::Is::records:
+    case RunMetric::Is::records:
         return "records";
-    case SideFigure::Is::time:
-    case SideFigure::Is::times:
+    case RunMetric::Is::time:
+    case RunMetric::Is::times:
         return "ns";
     }
     return "?";
 }
 
-Json figures_json(Sides const& sides)
+Json figures_json(RealComparison const& sides)
 {
     Json list = Json::array();
-    for (ComparedFigure const& compared : compare_figures(sides))
+    for (ComparedMetric const& compared : compare_metrics(sides))
         list.push_back({
             {"about", compared.figure.about},
             {"name", compared.figure.name},
@@ -71,7 +71,7 @@ Json outcomes_json(std::vector<SimulatedRun> const& runs)
 
 }  // namespace
 
-std::string sides_json(Sides const& sides)
+std::string comparison_json(RealComparison const& sides)
 {
     kafka::Scenario const& scenario = *sides.scenario;
     ExitCode const code = code_of(sides);

@@ -7,6 +7,6 @@
 
 namespace odradek::cli {
 
-std::string sides_json(Sides const& sides);
+std::string comparison_json(RealComparison const& sides);
 
 }  // namespace odradek::cli

@@ -22,7 +22,7 @@ struct SimulatedRun {
     MigrationCourse migration;
 };
 
-inline constexpr std::uint64_t seeds_beside_a_real_run = 100;
+inline constexpr std::uint64_t baseline_seed_count = 100;
 
 // Runs `count` seeds from the scenario's own on, on all cores; `tick` is called now and then with
 // how many are done. Ctrl-C ends it early: then there are fewer.

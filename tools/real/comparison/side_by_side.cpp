@@ -8,7 +8,7 @@
 
 #include "model/versions/version.h"
 #include "sim/trace/one_line.h"
-#include "tools/real/comparison/compared_figures.h"
+#include "tools/real/comparison/compared_metrics.h"
 #include "tools/report/headline.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/notice_text.h"
@@ -20,7 +20,7 @@ namespace odradek::cli {
 
 namespace {
 
-std::string title(Sides const& sides, Paint const& paint)
+std::string title(RealComparison const& sides, Paint const& paint)
 {
     kafka::Scenario const& scenario = *sides.scenario;
     kafka::ClusterSpec const& cluster = scenario.cluster;
@@ -63,11 +63,11 @@ std::string seeds_line(std::vector<SimulatedRun> const& runs, Paint const& paint
     return text + "\n";
 }
 
-std::string range_text(ComparedFigure const& compared)
+std::string range_text(ComparedMetric const& compared)
 {
     if (!compared.lowest)
         return "-";
-    SideFigure::Is const is = compared.figure.is;
+    RunMetric::Is const is = compared.figure.is;
     std::string const lowest = value_text(is, *compared.lowest);
     std::string const highest = value_text(is, *compared.highest);
     return lowest == highest ? lowest : lowest + ".." + highest;
@@ -81,14 +81,14 @@ std::string row_label(std::string const& name)
     return name == "unknown" ? "outcome unknown" : name;
 }
 
-std::string table(std::vector<ComparedFigure> const& figures, std::string const& seeds,
+std::string table(std::vector<ComparedMetric> const& figures, std::string const& seeds,
                   Paint const& paint)
 {
     constexpr char const* row = "{:<24}  {:>10}  {:>20}  {:>10}";
     std::string text = "  " + fmt::format(fmt::runtime(row), "", "simulated", seeds, "real") + "\n";
     std::string about;
-    for (ComparedFigure const& compared : figures) {
-        SideFigure const& figure = compared.figure;
+    for (ComparedMetric const& compared : figures) {
+        RunMetric const& figure = compared.figure;
         if (figure.about != about)
             text += fmt::format("  {}\n", sim::one_line(figure.about));
         about = figure.about;
@@ -103,7 +103,7 @@ std::string table(std::vector<ComparedFigure> const& figures, std::string const&
 }
 
 // What no simulated run has, so that nobody looks for it in the other column.
-std::string not_compared(RealRun const& real)
+std::string tolerance_note(RealRun const& real)
 {
     std::string text = "This machine's CPU and disk delays are not simulated, so durations are "
                        "compared with a tolerance of 1 s";
@@ -111,8 +111,8 @@ std::string not_compared(RealRun const& real)
         auto const [least, most] = std::minmax_element(
             real.starts.begin(), real.starts.end(),
             [](auto const& one, auto const& other) { return one.took < other.took; });
-        std::string const fastest = value_text(SideFigure::Is::time, least->took.ns);
-        std::string const slowest = value_text(SideFigure::Is::time, most->took.ns);
+        std::string const fastest = value_text(RunMetric::Is::time, least->took.ns);
+        std::string const slowest = value_text(RunMetric::Is::time, most->took.ns);
         text += fmt::format(" plus server restart time ({})",
                             fastest == slowest ? fastest : fastest + " to " + slowest);
     }
@@ -125,7 +125,7 @@ std::string happened_text(RealRun const& real)
     for (RealRun::ServerStart const& start : real.starts)
         all.push_back(
             {start.at + start.took, fmt::format("{} is ready {} after starting", start.server,
-                                                value_text(SideFigure::Is::time, start.took.ns))});
+                                                value_text(RunMetric::Is::time, start.took.ns))});
     std::stable_sort(all.begin(), all.end(),
                      [](auto const& one, auto const& other) { return one.at < other.at; });
     std::string text = "  timeline of the real run\n";
@@ -135,7 +135,7 @@ std::string happened_text(RealRun const& real)
     return text + "\n";
 }
 
-std::string summary(Sides const& sides, std::vector<ComparedFigure> const& figures,
+std::string summary(RealComparison const& sides, std::vector<ComparedMetric> const& figures,
                     Paint const& paint)
 {
     ExitCode const code = code_of(sides);
@@ -146,7 +146,7 @@ std::string summary(Sides const& sides, std::vector<ComparedFigure> const& figur
         });
     auto const outside =
         std::count_if(figures.begin(), figures.end(),
-                      [](ComparedFigure const& compared) { return compared.outside; });
+                      [](ComparedMetric const& compared) { return compared.outside; });
     if (code == ExitCode::interrupted)
         return fmt::format("{}  Kafka {}  {}: results not compared\n", paint.warning(verdict),
                            sides.release, sides.real.record.result.inconclusive_because);
@@ -160,7 +160,7 @@ std::string summary(Sides const& sides, std::vector<ComparedFigure> const& figur
 
 }  // namespace
 
-ExitCode code_of(Sides const& sides)
+ExitCode code_of(RealComparison const& sides)
 {
     Sweep sweep;
     Variant only;
@@ -174,7 +174,7 @@ ExitCode code_of(Sides const& sides)
     return report.code;
 }
 
-std::string sides_text(Sides const& sides, bool verbose, Paint const& paint)
+std::string comparison_text(RealComparison const& sides, bool verbose, Paint const& paint)
 {
     RunRecord const& real = sides.real.record;
     std::string text = title(sides, paint);
@@ -184,15 +184,15 @@ std::string sides_text(Sides const& sides, bool verbose, Paint const& paint)
     if (std::string const headline = report::headline_of(real); !headline.empty())
         text += paragraph("  ", 2, "Real run: " + headline);
     text += "\n" + notices_text({&real}, "", paint) + explanation(real, "", paint);
-    std::vector<ComparedFigure> figures = compare_figures(sides);
+    std::vector<ComparedMetric> figures = compare_metrics(sides);
     // A part of a run is not held against whole ones.
     if (real.outcome == Outcome::interrupted)
-        for (ComparedFigure& figure : figures)
+        for (ComparedMetric& figure : figures)
             figure.outside = false;
     text += table(figures, counted(sides.simulated.size(), "seed"), paint);
     if (!sides.simulated.empty())
         text += migration_table(sides.simulated.front().migration, sides.real.migration);
-    text += not_compared(sides.real);
+    text += tolerance_note(sides.real);
     if (verbose)
         text += happened_text(sides.real);
     return text + summary(sides, figures, paint);

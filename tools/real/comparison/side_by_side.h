@@ -14,7 +14,7 @@
 
 namespace odradek::cli {
 
-struct Sides {
+struct RealComparison {
     std::shared_ptr<kafka::Scenario const> scenario;
     std::string release;                  // Of the real Kafka: "4.4.0".
     std::vector<SimulatedRun> simulated;  // The first one stands beside the real run.
@@ -25,8 +25,8 @@ struct Sides {
 };
 
 // The real run's verdict, as `run` has it for a simulated one.
-ExitCode code_of(Sides const& sides);
+ExitCode code_of(RealComparison const& sides);
 
-std::string sides_text(Sides const& sides, bool verbose, Paint const& paint);
+std::string comparison_text(RealComparison const& sides, bool verbose, Paint const& paint);
 
 }  // namespace odradek::cli

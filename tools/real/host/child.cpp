@@ -61,7 +61,7 @@ Descriptor open_log(std::string const& path)
 
 // What the child becomes, made ready before it exists: between fork() and exec() another thread of
 // ours may hold any lock.
-struct Birth {
+struct ExecPlan {
     std::vector<char*> arguments;
     char const* folder;
     int in;
@@ -72,13 +72,13 @@ struct Birth {
     bool outlives;
 };
 
-[[noreturn]] void become(Birth const& birth)
+[[noreturn]] void exec_child(ExecPlan const& launch)
 {
-    birth.outlives ? static_cast<void>(setsid()) : static_cast<void>(setpgid(0, 0));
+    launch.outlives ? static_cast<void>(setsid()) : static_cast<void>(setpgid(0, 0));
 #ifdef __linux__
-    if (!birth.outlives) {
+    if (!launch.outlives) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (getppid() != birth.parent)  // Already gone, so no signal will come.
+        if (getppid() != launch.parent)  // Already gone, so no signal will come.
             _exit(127);
     }
 #ifdef SYS_close_range
@@ -91,13 +91,14 @@ struct Birth {
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
-    bool const placed = dup2(birth.in, STDIN_FILENO) >= 0 && dup2(birth.out, STDOUT_FILENO) >= 0 &&
-                        dup2(birth.log, STDERR_FILENO) >= 0 &&
-                        (birth.folder == nullptr || chdir(birth.folder) == 0);
+    bool const placed = dup2(launch.in, STDIN_FILENO) >= 0 &&
+                        dup2(launch.out, STDOUT_FILENO) >= 0 &&
+                        dup2(launch.log, STDERR_FILENO) >= 0 &&
+                        (launch.folder == nullptr || chdir(launch.folder) == 0);
     if (placed)
-        execvp(birth.arguments[0], birth.arguments.data());
+        execvp(launch.arguments[0], launch.arguments.data());
     int const error = errno;
-    [[maybe_unused]] ssize_t const told = write(birth.failure, &error, sizeof error);
+    [[maybe_unused]] ssize_t const told = write(launch.failure, &error, sizeof error);
     _exit(127);
 }
 
@@ -111,25 +112,25 @@ Child::Child(Plan const& plan)
     Pipe failure = open_pipe(program);
     Pipe to_it;
     Pipe from_it;
-    if (plan.talks) {
+    if (plan.piped) {
         to_it = open_pipe(program);
         from_it = open_pipe(program);
     }
     std::vector<std::string> words = plan.command;
-    Birth birth{};
+    ExecPlan launch{};
     for (std::string& word : words)
-        birth.arguments.push_back(word.data());
-    birth.arguments.push_back(nullptr);
-    birth.folder = plan.folder.empty() ? nullptr : plan.folder.c_str();
-    birth.in = plan.talks ? to_it.read.number() : nothing.number();
-    birth.out = plan.talks ? from_it.write.number() : log.number();
-    birth.log = log.number();
-    birth.failure = failure.write.number();
-    birth.parent = getpid();
-    birth.outlives = plan.outlives;
+        launch.arguments.push_back(word.data());
+    launch.arguments.push_back(nullptr);
+    launch.folder = plan.folder.empty() ? nullptr : plan.folder.c_str();
+    launch.in = plan.piped ? to_it.read.number() : nothing.number();
+    launch.out = plan.piped ? from_it.write.number() : log.number();
+    launch.log = log.number();
+    launch.failure = failure.write.number();
+    launch.parent = getpid();
+    launch.outlives = plan.outlives;
     pid_ = fork();
     if (pid_ == 0)
-        become(birth);
+        exec_child(launch);
     if (pid_ < 0)
         throw cannot_start(program, errno);
     ended_ = false;
@@ -142,7 +143,7 @@ Child::Child(Plan const& plan)
         ended_ = true;
         throw cannot_start(program, error);
     }
-    if (plan.talks) {
+    if (plan.piped) {
         in_ = dup(to_it.write.number());
         out_ = dup(from_it.read.number());
         close_on_exec(in_);
@@ -150,7 +151,7 @@ Child::Child(Plan const& plan)
     }
 }
 
-Child::~Child() { let_go(); }
+Child::~Child() { kill_and_close(); }
 
 Child::Child(Child&& other) noexcept
     : pid_(std::exchange(other.pid_, -1)),
@@ -164,7 +165,7 @@ Child::Child(Child&& other) noexcept
 Child& Child::operator=(Child&& other) noexcept
 {
     if (this != &other) {
-        let_go();
+        kill_and_close();
         pid_ = std::exchange(other.pid_, -1);
         ended_ = std::exchange(other.ended_, true);
         status_ = other.status_;
@@ -174,7 +175,7 @@ Child& Child::operator=(Child&& other) noexcept
     return *this;
 }
 
-void Child::let_go()
+void Child::kill_and_close()
 {
     if (!ended_) {
         ::kill(-pid_, SIGKILL);
@@ -205,11 +206,11 @@ void Child::signal(int number)
         ::kill(-pid_, number);
 }
 
-bool Child::wait(sim::Duration patience)
+bool Child::wait(sim::Duration timeout)
 {
     RealClock const since;
     while (is_running()) {
-        sim::Duration const left = patience - sim::Duration{since.now().ns};
+        sim::Duration const left = timeout - sim::Duration{since.now().ns};
         if (left <= sim::Duration{})
             return false;
         constexpr std::int64_t longest_ms = 10;
@@ -218,11 +219,11 @@ bool Child::wait(sim::Duration patience)
     return true;
 }
 
-void Child::end(sim::Duration patience)
+void Child::end(sim::Duration timeout)
 {
     signal(SIGTERM);
     signal(SIGCONT);  // Who is paused hears nothing.
-    if (wait(patience))
+    if (wait(timeout))
         return;
     signal(SIGKILL);
     wait(sim::Duration::forever());

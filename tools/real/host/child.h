@@ -13,7 +13,7 @@ public:
     struct Plan {
         std::vector<std::string> command;  // The program's name is looked up in PATH.
         std::string log;       // What it says is added to this file; empty: nobody reads it.
-        bool talks{false};     // Its stdin and stdout are pipes to us; only stderr goes to the log.
+        bool piped{false};     // Its stdin and stdout are pipes to us; only stderr goes to the log.
         std::string folder{};  // Where it works; empty: where we do.
         bool outlives{false};  // Nothing that ends us ends it; its stdin is closed then.
     };
@@ -32,9 +32,9 @@ public:
     bool is_running();
     int exit_code();          // Once it has ended: its own, or 128 and the signal that ended it.
     void signal(int number);  // To it and to all that it has started.
-    // Asks it to end (SIGTERM), and kills it if it still runs after `patience`.
-    void end(sim::Duration patience);
-    bool wait(sim::Duration patience);  // Whether it has ended by then.
+    // Asks it to end (SIGTERM), and kills it if it still runs after `timeout`.
+    void end(sim::Duration timeout);
+    bool wait(sim::Duration timeout);  // Whether it has ended by then.
 
     // If it talks: where it hears us, and where it is heard.
     int in() const { return in_; }
@@ -42,7 +42,7 @@ public:
     void close_in();  // It reads the end of its stdin.
 
 private:
-    void let_go();
+    void kill_and_close();
 
     int pid_{-1};
     bool ended_{true};

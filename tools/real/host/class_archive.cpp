@@ -39,9 +39,10 @@ PlannedServer lone_server(KafkaHome const& kafka, std::string const& folder)
     format_storage(cluster, server);
     std::uint16_t const broker = free_port();
     std::uint16_t const controller = free_port();
-    Doors const doors{broker, broker, controller, controller};
+    ServerPorts const server_ports{broker, broker, controller, controller};
     write_file(server.properties_file(),
-               server_properties(server, doors, quorum_addresses({server}, {doors}, false), false));
+               server_properties(server, server_ports,
+                                 quorum_addresses({server}, {server_ports}, false), false));
     return server;
 }
 
@@ -59,7 +60,7 @@ bool make_archive(KafkaHome const& kafka, std::string const& folder, std::string
     for (int tries = 0; tries < 600 && !process.wait(200_ms); ++tries) {
         if (interrupted_flag())
             throw UserError{ExitCode::interrupted, {}, "interrupted"};
-        if (read_file(server.log_file()).find(server_serves) != std::string::npos) {
+        if (read_file(server.log_file()).find(server_ready_message) != std::string::npos) {
             process.end(60_s);
             break;
         }

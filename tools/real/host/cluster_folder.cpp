@@ -35,7 +35,7 @@ int lock(fs::path const& folder, int flags)
     return -1;
 }
 
-void remove_what_is_left(fs::path const& where)
+void remove_stale_folders(fs::path const& where)
 {
     std::error_code error;
     for (fs::directory_entry const& entry : fs::directory_iterator(where, error)) {
@@ -51,13 +51,13 @@ void remove_what_is_left(fs::path const& where)
 }
 
 // Whatever ends us, nothing of the folder stays. Servers end with us, and may write until then.
-Child removing_after_us(std::string const& folder)
+Child start_folder_remover(std::string const& folder)
 {
     constexpr char const* script = "read -r end; for try in 1 2 3 4 5 6 7 8 9 10; do "
                                    "rm -rf \"$1\" && exit; sleep 0.2; done";
     return Child({.command = {"/bin/sh", "-c", script, "sh", folder},
                   .log = {},
-                  .talks = true,
+                  .piped = true,
                   .outlives = true});
 }
 
@@ -69,14 +69,14 @@ ClusterFolder::ClusterFolder()
     fs::path const where = fs::temp_directory_path(error);
     if (error)
         throw io_error("the system's temporary folder", error.message());
-    remove_what_is_left(where);
+    remove_stale_folders(where);
     std::string made = (where / (prefix() + "XXXXXX")).string();
     if (::mkdtemp(made.data()) == nullptr)
         throw io_error(where.string(),
                        fmt::format("cannot create a folder: {}", std::strerror(errno)));
     path_ = made;
     lock_ = lock(path_, O_CREAT);
-    remover_.emplace(removing_after_us(path_));
+    remover_.emplace(start_folder_remover(path_));
 }
 
 ClusterFolder::~ClusterFolder()

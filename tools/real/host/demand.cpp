@@ -25,7 +25,7 @@ constexpr sim::Duration start_work{3'500'000'000};
 constexpr sim::Duration second{1'000'000'000};
 
 // The number behind a name in a file of the system's; nothing: it does not say.
-std::optional<std::int64_t> said_of(std::string_view name, char const* path)
+std::optional<std::int64_t> proc_value(std::string_view name, char const* path)
 {
     std::ifstream file(path);
     std::string row;
@@ -38,56 +38,57 @@ std::optional<std::int64_t> said_of(std::string_view name, char const* path)
 
 }  // namespace
 
-Demand demand_of(kafka::Scenario const& scenario)
+ResourceEstimate demand_of(kafka::Scenario const& scenario)
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
-    std::int32_t const apart = cluster.zookeeper
-                                   ? cluster.zookeeper->count + kafka::controllers_to_come(scenario)
-                               : cluster.controllers.combined ? 0
-                                                              : cluster.controllers.count;
-    Demand demand;
-    demand.servers = cluster.brokers.count + apart;
-    demand.memory_mb = cluster.brokers.count * broker_mb + apart * controller_mb + clients_mb;
+    std::int32_t const pausable =
+        cluster.zookeeper ? cluster.zookeeper->count + kafka::controllers_to_come(scenario)
+        : cluster.controllers.combined ? 0
+                                       : cluster.controllers.count;
+    ResourceEstimate estimate;
+    estimate.servers = cluster.brokers.count + pausable;
+    estimate.memory_mb = cluster.brokers.count * broker_mb + pausable * controller_mb + clients_mb;
     std::int64_t const cores = std::max(1U, std::thread::hardware_concurrency());
-    std::int64_t const jvms = demand.servers + 1;
-    demand.start = std::max(start_work, start_work * jvms / cores);
-    demand.run = scenario.run.duration + scenario.run.settle;
-    return demand;
+    std::int64_t const jvms = estimate.servers + 1;
+    estimate.start = std::max(start_work, start_work * jvms / cores);
+    estimate.run = scenario.run.duration + scenario.run.settle;
+    return estimate;
 }
 
-std::string to_string(Demand const& demand)
+std::string to_string(ResourceEstimate const& estimate)
 {
     auto const seconds = [](sim::Duration time) {
         return sim::to_string((time + second / 2) / second * second);
     };
     return fmt::format("{} servers and their clients need {} processes and about {}.{} GB of "
                        "memory; startup takes about {} and the run at most {}",
-                       demand.servers, demand.servers + 1, demand.memory_mb / 1'000,
-                       demand.memory_mb % 1'000 / 100, seconds(demand.start), seconds(demand.run));
+                       estimate.servers, estimate.servers + 1, estimate.memory_mb / 1'000,
+                       estimate.memory_mb % 1'000 / 100, seconds(estimate.start),
+                       seconds(estimate.run));
 }
 
 std::int64_t free_memory_mb()
 {
     constexpr std::int64_t unknown = std::numeric_limits<std::int64_t>::max();
-    std::optional<std::int64_t> const kb = said_of("MemAvailable:", "/proc/meminfo");
+    std::optional<std::int64_t> const kb = proc_value("MemAvailable:", "/proc/meminfo");
     std::int64_t const free = kb ? *kb / 1'000 : unknown;
     // Of a container. What it has read from files does not count: that can go.
     std::int64_t limit = 0;
     if (!(std::ifstream("/sys/fs/cgroup/memory.max") >> limit))
         return free;
-    std::int64_t const used = said_of("anon", "/sys/fs/cgroup/memory.stat").value_or(0);
+    std::int64_t const used = proc_value("anon", "/sys/fs/cgroup/memory.stat").value_or(0);
     return std::min(free, std::max<std::int64_t>(limit - used, 0) / 1'000'000);
 }
 
-void check_memory(Demand const& demand, std::int64_t free_mb)
+void check_memory(ResourceEstimate const& estimate, std::int64_t free_mb)
 {
-    if (demand.memory_mb > free_mb)
+    if (estimate.memory_mb > free_mb)
         throw UserError{
             ExitCode::memory,
             {},
             fmt::format(
                 "{} servers and their clients need about {} MB of memory, but only {} MB is free",
-                demand.servers, demand.memory_mb, free_mb),
+                estimate.servers, estimate.memory_mb, free_mb),
             "use fewer brokers, or free some memory"};
 }
 

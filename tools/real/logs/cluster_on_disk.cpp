@@ -32,14 +32,14 @@ ClusterOnDisk::ClusterOnDisk(std::vector<ServerFolder> servers, std::int64_t zer
 {
     std::vector<std::string> ensemble;
     for (ServerFolder const& server : servers_)
-        if (std::string const data = server.path + "/data"; is_of_zookeeper(data))
+        if (std::string const data = server.path + "/data"; is_zookeeper_data_dir(data))
             ensemble.push_back(data);
         else
             tail_.add_controller(server.path);
     tail_.add_zookeeper(ensemble);
     if (zero_ms != 0)
         tail_.begin_at(zero_ms);
-    metadata_ = tail_.read_on();
+    metadata_ = tail_.read_new();
     image_ = tail_.image();
     logs_ = ReplicaTails(servers_).look();
     for (ServerFolder const& server : servers_)
@@ -49,7 +49,7 @@ ClusterOnDisk::ClusterOnDisk(std::vector<ServerFolder> servers, std::int64_t zer
                     read_checkpoint(directory + "/log-start-offset-checkpoint"));
 }
 
-void ClusterOnDisk::go_back_to(kafka::Offset metadata_end)
+void ClusterOnDisk::rewind_to(kafka::Offset metadata_end)
 {
     kafka::MetadataImage image;
     for (MetadataChange const& change : metadata_) {
@@ -62,13 +62,13 @@ void ClusterOnDisk::go_back_to(kafka::Offset metadata_end)
     image_ = std::move(image);
 }
 
-void ClusterOnDisk::go_back_to(sim::Instant moment)
+void ClusterOnDisk::rewind_to(sim::Instant moment)
 {
     kafka::Offset end{0};
     for (MetadataChange const& change : metadata_)
         if (change.at <= moment)
             end = change.batch->end_offset();
-    go_back_to(end);
+    rewind_to(end);
 }
 
 std::string ClusterOnDisk::controller() const
@@ -96,7 +96,7 @@ std::int16_t ClusterOnDisk::kraft_version() const
     return version;
 }
 
-kafka::check::ReplicaEnd ClusterOnDisk::replica(ReplicaTails::News const& log,
+kafka::check::ReplicaEnd ClusterOnDisk::replica(ReplicaTails::Changes const& log,
                                                 kafka::TopicPartition partition,
                                                 RecordsOnDisk& records) const
 {
@@ -133,7 +133,7 @@ std::vector<kafka::check::ReplicaEnd> ClusterOnDisk::replicas(RecordsOnDisk& rec
                                       ? std::numeric_limits<std::int64_t>::max()
                                       : tail_.zero_ms() + end.ms() - soon_ms;
     std::vector<kafka::check::ReplicaEnd> all;
-    for (ReplicaTails::News const& log : logs_) {
+    for (ReplicaTails::Changes const& log : logs_) {
         auto const topic = image_.topic(std::string_view(log.partition.topic));
         if (topic && log.partition.partition < topic->partition_count())
             all.push_back(replica(log, {topic->id(), log.partition.partition}, records));

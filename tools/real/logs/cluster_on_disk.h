@@ -25,8 +25,8 @@ public:
     std::vector<ServerFolder> const& servers() const { return servers_; }
     // Who is stopped in good order leaves its partitions to others: the metadata as they were at
     // that offset, from now on.
-    void go_back_to(kafka::Offset metadata_end);
-    void go_back_to(sim::Instant moment);
+    void rewind_to(kafka::Offset metadata_end);
+    void rewind_to(sim::Instant moment);
     kafka::MetadataImage const& image() const { return image_; }
     std::string controller() const;  // "controller-0", of the last epoch; empty: there was none.
     std::int16_t kraft_version() const;  // The finalized one.
@@ -40,14 +40,14 @@ public:
                                                    sim::Instant end = sim::Instant::never()) const;
 
 private:
-    kafka::check::ReplicaEnd replica(ReplicaTails::News const& log, kafka::TopicPartition partition,
-                                     RecordsOnDisk& records) const;
+    kafka::check::ReplicaEnd replica(ReplicaTails::Changes const& log,
+                                     kafka::TopicPartition partition, RecordsOnDisk& records) const;
 
     std::vector<ServerFolder> servers_;
     MetadataTail tail_;
     std::vector<MetadataChange> metadata_;
     kafka::MetadataImage image_;
-    std::vector<ReplicaTails::News> logs_;
+    std::vector<ReplicaTails::Changes> logs_;
     // By broker and "orders 0": where a log begins since its records were deleted on request.
     std::map<kafka::BrokerId, std::map<std::string, std::int64_t>> log_starts_;
 };

@@ -48,16 +48,16 @@ bool GrowingLog::is_there(Known const& batch) const
 }
 
 // Was something that is known cut off, whatever has come in its place?
-void GrowingLog::find_cut(News& news)
+void GrowingLog::find_truncation(Changes& news)
 {
     if (known_.empty() || is_there(known_.back()))
         return;
     while (!known_.empty() && !is_there(known_.back()))
         known_.pop_back();
-    news.cut_to = end();
+    news.truncated_to = end();
 }
 
-void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, News& news)
+void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, Changes& news)
 {
     std::string const path = path_of(segment);
     std::int64_t const size = file_state(path).size;
@@ -75,9 +75,9 @@ void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, News& ne
     }
 }
 
-GrowingLog::News GrowingLog::read_on(bool new_segments)
+GrowingLog::Changes GrowingLog::read_new(bool new_segments)
 {
-    News news;
+    Changes news;
     if (new_segments || segments_.empty())
         list_segments();
     if (segments_.empty())
@@ -87,9 +87,9 @@ GrowingLog::News GrowingLog::read_on(bool new_segments)
         return news;
     last_size_ = last.size;
     last_changed_ = last.changed;
-    find_cut(news);
+    find_truncation(news);
     // The whole log was deleted: nothing was cut off.
-    if (news.cut_to && file_state(folder_).changed < 0)
+    if (news.truncated_to && file_state(folder_).changed < 0)
         return {};
     std::int64_t const from = known_.empty() ? segments_.front() : known_.back().segment;
     for (std::int64_t const segment : segments_)

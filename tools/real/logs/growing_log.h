@@ -13,13 +13,13 @@ class GrowingLog {
 public:
     explicit GrowingLog(std::string folder) : folder_(std::move(folder)) {}
 
-    struct News {
+    struct Changes {
         // The log was cut back: all from this offset on is gone, or something else by now.
-        std::optional<std::int64_t> cut_to;
+        std::optional<std::int64_t> truncated_to;
         std::vector<std::string> batches;  // Whole ones, whose checksum is right.
     };
     // `new_segments`: look for these too, which costs more.
-    News read_on(bool new_segments = true);
+    Changes read_new(bool new_segments = true);
 
     std::string const& folder() const { return folder_; }
     // Behind the last batch that was read; where the log begins when there is none.
@@ -38,8 +38,8 @@ private:
     void list_segments();
     std::string path_of(std::int64_t segment) const;
     bool is_there(Known const& batch) const;
-    void find_cut(News& news);
-    void read_segment(std::int64_t segment, std::uint64_t from, News& news);
+    void find_truncation(Changes& news);
+    void read_segment(std::int64_t segment, std::uint64_t from, Changes& news);
 
     std::string folder_;
     std::vector<std::int64_t> segments_;  // By base offset, ascending.

@@ -41,7 +41,7 @@ struct CopyOfMetadata {
     std::deque<Proposed> tail;  // Behind what is committed.
     std::int64_t end{0};
 
-    void read_on(std::int64_t committed)
+    void read_new(std::int64_t committed)
     {
         if (!log) {
             auto const found = find_partition_folder(folder, metadata_log_folder);
@@ -50,9 +50,9 @@ struct CopyOfMetadata {
             log.emplace(*found);
             node = node_id_of(folder);
         }
-        GrowingLog::News const news = log->read_on();
-        if (news.cut_to)
-            while (!tail.empty() && tail.back().end > *news.cut_to)
+        GrowingLog::Changes const news = log->read_new();
+        if (news.truncated_to)
+            while (!tail.empty() && tail.back().end > *news.truncated_to)
                 tail.pop_back();
         for (std::string const& bytes : news.batches) {
             kafka::BatchInFile const batch = *kafka::BatchReader(bytes).next();
@@ -289,11 +289,11 @@ void MetadataTail::add_zookeeper(std::vector<std::string> const& data_dirs)
         reading_->zookeeper.emplace(data_dirs, reading_->records);
 }
 
-std::vector<MetadataChange> MetadataTail::read_on()
+std::vector<MetadataChange> MetadataTail::read_new()
 {
     Reading& reading = *reading_;
     for (CopyOfMetadata& copy : reading.copies)
-        copy.read_on(reading.log_end);
+        copy.read_new(reading.log_end);
     std::vector<MetadataChange> changes;
     reading.read_zookeeper(changes);
     for (Proposed const& batch : reading.committed_now()) {

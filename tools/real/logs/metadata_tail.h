@@ -42,7 +42,7 @@ public:
 
     // What was committed since it was last asked. Cheap when there is nothing new. UserError if a
     // log cannot be read.
-    std::vector<MetadataChange> read_on();
+    std::vector<MetadataChange> read_new();
     kafka::MetadataImage const& image() const;
     // node.id of the quorum's leader, or of the broker that is the controller, and the quorum's
     // epoch; nothing: nobody yet.

@@ -15,7 +15,7 @@ ReplicaTails::ReplicaTails(std::vector<ServerFolder> servers)
         servers_.emplace_back().folder = std::move(folder);
 }
 
-void ReplicaTails::list_replicas(Server& server, std::vector<News>& news)
+void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& news)
 {
     if (server.log_dirs.empty()) {
         server.log_dirs = log_dirs_below(server.folder.path);
@@ -42,7 +42,7 @@ void ReplicaTails::list_replicas(Server& server, std::vector<News>& news)
             bool const gone =
                 replica->first.starts_with(directory + "/") && !there.contains(replica->first);
             if (gone) {
-                News& deleted = news.emplace_back();
+                Changes& deleted = news.emplace_back();
                 deleted.broker = server.broker;
                 deleted.partition = replica->second.name;
                 deleted.end_before = replica->second.log.end();
@@ -53,21 +53,21 @@ void ReplicaTails::list_replicas(Server& server, std::vector<News>& news)
     }
 }
 
-std::vector<ReplicaTails::News> ReplicaTails::look()
+std::vector<ReplicaTails::Changes> ReplicaTails::look()
 {
     // A cluster has a hundred partitions of internal topics, and hardly anything happens in them.
     constexpr std::uint64_t looks_between = 10;
     bool const thorough = looks_++ % looks_between == 0;
-    std::vector<News> all;
+    std::vector<Changes> all;
     for (Server& server : servers_) {
         if (thorough)
             list_replicas(server, all);
         for (auto& [path, replica] : server.replicas) {
             if (!thorough && replica.name.topic.starts_with("__"))
                 continue;
-            News news;
+            Changes news;
             news.end_before = replica.log.end();
-            GrowingLog::News read = replica.log.read_on(thorough);
+            GrowingLog::Changes read = replica.log.read_new(thorough);
             std::string const epochs = path + "/leader-epoch-checkpoint";
             if (std::int64_t const changed =
                     thorough ? file_state(epochs).changed : replica.epochs_changed;
@@ -78,12 +78,12 @@ std::vector<ReplicaTails::News> ReplicaTails::look()
             }
             news.start_before = std::exchange(replica.start, replica.log.start());
             news.start = replica.start;
-            if (std::exchange(replica.told, true) && !read.cut_to && read.batches.empty() &&
+            if (std::exchange(replica.told, true) && !read.truncated_to && read.batches.empty() &&
                 news.epochs.empty() && news.start == news.start_before)
                 continue;
             news.broker = server.broker;
             news.partition = replica.name;
-            news.cut_to = read.cut_to;
+            news.truncated_to = read.truncated_to;
             news.batches = std::move(read.batches);
             all.push_back(std::move(news));
         }

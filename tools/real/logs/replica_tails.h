@@ -24,20 +24,20 @@ class ReplicaTails {
 public:
     explicit ReplicaTails(std::vector<ServerFolder> servers);
 
-    struct News {
+    struct Changes {
         kafka::BrokerId broker;
         PartitionName partition;
         std::int64_t start_before{0};
         std::int64_t start{0};
         std::int64_t end_before{0};
-        std::optional<std::int64_t> cut_to;
+        std::optional<std::int64_t> truncated_to;
         std::vector<std::string> batches;
         bool deleted{false};  // The whole replica was.
         // Where each leader epoch begins that the replica knows of; empty: as before.
         std::map<std::int32_t, std::int64_t> epochs;
     };
     // Of each replica that has news, or was not there before.
-    std::vector<News> look();
+    std::vector<Changes> look();
 
 private:
     struct Replica {
@@ -54,7 +54,7 @@ private:
         kafka::BrokerId broker{kafka::no_broker};
         std::map<std::string, Replica> replicas;  // By path.
     };
-    void list_replicas(Server& server, std::vector<News>& news);
+    void list_replicas(Server& server, std::vector<Changes>& news);
 
     std::vector<Server> servers_;
     std::uint64_t looks_{0};

@@ -24,13 +24,13 @@ SavedReal::SavedReal(std::string const& folder, SavedRun const& saved,
                      std::optional<sim::Instant> at)
     : scenario_(std::move(scenario)), disks_(folders_of(folder, saved), saved.real->zero_ms)
 {
-    disks_.go_back_to(kafka::Offset{saved.real->metadata_end});
+    disks_.rewind_to(kafka::Offset{saved.real->metadata_end});
     ClientFacts clients(*scenario_);
     RecordsOnDisk records(clients);
     replicas_ = disks_.replicas(records);
     read_groups();
     if (at)
-        disks_.go_back_to(*at);
+        disks_.rewind_to(*at);
 }
 
 kafka::check::ReplicaEnd const* SavedReal::leader_of(kafka::TopicPartition partition) const

@@ -86,7 +86,7 @@ constexpr char const* below_data_dir = "/version-2";
 
 }  // namespace
 
-bool is_of_zookeeper(std::string const& folder)
+bool is_zookeeper_data_dir(std::string const& folder)
 {
     return file_state(folder + below_data_dir).changed >= 0;
 }
@@ -116,7 +116,8 @@ ZnodeLog::ZnodeLog(std::vector<std::string> const& folders)
         servers_.emplace_back().folder = folder;
 }
 
-void ZnodeLog::read_file_on(Server& server, std::string const& path, std::uint64_t& from) const
+void ZnodeLog::read_new_from_file(Server& server, std::string const& path,
+                                  std::uint64_t& from) const
 {
     // Larger than any transaction: jute.maxbuffer is 1 MB.
     constexpr std::uint64_t at_once = 4'000'000;
@@ -130,7 +131,7 @@ void ZnodeLog::read_file_on(Server& server, std::string const& path, std::uint64
         for (ZnodeTransaction& one : transactions_in(bytes, used)) {
             server.last = one.zxid;
             if (one.zxid > told_)
-                server.untold.insert_or_assign(one.zxid, std::move(one));
+                server.unreported.insert_or_assign(one.zxid, std::move(one));
         }
         if (used == 0)
             return;  // Half written: the rest comes with the next look.
@@ -138,7 +139,7 @@ void ZnodeLog::read_file_on(Server& server, std::string const& path, std::uint64
     }
 }
 
-void ZnodeLog::read_on(Server& server) const
+void ZnodeLog::read_new(Server& server) const
 {
     std::set<std::pair<std::int64_t, std::string>> logs;  // By their first zxid.
     std::error_code none;
@@ -155,35 +156,36 @@ void ZnodeLog::read_on(Server& server) const
         if (std::int64_t const size = file_state(path).size;
             size >= 0 && static_cast<std::uint64_t>(size) < read) {
             read = file_header;
-            server.untold.clear();
+            server.unreported.clear();
         }
-        read_file_on(server, path, read);
+        read_new_from_file(server, path, read);
     }
 }
 
-std::vector<ZnodeTransaction> ZnodeLog::read_on()
+std::vector<ZnodeTransaction> ZnodeLog::read_new()
 {
     for (Server& server : servers_)
-        read_on(server);
-    std::set<std::int64_t> untold;
+        read_new(server);
+    std::set<std::int64_t> unreported;
     for (Server const& server : servers_)
-        for (auto const& [zxid, transaction] : server.untold)
-            untold.insert(zxid);
+        for (auto const& [zxid, transaction] : server.unreported)
+            unreported.insert(zxid);
     auto const is_majority = [&](auto const& has) {
         return static_cast<std::size_t>(std::count_if(servers_.begin(), servers_.end(), has)) * 2 >
                servers_.size();
     };
     std::vector<ZnodeTransaction> all;
-    for (std::int64_t const zxid : untold) {
-        auto const has_it = [&](Server const& server) { return server.untold.contains(zxid); };
+    for (std::int64_t const zxid : unreported) {
+        auto const has_it = [&](Server const& server) { return server.unreported.contains(zxid); };
         if (is_majority(has_it))
-            all.push_back(std::find_if(servers_.begin(), servers_.end(), has_it)->untold.at(zxid));
+            all.push_back(
+                std::find_if(servers_.begin(), servers_.end(), has_it)->unreported.at(zxid));
         else if (!is_majority([&](Server const& server) { return server.last > zxid; }))
             break;
         told_ = zxid;
     }
     for (Server& server : servers_)
-        server.untold.erase(server.untold.begin(), server.untold.upper_bound(told_));
+        server.unreported.erase(server.unreported.begin(), server.unreported.upper_bound(told_));
     return all;
 }
 

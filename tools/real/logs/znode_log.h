@@ -29,7 +29,7 @@ struct ZnodeTransaction {
 std::vector<ZnodeTransaction> transactions_in(std::string_view bytes, std::size_t& used);
 
 // A server of ZooKeeper has written there: it is its dataDir.
-bool is_of_zookeeper(std::string const& folder);
+bool is_zookeeper_data_dir(std::string const& folder);
 
 class ZnodeLog {
 public:
@@ -37,17 +37,17 @@ public:
     explicit ZnodeLog(std::vector<std::string> const& folders);
 
     // What a majority has by now, in order, and was not told before.
-    std::vector<ZnodeTransaction> read_on();
+    std::vector<ZnodeTransaction> read_new();
 
 private:
     struct Server {
         std::string folder;
         std::map<std::string, std::uint64_t> files;  // How much of each was read.
-        std::map<std::int64_t, ZnodeTransaction> untold;
+        std::map<std::int64_t, ZnodeTransaction> unreported;
         std::int64_t last{0};  // What it has written last.
     };
-    void read_on(Server& server) const;
-    void read_file_on(Server& server, std::string const& path, std::uint64_t& from) const;
+    void read_new(Server& server) const;
+    void read_new_from_file(Server& server, std::string const& path, std::uint64_t& from) const;
 
     std::vector<Server> servers_;
     std::int64_t told_{0};

@@ -46,7 +46,8 @@ kafka::PartitionRecord new_partition(kafka::TopicPartition partition,
 }
 
 // With ZooKeeper it is fenced and gone at once.
-void miss(BrokerId broker, kafka::BrokerEpoch epoch, std::vector<kafka::MetadataRecord>& records)
+void fence_and_unregister(BrokerId broker, kafka::BrokerEpoch epoch,
+                          std::vector<kafka::MetadataRecord>& records)
 {
     kafka::BrokerRegistrationChangeRecord fenced;
     fenced.broker = broker;
@@ -57,7 +58,7 @@ void miss(BrokerId broker, kafka::BrokerEpoch epoch, std::vector<kafka::Metadata
 }
 
 // As it is written: who is asked for the controller after a run finds it in the last one of these.
-kafka::LeaderChangeMessage now_decides(std::int32_t controller)
+kafka::LeaderChangeMessage controller_change(std::int32_t controller)
 {
     return {BrokerId{controller}, {}, {}};
 }
@@ -67,7 +68,7 @@ kafka::LeaderChangeMessage now_decides(std::int32_t controller)
 std::optional<ZookeeperMetadata::Step> ZookeeperMetadata::next(MetadataImage const& image)
 {
     if (told_ == read_.size()) {
-        read_ = log_.read_on();
+        read_ = log_.read_new();
         told_ = 0;
     }
     while (told_ < read_.size() && is_taken_over_ == is_migrated_) {
@@ -110,14 +111,14 @@ void ZookeeperMetadata::see_controller(ZnodeChange const& change, MetadataImage 
     if (is_taken_over_)
         return;
     elected_ = said.at("brokerid").get<std::int32_t>();
-    records.emplace_back(now_decides(*elected_));
+    records.emplace_back(controller_change(*elected_));
     if (!std::exchange(is_migrated_, false))
         return;
     // The way back: brokers have the epochs of ZooKeeper again.
     in_log_.clear();
     for (kafka::BrokerRegistration const& broker : image.brokers())
         if (!registered_.contains(broker.id))
-            miss(broker.id, broker.epoch, records);
+            fence_and_unregister(broker.id, broker.epoch, records);
     for (auto const& [id, registration] : registered_)
         records.emplace_back(registration);
 }
@@ -128,7 +129,7 @@ void ZookeeperMetadata::see_broker(ZnodeChange const& change, std::int64_t zxid,
     if (change.is == ZnodeChange::Is::removed) {
         auto const known = registered_.extract(id);
         if (known && !is_taken_over_)
-            miss(id, known.mapped().broker_epoch, records);
+            fence_and_unregister(id, known.mapped().broker_epoch, records);
         return;
     }
     kafka::RegisterBrokerRecord& record = registered_[id];
@@ -263,7 +264,7 @@ ZookeeperMetadata::Records ZookeeperMetadata::decided(Records records)
     // What was copied is known.
     records.clear();
     if (leader_)
-        records.emplace_back(now_decides(*leader_));
+        records.emplace_back(controller_change(*leader_));
     for (auto const& [id, registration] : in_log_)
         records.emplace_back(registration);
     return records;

@@ -36,7 +36,7 @@ void RelayLane::put(Piece piece)
 {
     piece.arrival = last_arrival_ = std::max(piece.arrival, last_arrival_);
     bytes_ += piece.bytes.size();
-    under_way_.push_back(std::move(piece));
+    in_flight_.push_back(std::move(piece));
 }
 
 void RelayLane::skip(std::string_view bytes)
@@ -62,11 +62,11 @@ void RelayLane::send(sim::Instant now, std::string_view bytes)
                 return;
             }
         }
-        bool const is_joined = !under_way_.empty() && under_way_.back().is == Arrival::bytes &&
-                               arrival <= under_way_.back().arrival &&
-                               under_way_.back().bytes.size() < piece_size;
+        bool const is_joined = !in_flight_.empty() && in_flight_.back().is == Arrival::bytes &&
+                               arrival <= in_flight_.back().arrival &&
+                               in_flight_.back().bytes.size() < piece_size;
         if (is_joined) {
-            under_way_.back().bytes += now_sent;
+            in_flight_.back().bytes += now_sent;
             bytes_ += now_sent.size();
         } else
             put({Arrival::bytes, arrival, std::string{now_sent}});
@@ -81,7 +81,7 @@ void RelayLane::close(sim::Instant now)
 
 void RelayLane::reset(sim::Instant now)
 {
-    if (forgotten_ && !under_way_.empty())
+    if (forgotten_ && !in_flight_.empty())
         return;
     closed_ = forgotten_ = true;
     if (stuck_)
@@ -91,7 +91,7 @@ void RelayLane::reset(sim::Instant now)
 
 void RelayLane::forget_all()
 {
-    under_way_.clear();
+    in_flight_.clear();
     bytes_ = taken_ = 0;
     retry_at_.reset();
     retries_ = 0;
@@ -125,7 +125,7 @@ RelayLane::Arrival RelayLane::arrives(sim::Instant now)
 {
     if (retry_at_ && *retry_at_ <= now)
         retry(now);
-    if (under_way_.empty() || under_way_.front().arrival > now)
+    if (in_flight_.empty() || in_flight_.front().arrival > now)
         return Arrival::nothing;
     if (stuck_ && !one_gets_through_)
         return Arrival::nothing;
@@ -146,21 +146,21 @@ RelayLane::Arrival RelayLane::arrives(sim::Instant now)
         if (!retry_at_)
             retry_later(now);
     }
-    return under_way_.front().is;
+    return in_flight_.front().is;
 }
 
 std::string_view RelayLane::bytes() const
 {
-    return std::string_view{under_way_.front().bytes}.substr(taken_);
+    return std::string_view{in_flight_.front().bytes}.substr(taken_);
 }
 
 void RelayLane::take(std::size_t count)
 {
     taken_ += count;
     bytes_ -= count;
-    if (taken_ < under_way_.front().bytes.size())
+    if (taken_ < in_flight_.front().bytes.size())
         return;
-    under_way_.pop_front();
+    in_flight_.pop_front();
     taken_ = 0;
     one_gets_through_ = false;
 }
@@ -182,8 +182,8 @@ sim::Instant RelayLane::next() const
 {
     sim::Instant at = retry_at_.value_or(sim::Instant::never());
     bool const waits_for_nobody = !stuck_ && !there_.is_held();
-    if (!under_way_.empty() && waits_for_nobody)
-        at = std::min(at, under_way_.front().arrival);
+    if (!in_flight_.empty() && waits_for_nobody)
+        at = std::min(at, in_flight_.front().arrival);
     return at;
 }
 

@@ -44,7 +44,7 @@ public:
     // May what it sends be handed on without a look at anything? Then say so by skip().
     bool is_idle() const
     {
-        return under_way_.empty() && !retry_at_ && there_.is_free() && back_.is_free();
+        return in_flight_.empty() && !retry_at_ && there_.is_free() && back_.is_free();
     }
     void skip(std::string_view bytes);
     void send(sim::Instant now, std::string_view bytes);
@@ -82,7 +82,7 @@ private:
     RelayPath& back_;
     sim::Chance& chance_;
     MessageBounds bounds_;
-    std::deque<Piece> under_way_;  // Arrivals never decrease.
+    std::deque<Piece> in_flight_;  // Arrivals never decrease.
     std::size_t bytes_{0};         // In all of them.
     std::size_t taken_{0};         // Of the first.
     sim::Instant last_arrival_;

@@ -6,11 +6,11 @@ namespace odradek::cli {
 
 void RelayPath::set(Way const& way)
 {
-    for (std::uint32_t i = 0; i < way_.links.size(); ++i)
+    for (std::uint32_t i = 0; i < faults_.links.size(); ++i)
         link_.remove_fault({}, i);
-    way_ = way;
-    for (std::uint32_t i = 0; i < way_.links.size(); ++i)
-        link_.add_fault({}, i, kafka::link_fault(way_.links[i]));
+    faults_ = way;
+    for (std::uint32_t i = 0; i < faults_.links.size(); ++i)
+        link_.add_fault({}, i, kafka::link_fault(faults_.links[i]));
 }
 
 sim::Link::Crossing RelayPath::cross(sim::Chance& chance, sim::Instant now, std::uint64_t bytes)

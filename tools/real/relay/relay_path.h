@@ -16,10 +16,10 @@ public:
     explicit RelayPath(sim::Actor number) : link_(number) {}
 
     void set(Way const& way);
-    bool is_cut() const { return way_.cut; }
-    bool is_held() const { return way_.held; }
+    bool is_cut() const { return faults_.cut; }
+    bool is_held() const { return faults_.held; }
     // Whatever is sent is there at once.
-    bool is_free() const { return !way_.cut && !way_.held && way_.links.empty(); }
+    bool is_free() const { return !faults_.cut && !faults_.held && faults_.links.empty(); }
 
     // A message of so many bytes is sent now.
     sim::Link::Crossing cross(sim::Chance& chance, sim::Instant now, std::uint64_t bytes);
@@ -28,7 +28,7 @@ public:
     bool loses_packet(sim::Chance& chance) { return link_.loses_packet(chance); }
 
 private:
-    Way way_;
+    Way faults_;
     sim::Link link_;
 };
 

@@ -48,8 +48,8 @@ std::optional<kafka::NodeId> Cast::controller(std::optional<std::int32_t> id) co
                                                        : std::nullopt;
 }
 
-std::optional<kafka::NodeId> Cast::who_states(kafka::Observation const& fact,
-                                              std::optional<std::int32_t> active_controller) const
+std::optional<kafka::NodeId> Cast::source_of(kafka::Observation const& fact,
+                                             std::optional<std::int32_t> active_controller) const
 {
     using namespace kafka;
     return visit(
@@ -70,7 +70,7 @@ std::optional<kafka::NodeId> Cast::who_states(kafka::Observation const& fact,
         fact);
 }
 
-std::vector<std::string> Cast::ever_paused() const
+std::vector<std::string> Cast::clients_to_pause() const
 {
     std::vector<std::string> paused;
     for (kafka::Step const& step : situation_.scenario.timeline)
@@ -134,7 +134,7 @@ std::vector<kafka::BrokerId> brokers_of(kafka::SelectorTerm const& term,
     return meant;
 }
 
-bool is_of_metadata(kafka::SelectorTerm const& term)
+bool depends_on_metadata(kafka::SelectorTerm const& term)
 {
     using kafka::SelectorKind;
     switch (term.kind) {
@@ -182,7 +182,7 @@ kafka::Selector Cast::written_out(kafka::Selector const& selector,
             if (auto const node = find(ensemble_leader()))
                 add(term.kind, *roster().number_of(kafka::Roster::Role::zookeeper, *node),
                     term.negated);
-        } else if (!is_of_metadata(term))
+        } else if (!depends_on_metadata(term))
             written.terms.push_back(term);
         else {
             std::vector<kafka::BrokerId> meant = brokers_of(term, image);

@@ -34,10 +34,10 @@ public:
     // By Kafka's node.id: one of a quorum, or the broker that has ZooKeeper's /controller.
     std::optional<kafka::NodeId> controller(std::optional<std::int32_t> id) const;
     // Of facts of replicas it is the broker, of a client's the client, else the active controller.
-    std::optional<kafka::NodeId> who_states(kafka::Observation const& fact,
-                                            std::optional<std::int32_t> controller) const;
+    std::optional<kafka::NodeId> source_of(kafka::Observation const& fact,
+                                           std::optional<std::int32_t> controller) const;
     // Clients that some step wants to stand still.
-    std::vector<std::string> ever_paused() const;
+    std::vector<std::string> clients_to_pause() const;
 
     // What the metadata decide in a selector (leader:orders-0, controller:active) is written out,
     // as a real cluster's have it now: brokers and controllers by their numbers. `step` and

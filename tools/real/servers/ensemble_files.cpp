@@ -50,8 +50,8 @@ std::vector<EnsemblePorts> plan_ensemble(kafka::Scenario const& scenario,
     return ports;
 }
 
-std::string way_to_ensemble(PlannedServer const& server, std::vector<EnsemblePorts> const& ports,
-                            Relays& relays)
+std::string zookeeper_connect(PlannedServer const& server, std::vector<EnsemblePorts> const& ports,
+                              Relays& relays)
 {
     std::vector<std::string> list;
     for (std::size_t i = 0; i < ports.size() && !server.is_zookeeper; ++i)
@@ -70,7 +70,7 @@ void delete_znodes(std::vector<std::string> const& paths, std::string const& con
     command.insert(command.end(), jvm.begin(), jvm.end());
     command.insert(command.end(), {"-cp", kafka.class_path, "org.apache.zookeeper.ZooKeeperMain",
                                    "-server", connect});
-    Child shell({.command = command, .log = log, .talks = true});
+    Child shell({.command = command, .log = log, .piped = true});
     std::string words;
     for (std::string const& path : paths)
         words += "delete " + path + "\n";

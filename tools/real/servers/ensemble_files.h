@@ -26,8 +26,8 @@ std::vector<EnsemblePorts> plan_ensemble(kafka::Scenario const& scenario,
                                          std::vector<PlannedServer> const& servers);
 
 // zookeeper.connect of that server, by doors of its own: nothing else tells who is calling.
-std::string way_to_ensemble(PlannedServer const& server, std::vector<EnsemblePorts> const& ports,
-                            Relays& relays);
+std::string zookeeper_connect(PlannedServer const& server, std::vector<EnsemblePorts> const& ports,
+                              Relays& relays);
 
 // By ZooKeeper's shell, as operators do it; takes a second or two. Its words go to `log`.
 void delete_znodes(std::vector<std::string> const& paths, std::string const& connect,

@@ -71,11 +71,12 @@ std::string endpoints(std::uint16_t broker, std::uint16_t controller)
 
 // Servers keep using the plain listener: their SASL handshake has no client id, so a relay could
 // not identify them. The login only names the user; clients/Main.java has the same password.
-void add_sasl_listener(kafka::ConfigMap& config, PlannedServer const& server, Doors const& doors)
+void add_sasl_listener(kafka::ConfigMap& config, PlannedServer const& server,
+                       ServerPorts const& server_ports)
 {
-    config["listeners"] += fmt::format(",SASL_PLAINTEXT://127.0.0.1:{}", doors.sasl);
+    config["listeners"] += fmt::format(",SASL_PLAINTEXT://127.0.0.1:{}", server_ports.sasl);
     config["advertised.listeners"] +=
-        fmt::format(",SASL_PLAINTEXT://127.0.0.1:{}", doors.before_sasl);
+        fmt::format(",SASL_PLAINTEXT://127.0.0.1:{}", server_ports.sasl_relay);
     if (auto const map = config.find("listener.security.protocol.map"); map != config.end())
         map->second += ",SASL_PLAINTEXT:SASL_PLAINTEXT";
     config["sasl.enabled.mechanisms"] = "PLAIN";
@@ -87,13 +88,13 @@ void add_sasl_listener(kafka::ConfigMap& config, PlannedServer const& server, Do
 
 }  // namespace
 
-std::string PlannedServer::serves(MetadataFrom from) const
+std::string PlannedServer::ready_message(MetadataFrom from) const
 {
     if (is_zookeeper)
         return " - broadcast";
     if (is_broker && from != MetadataFrom::log)
         return fmt::format("[KafkaServer id={}] started", node_id);
-    return std::string{server_serves};
+    return std::string{server_ready_message};
 }
 
 std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
@@ -134,18 +135,18 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
 }
 
 std::string quorum_addresses(std::vector<PlannedServer> const& servers,
-                             std::vector<Doors> const& doors, bool can_change)
+                             std::vector<ServerPorts> const& server_ports, bool can_change)
 {
     std::vector<std::string> list;
     for (std::size_t i = 0; i < servers.size(); ++i)
         if (servers[i].is_controller)
             list.push_back(fmt::format("{}127.0.0.1:{}",
                                        can_change ? "" : fmt::format("{}@", servers[i].node_id),
-                                       doors[i].before_controller));
+                                       server_ports[i].controller_relay));
     return fmt::format("{}", fmt::join(list, ","));
 }
 
-std::string server_properties(PlannedServer const& server, Doors const& doors,
+std::string server_properties(PlannedServer const& server, ServerPorts const& server_ports,
                               std::string const& quorum, bool can_change, MetadataFrom from)
 {
     kafka::ConfigMap all;
@@ -156,8 +157,9 @@ std::string server_properties(PlannedServer const& server, Doors const& doors,
     for (auto const& [name, value] : server.config)
         if (counts(name))
             all[name] = value;
-    all["listeners"] = endpoints(doors.broker, doors.controller);
-    all["advertised.listeners"] = endpoints(doors.before_broker, doors.before_controller);
+    all["listeners"] = endpoints(server_ports.broker, server_ports.controller);
+    all["advertised.listeners"] =
+        endpoints(server_ports.broker_relay, server_ports.controller_relay);
     all["log.dirs"] = fmt::format("{}", fmt::join(server.log_dirs, ","));
     all["metadata.log.dir"] = server.metadata_log_dir;
     if (server.is_broker && from != MetadataFrom::log)
@@ -175,13 +177,13 @@ std::string server_properties(PlannedServer const& server, Doors const& doors,
             quorum;
     }
     if (from != MetadataFrom::log)
-        all["zookeeper.connect"] = doors.zookeeper;
+        all["zookeeper.connect"] = server_ports.zookeeper;
     if (from == MetadataFrom::both) {
         all["zookeeper.metadata.migration.enable"] = "true";
         all["inter.broker.listener.name"] = "PLAINTEXT";
     }
     if (!server.sasl_users.empty())
-        add_sasl_listener(all, server, doors);
+        add_sasl_listener(all, server, server_ports);
     if (!server.rack.empty())
         all["broker.rack"] = server.rack;
     std::string text;

@@ -14,7 +14,7 @@
 namespace odradek::cli {
 
 // What a server in KRaft mode logs once it serves.
-inline constexpr std::string_view server_serves = "Kafka Server started";
+inline constexpr std::string_view server_ready_message = "Kafka Server started";
 
 // Where a server has the cluster's metadata from: the metadata log, or ZooKeeper, or, on the way
 // from there, both (KIP-866).
@@ -39,7 +39,7 @@ struct PlannedServer {
     std::string log_file() const { return folder + "/server.log"; }
     // What it logs once it serves: a broker is unfenced then, a controller has joined its quorum,
     // and a server of ZooKeeper its ensemble.
-    std::string serves(MetadataFrom from) const;
+    std::string ready_message(MetadataFrom from) const;
 };
 
 // Also those that a migration from ZooKeeper is to start.
@@ -48,23 +48,23 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
 
 // Where a server listens, and at which port others find it: that of the relay before it. 0: it has
 // no such listener.
-struct Doors {
+struct ServerPorts {
     std::uint16_t broker{0};
-    std::uint16_t before_broker{0};
+    std::uint16_t broker_relay{0};
     std::uint16_t controller{0};
-    std::uint16_t before_controller{0};
+    std::uint16_t controller_relay{0};
     std::uint16_t sasl{0};
-    std::uint16_t before_sasl{0};
+    std::uint16_t sasl_relay{0};
     std::string zookeeper{};  // The ensemble, as this server finds it: zookeeper.connect.
 };
 
 // Where the quorum is found, by its relays: "3000@127.0.0.1:9093,..."; where voters can change
 // (kraft.version 1, KIP-853), "127.0.0.1:9093,...".
 std::string quorum_addresses(std::vector<PlannedServer> const& servers,
-                             std::vector<Doors> const& doors, bool voters_can_change);
+                             std::vector<ServerPorts> const& server_ports, bool voters_can_change);
 
 // The lines of server.properties. `quorum`: its addresses.
-std::string server_properties(PlannedServer const& server, Doors const& doors,
+std::string server_properties(PlannedServer const& server, ServerPorts const& server_ports,
                               std::string const& quorum, bool voters_can_change,
                               MetadataFrom from = MetadataFrom::log);
 

@@ -15,10 +15,10 @@
 
 #include "model/log/meta_properties.h"
 #include "sim/ensure.h"
-#include "tools/real/host/awaited_text.h"
 #include "tools/real/host/child.h"
 #include "tools/real/host/free_port.h"
 #include "tools/real/host/java.h"
+#include "tools/real/host/log_watcher.h"
 #include "tools/real/host/real_clock.h"
 #include "tools/real/logs/log_folders.h"
 #include "tools/real/relay/relays.h"
@@ -37,28 +37,29 @@ namespace {
 using namespace sim::literals;
 
 // A JVM on a busy machine takes its time; one that does not start at all mostly ends by itself.
-constexpr sim::Duration start_patience = 300_s;
+constexpr sim::Duration start_timeout = 300_s;
 
-Doors open_doors(PlannedServer const& server, Relays& relays)
+ServerPorts allocate_ports(PlannedServer const& server, Relays& relays)
 {
-    Doors doors;
+    ServerPorts server_ports;
     if (server.is_broker) {
-        doors.broker = free_port();
-        doors.before_broker = relays.open(server.name, server.node_id, doors.broker);
+        server_ports.broker = free_port();
+        server_ports.broker_relay = relays.open(server.name, server.node_id, server_ports.broker);
     }
     if (!server.sasl_users.empty()) {
-        doors.sasl = free_port();
-        doors.before_sasl = relays.open(server.name, server.node_id, doors.sasl);
+        server_ports.sasl = free_port();
+        server_ports.sasl_relay = relays.open(server.name, server.node_id, server_ports.sasl);
     }
     if (server.is_controller) {
-        doors.controller = free_port();
-        doors.before_controller = relays.open(server.name, server.node_id, doors.controller);
+        server_ports.controller = free_port();
+        server_ports.controller_relay =
+            relays.open(server.name, server.node_id, server_ports.controller);
     }
-    return doors;
+    return server_ports;
 }
 
 NewCluster new_cluster(kafka::Scenario const& scenario, std::vector<PlannedServer> const& servers,
-                       std::vector<Doors> const& doors)
+                       std::vector<ServerPorts> const& server_ports)
 {
     NewCluster cluster;
     // Another one each time: what a dead run has left behind must not be taken for a part of it.
@@ -75,7 +76,7 @@ NewCluster new_cluster(kafka::Scenario const& scenario, std::vector<PlannedServe
         if (servers[i].votes)
             cluster.voters->push_back({servers[i].node_id,
                                        metadata_directory_id(cluster, servers[i]),
-                                       doors[i].before_controller});
+                                       server_ports[i].controller_relay});
     return cluster;
 }
 
@@ -104,12 +105,12 @@ std::string last_error_in(std::string const& log)
 
 struct Servers::Server {
     PlannedServer plan;
-    Doors doors;
+    ServerPorts server_ports;
     std::string metadata_directory;
     KafkaHome kafka;
     MetadataFrom metadata{MetadataFrom::log};
     std::optional<Child> process;
-    AwaitedText ready;
+    LogWatcher ready;
     bool paused{false};
 };
 
@@ -120,19 +121,19 @@ Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::s
     relays.rewrite_client_ids(quota_client_ids(scenario));
     std::vector<PlannedServer> const planned = planned_servers(scenario, folder);
     std::vector<EnsemblePorts> const ensemble = plan_ensemble(scenario, planned);
-    std::vector<Doors> doors;
+    std::vector<ServerPorts> server_ports;
     for (PlannedServer const& server : planned) {
-        doors.push_back(open_doors(server, relays));
-        doors.back().zookeeper = way_to_ensemble(server, ensemble, relays);
+        server_ports.push_back(allocate_ports(server, relays));
+        server_ports.back().zookeeper = zookeeper_connect(server, ensemble, relays);
     }
-    cluster_ = new_cluster(scenario, planned, doors);
+    cluster_ = new_cluster(scenario, planned, server_ports);
     voters_can_change_ = cluster_.voters.has_value();
-    quorum_ = quorum_addresses(planned, doors, voters_can_change_);
+    quorum_ = quorum_addresses(planned, server_ports, voters_can_change_);
     for (std::size_t i = 0; i < planned.size(); ++i) {
         names_.push_back(planned[i].name);
-        servers_.push_back(std::make_unique<Server>(
-            Server{planned[i], doors[i], to_string(metadata_directory_id(cluster_, planned[i])),
-                   kafka, MetadataFrom::log, std::nullopt, AwaitedText{}}));
+        servers_.push_back(std::make_unique<Server>(Server{
+            planned[i], server_ports[i], to_string(metadata_directory_id(cluster_, planned[i])),
+            kafka, MetadataFrom::log, std::nullopt, LogWatcher{}}));
         if (ensemble.empty())
             format_storage(cluster_, planned[i]);
         if (!planned[i].is_zookeeper)
@@ -173,11 +174,11 @@ void Servers::start_and_await(std::vector<std::string> const& servers)
             if (interrupted_flag())
                 throw UserError{ExitCode::interrupted, {}, "interrupted"};
             if (!is_running(name))
-                throw UserError{ExitCode::io, name, "failed to start: " + last_words(name)};
-            if (since.now().ns > start_patience.ns)
+                throw UserError{ExitCode::io, name, "failed to start: " + log_excerpt(name)};
+            if (since.now().ns > start_timeout.ns)
                 throw UserError{ExitCode::io, name,
                                 fmt::format("is not ready after {} s: {}",
-                                            start_patience.ms() / 1'000, last_words(name))};
+                                            start_timeout.ms() / 1'000, log_excerpt(name))};
             constexpr int step_ms = 50;
             ::poll(nullptr, 0, step_ms);
         }
@@ -187,11 +188,11 @@ std::string Servers::bootstrap() const
 {
     std::vector<std::string> brokers;
     for (auto const& server : servers_)
-        if (server->doors.sasl != 0)
+        if (server->server_ports.sasl != 0)
             brokers.push_back(
-                fmt::format("SASL_PLAINTEXT://127.0.0.1:{}", server->doors.before_sasl));
+                fmt::format("SASL_PLAINTEXT://127.0.0.1:{}", server->server_ports.sasl_relay));
         else if (server->plan.is_broker)
-            brokers.push_back(fmt::format("127.0.0.1:{}", server->doors.before_broker));
+            brokers.push_back(fmt::format("127.0.0.1:{}", server->server_ports.broker_relay));
     return fmt::format("{}", fmt::join(brokers, ","));
 }
 
@@ -233,7 +234,7 @@ std::string Servers::metadata_directory(std::string const& server) const
 
 std::uint16_t Servers::controller_port(std::string const& server) const
 {
-    return find(server).doors.before_controller;
+    return find(server).server_ports.controller_relay;
 }
 
 bool Servers::was_started(std::string const& server) const
@@ -245,7 +246,7 @@ void Servers::delete_znodes(std::vector<std::string> const& paths)
 {
     for (auto const& server : servers_)
         if (server->plan.is_broker)
-            return cli::delete_znodes(paths, server->doors.zookeeper, server->kafka, jvm_,
+            return cli::delete_znodes(paths, server->server_ports.zookeeper, server->kafka, jvm_,
                                       server->plan.folder + "/shell.log");
 }
 
@@ -259,7 +260,7 @@ bool Servers::is_ready(std::string const& server)
 {
     Server& one = find(server);
     return is_running(server) &&
-           one.ready.is_in(one.plan.log_file(), one.plan.serves(one.metadata));
+           one.ready.is_in(one.plan.log_file(), one.plan.ready_message(one.metadata));
 }
 
 bool Servers::is_serving(std::string const& server)
@@ -324,7 +325,7 @@ void Servers::migrate(std::string const& server, MetadataFrom from)
     one.metadata = from;
     std::filesystem::create_directories(one.plan.folder);
     write_file(one.plan.properties_file(),
-               server_properties(one.plan, one.doors, quorum_, voters_can_change_, from));
+               server_properties(one.plan, one.server_ports, quorum_, voters_can_change_, from));
 }
 
 void Servers::pause(std::string const& server)
@@ -367,7 +368,7 @@ std::string Servers::log_file(std::string const& server) const
     return find(server).plan.log_file();
 }
 
-std::string Servers::last_words(std::string const& server) const
+std::string Servers::log_excerpt(std::string const& server) const
 {
     std::string const file = find(server).plan.log_file();
     return std::filesystem::exists(file) ? last_error_in(read_file(file)) : std::string{};

@@ -65,8 +65,9 @@ public:
     std::string folder(std::string const& server) const;  // Everything of it is below.
     std::vector<std::string> log_dirs(std::string const& server) const;
     std::string metadata_log_dir(std::string const& server) const;
-    std::string log_file(std::string const& server) const;    // What it says.
-    std::string last_words(std::string const& server) const;  // Its last error; else its last line.
+    std::string log_file(std::string const& server) const;  // What it says.
+    std::string
+    log_excerpt(std::string const& server) const;  // Its last error; else its last line.
 
 private:
     struct Server;

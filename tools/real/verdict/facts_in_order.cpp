@@ -13,7 +13,7 @@ namespace {
 using kafka::BrokerId;
 using kafka::Offset;
 using kafka::TopicPartition;
-using Stated = Journal::Facts::Stated;
+using TimedFact = Journal::Facts::TimedFact;
 
 // At one moment: what the metadata say, what was in logs, what clients did and were told.
 enum class Rank : std::uint8_t { metadata, logs, leaders, clients };
@@ -29,15 +29,16 @@ struct Acknowledged {
     bool by_all{false};
 };
 
-struct Reigned {
+struct LeadershipStart {
     sim::Instant from;
     Offset log_end;
 };
 
 class Order {
 public:
-    Order(std::vector<Stated>& stated, std::map<Journal::Facts::Reign, std::int64_t> const& reigns)
-        : stated_(stated), reigns_(reigns)
+    Order(std::vector<TimedFact>& stated,
+          std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts)
+        : stated_(stated), epoch_starts_(epoch_starts)
     {
         std::size_t const count = stated.size();
         for (std::size_t i = 0; i < count; ++i) {
@@ -67,8 +68,8 @@ private:
         if (change.leader == kafka::no_broker)
             return;
         auto const begin =
-            reigns_.find({change.leader, change.partition, change.leader_epoch.value});
-        if (begin == reigns_.end() ||
+            epoch_starts_.find({change.leader, change.partition, change.leader_epoch.value});
+        if (begin == epoch_starts_.end() ||
             !known_.insert({change.partition, change.leader_epoch}).second)
             return;
         Offset const log_end{begin->second};
@@ -81,7 +82,7 @@ private:
     }
     Placed place(std::size_t i) const
     {
-        Stated const& one = stated_[i];
+        TimedFact const& one = stated_[i];
         if (one.change != 0)
             return {one.at, Rank::metadata, i};
         if (holds_alternative<kafka::BecameLeader>(one.is))
@@ -92,7 +93,7 @@ private:
             return {before_reign(one, cut->broker, cut->partition, cut->to), Rank::logs, i};
         return {one.at, Rank::clients, i};
     }
-    sim::Instant appended_at(Stated const& one, kafka::RecordsAppended const& fact) const
+    sim::Instant appended_at(TimedFact const& one, kafka::RecordsAppended const& fact) const
     {
         Offset const offset = fact.batch->base_offset;
         sim::Instant at = before_reign(one, fact.broker, fact.partition, offset);
@@ -103,22 +104,22 @@ private:
         return at;
     }
     // What it has when it begins to lead it had before.
-    sim::Instant before_reign(Stated const& one, BrokerId broker, TopicPartition partition,
+    sim::Instant before_reign(TimedFact const& one, BrokerId broker, TopicPartition partition,
                               Offset offset) const
     {
-        auto const reigns = reigned_.find({broker, partition});
-        if (reigns != reigned_.end())
-            for (Reigned const& reign : reigns->second)
+        auto const epoch_starts = reigned_.find({broker, partition});
+        if (epoch_starts != reigned_.end())
+            for (LeadershipStart const& reign : epoch_starts->second)
                 if (reign.from > one.since && reign.from < one.at && offset < reign.log_end)
                     return reign.from;
         return one.at;
     }
 
-    std::vector<Stated> const& stated_;
-    std::vector<Stated> leaders_;
-    std::map<Journal::Facts::Reign, std::int64_t> const& reigns_;
+    std::vector<TimedFact> const& stated_;
+    std::vector<TimedFact> leaders_;
+    std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts_;
     std::map<std::pair<TopicPartition, Offset>, Acknowledged> acknowledged_;
-    std::map<std::pair<BrokerId, TopicPartition>, std::vector<Reigned>> reigned_;
+    std::map<std::pair<BrokerId, TopicPartition>, std::vector<LeadershipStart>> reigned_;
     std::set<std::pair<TopicPartition, kafka::Epoch>> known_;
 };
 
@@ -135,11 +136,12 @@ void give_epochs(kafka::RecordsConsumed& consumed, RecordsOnDisk const& records,
 
 }  // namespace
 
-std::vector<OrderedFact> facts_in_order(std::vector<Stated> stated,
-                                        std::map<Journal::Facts::Reign, std::int64_t> const& reigns,
-                                        RecordsOnDisk const& records, sim::Instant end)
+std::vector<OrderedFact>
+facts_in_order(std::vector<TimedFact> stated,
+               std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
+               RecordsOnDisk const& records, sim::Instant end)
 {
-    std::vector<Placed> const places = Order(stated, reigns).places();
+    std::vector<Placed> const places = Order(stated, epoch_starts).places();
     std::vector<OrderedFact> facts;
     std::map<TopicPartition, kafka::Epoch> epochs;
     GroupMembers members;
@@ -148,7 +150,7 @@ std::vector<OrderedFact> facts_in_order(std::vector<Stated> stated,
     for (Placed const& placed : places) {
         if (placed.at > end)
             break;
-        Stated& one = stated[placed.place];
+        TimedFact& one = stated[placed.place];
         if (one.change == 0 || one.change != change)
             ++event;
         change = one.change;

@@ -17,8 +17,9 @@ struct OrderedFact {
 };
 
 // Until `end`. Adds who became leader, and where its log ended then.
-std::vector<OrderedFact> facts_in_order(std::vector<Journal::Facts::Stated> stated,
-                                        std::map<Journal::Facts::Reign, std::int64_t> const& reigns,
-                                        RecordsOnDisk const& records, sim::Instant end);
+std::vector<OrderedFact>
+facts_in_order(std::vector<Journal::Facts::TimedFact> stated,
+               std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
+               RecordsOnDisk const& records, sim::Instant end);
 
 }  // namespace odradek::cli

@@ -104,7 +104,7 @@ void Journal::Facts::change_isr(sim::Instant at, kafka::Observation const& fact)
 }
 
 // It stays that of the topic that had its name when it was first seen.
-std::optional<kafka::TopicId> Journal::Facts::topic_of(NewsOfReplica const& news)
+std::optional<kafka::TopicId> Journal::Facts::topic_of(ReplicaChanges const& news)
 {
     std::string const name =
         fmt::format("{}-{}", news.is.partition.topic, news.is.partition.partition);
@@ -121,7 +121,7 @@ std::optional<kafka::TopicId> Journal::Facts::topic_of(NewsOfReplica const& news
     return topic;
 }
 
-bool Journal::Facts::tell(NewsOfReplica const& of_replica)
+bool Journal::Facts::tell(ReplicaChanges const& of_replica)
 {
     auto const& [since, now, news] = of_replica;
     auto const topic = topic_of(of_replica);
@@ -129,15 +129,15 @@ bool Journal::Facts::tell(NewsOfReplica const& of_replica)
         return false;
     kafka::TopicPartition const partition{*topic, news.partition.partition};
     for (auto const& [epoch, start] : news.epochs)
-        reigns.try_emplace({news.broker, partition, epoch}, start);
+        epoch_starts.try_emplace({news.broker, partition, epoch}, start);
     if (news.deleted) {
         state(now, since, kafka::ReplicaDeleted{news.broker, partition});
         return true;
     }
-    if (news.cut_to)
+    if (news.truncated_to)
         state(now, since,
               kafka::LogTruncated{news.broker, partition, kafka::Offset{news.end_before},
-                                  kafka::Offset{*news.cut_to}, kafka::no_offset});
+                                  kafka::Offset{*news.truncated_to}, kafka::no_offset});
     // Retention, or a leader whose log begins there.
     if (news.start > news.start_before)
         state(now, since,
@@ -239,7 +239,7 @@ void Journal::metadata_until(sim::Instant moment) { facts_->clients.metadata_unt
 void Journal::look(sim::Instant now)
 {
     Facts& facts = *facts_;
-    for (ReplicaTails::News& news : facts.tails.look())
+    for (ReplicaTails::Changes& news : facts.tails.look())
         facts.waiting_news.push_back({facts.looked, now, std::move(news)});
     for (auto news = std::move(facts.waiting_news); !news.empty(); news.pop_front())
         if (!facts.tell(news.front()))

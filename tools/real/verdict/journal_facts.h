@@ -26,7 +26,7 @@ namespace odradek::cli {
 struct Journal::Facts {
     // An observation, and when it was. What is read from a log on a disk was there when it was
     // looked at, and not at the look before: that is all that is known of it.
-    struct Stated {
+    struct TimedFact {
         sim::Instant at;
         sim::Instant since;  // The same, but for a log's.
         kafka::Observation is;
@@ -42,7 +42,7 @@ struct Journal::Facts {
     ClientFacts clients;
     RecordsOnDisk records;
     ReplicaTails tails;
-    std::vector<Stated> stated;  // As it became known.
+    std::vector<TimedFact> stated;  // As it became known.
     std::vector<Line> lines;
     Listener listener;
     std::uint64_t changes{0};  // Of the metadata.
@@ -53,38 +53,38 @@ struct Journal::Facts {
     std::vector<std::pair<sim::Instant, std::uint32_t>> gone;  // Clients that were killed.
 
     // What a log got between two looks.
-    struct NewsOfReplica {
+    struct ReplicaChanges {
         sim::Instant since;
         sim::Instant seen;
-        ReplicaTails::News is;
+        ReplicaTails::Changes is;
     };
 
     // Of topics that the metadata, as far as they were read, do not have yet.
     std::vector<nlohmann::json> waiting;
-    std::deque<NewsOfReplica> waiting_news;
+    std::deque<ReplicaChanges> waiting_news;
     std::map<std::pair<kafka::BrokerId, std::string>, kafka::TopicId> replicas;  // "orders-0"
     sim::Instant looked;
     std::map<kafka::TopicPartition, kafka::BrokerId> leaders;
     std::map<kafka::TopicPartition, std::size_t> isr_sizes;
     std::map<std::uint32_t, std::uint64_t> transactions;  // That are open, by client.
     // Where an epoch begins, by the word of that broker.
-    struct Reign {
+    struct ReplicaEpoch {
         kafka::BrokerId broker;
         kafka::TopicPartition partition;
         std::int32_t epoch{0};
-        auto operator<=>(Reign const&) const = default;
+        auto operator<=>(ReplicaEpoch const&) const = default;
     };
-    std::map<Reign, std::int64_t> reigns;
+    std::map<ReplicaEpoch, std::int64_t> epoch_starts;
     GroupFacts groups;
     TransactionFacts coordinators;
 
     void state(sim::Instant at, sim::Instant since, kafka::Observation is,
                std::uint64_t change = 0);
     // False: its topic is not known yet.
-    bool tell(NewsOfReplica const& of_replica);
+    bool tell(ReplicaChanges const& of_replica);
     bool tell(nlohmann::json const& fact);
     void follow(kafka::RecordsAcknowledged const& told);
-    std::optional<kafka::TopicId> topic_of(NewsOfReplica const& news);
+    std::optional<kafka::TopicId> topic_of(ReplicaChanges const& news);
     void compacts(sim::Instant at, kafka::Observation const& fact);
     // A leader says it too, once the controller has committed it.
     void change_isr(sim::Instant at, kafka::Observation const& fact);

@@ -8,7 +8,7 @@
 
 namespace odradek::cli {
 
-inline constexpr std::array laws_of_real_runs = {
+inline constexpr std::array real_run_invariants = {
     // Told by clients, and by the logs in the end.
     std::string_view("lost-write"),
     std::string_view("unseen"),
@@ -49,8 +49,8 @@ inline constexpr std::array laws_of_real_runs = {
 
 constexpr bool is_judged_for_real(std::string_view law)
 {
-    return std::find(laws_of_real_runs.begin(), laws_of_real_runs.end(), law) !=
-           laws_of_real_runs.end();
+    return std::find(real_run_invariants.begin(), real_run_invariants.end(), law) !=
+           real_run_invariants.end();
 }
 
 }  // namespace odradek::cli

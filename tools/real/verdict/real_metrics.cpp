@@ -9,7 +9,7 @@
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
 #include "model/observations/replicas.h"
-#include "tools/real/comparison/compared_figures.h"
+#include "tools/real/comparison/compared_metrics.h"
 
 namespace odradek::cli {
 
@@ -34,9 +34,9 @@ std::vector<kafka::MetricBound> with_allowance(std::vector<kafka::MetricBound> b
             if (!is_among(measured_times, bound.metric))
                 continue;
             if (limit.min)
-                limit.min->value -= of_the_machine.ns;
+                limit.min->value -= timing_tolerance.ns;
             if (limit.max)
-                limit.max->value += of_the_machine.ns;
+                limit.max->value += timing_tolerance.ns;
         }
     return bounds;
 }

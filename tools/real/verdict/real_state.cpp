@@ -14,7 +14,7 @@ namespace odradek::cli {
 using kafka::Offset;
 using kafka::TopicPartition;
 
-void Readers::see(kafka::Observation const& fact)
+void ConsumerTracker::see(kafka::Observation const& fact)
 {
     if (auto const* given = get_if<kafka::RecordsConsumed>(&fact))
         positions_[{given->client, given->partition}] = given->to;
@@ -27,9 +27,9 @@ void Readers::see(kafka::Observation const& fact)
     else if (auto const* got = get_if<kafka::PartitionsAssigned>(&fact))
         owned_[got->client] = {got->group, got->owned};
     else if (auto const* revoked = get_if<kafka::PartitionsRevoked>(&fact))
-        gave_back(revoked->client, revoked->partitions);
+        revoke(revoked->client, revoked->partitions);
     else if (auto const* lost = get_if<kafka::PartitionsLost>(&fact))
-        gave_back(lost->client, lost->partitions);
+        revoke(lost->client, lost->partitions);
     else if (auto const* done = get_if<kafka::ClientFinished>(&fact))
         gone(done->client);
 }
@@ -44,9 +44,10 @@ static std::int64_t records_from(Offset position, kafka::check::ReplicaEnd const
     });
 }
 
-std::vector<Readers::Behind> Readers::behind(kafka::check::ClusterEnd const& end) const
+std::vector<ConsumerTracker::PartitionLag>
+ConsumerTracker::behind(kafka::check::ClusterEnd const& end) const
 {
-    std::vector<Behind> all;
+    std::vector<PartitionLag> all;
     for (auto const& [reader, position] : positions_)
         for (kafka::check::PartitionEnd const& partition : end.partitions)
             if (partition.partition == reader.second)
@@ -55,7 +56,7 @@ std::vector<Readers::Behind> Readers::behind(kafka::check::ClusterEnd const& end
     return all;
 }
 
-void Readers::gave_back(std::uint32_t client, std::vector<TopicPartition> const& partitions)
+void ConsumerTracker::revoke(std::uint32_t client, std::vector<TopicPartition> const& partitions)
 {
     auto& owned = owned_[client].partitions;
     for (TopicPartition const partition : partitions) {
@@ -72,14 +73,14 @@ bool RealState::has_topic(std::string const& name) const
 std::optional<std::int64_t> RealState::lag() const
 {
     std::optional<std::int64_t> sum;
-    for (Readers::Behind const& one : readers_.behind(end_))
+    for (ConsumerTracker::PartitionLag const& one : readers_.behind(end_))
         sum = sum.value_or(0) + one.records;
     return sum;
 }
 
 RealState::Lack RealState::furthest_behind() const
 {
-    std::vector<Readers::Behind> const all = readers_.behind(end_);
+    std::vector<ConsumerTracker::PartitionLag> const all = readers_.behind(end_);
     auto const most = std::max_element(
         all.begin(), all.end(), [](auto const& a, auto const& b) { return a.records < b.records; });
     std::string const partition = names_.partition(most->partition);

@@ -16,17 +16,17 @@
 
 namespace odradek::cli {
 
-class Readers {
+class ConsumerTracker {
 public:
     void see(kafka::Observation const& fact);
     void gone(std::uint32_t client) { owned_.erase(client); }
 
-    struct Behind {
+    struct PartitionLag {
         std::uint32_t client{0};
         kafka::TopicPartition partition;
         std::int64_t records{0};
     };
-    std::vector<Behind> behind(kafka::check::ClusterEnd const& end) const;
+    std::vector<PartitionLag> behind(kafka::check::ClusterEnd const& end) const;
     struct Owned {
         std::string group;
         std::vector<kafka::TopicPartition> partitions;
@@ -34,7 +34,7 @@ public:
     std::map<std::uint32_t, Owned> const& owned() const { return owned_; }
 
 private:
-    void gave_back(std::uint32_t client, std::vector<kafka::TopicPartition> const& partitions);
+    void revoke(std::uint32_t client, std::vector<kafka::TopicPartition> const& partitions);
 
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, kafka::Offset> positions_;
     std::map<std::uint32_t, Owned> owned_;
@@ -43,7 +43,7 @@ private:
 class RealState final : public kafka::FinalState {
 public:
     RealState(kafka::Scenario const& scenario, kafka::Names const& names,
-              ClusterOnDisk const& disks, Readers const& readers,
+              ClusterOnDisk const& disks, ConsumerTracker const& readers,
               kafka::check::ClusterEnd const& end)
         : scenario_(scenario), names_(names), disks_(disks), readers_(readers), end_(end)
     {
@@ -59,7 +59,7 @@ private:
     kafka::Scenario const& scenario_;
     kafka::Names const& names_;
     ClusterOnDisk const& disks_;
-    Readers const& readers_;
+    ConsumerTracker const& readers_;
     kafka::check::ClusterEnd const& end_;
 };
 

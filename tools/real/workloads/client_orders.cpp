@@ -166,7 +166,7 @@ void add_processing(json& order, std::optional<kafka::DurationSpec> const& proce
 }
 
 // What each kind of workload adds.
-struct StartOf {
+struct StartCommandFields {
     kafka::Scenario const& scenario;
     kafka::Workload const& workload;
     std::int32_t index;
@@ -260,7 +260,7 @@ struct StartOf {
     }
 };
 
-json order_to(std::string const& client, char const* what)
+json client_command(std::string const& client, char const* what)
 {
     return {{"do", what}, {"client", client}};
 }
@@ -275,29 +275,29 @@ std::string client_name(kafka::Workload const& workload, std::int32_t index)
 json start_order(kafka::Scenario const& scenario, kafka::Workload const& workload,
                  std::int32_t index)
 {
-    json order = order_to(client_name(workload, index), "start");
+    json order = client_command(client_name(workload, index), "start");
     order["user"] = workload.user;
     order["from"] = workload.start.ns;
     if (workload.stop)
         order["until"] = workload.stop->ns;
-    std::visit(StartOf{scenario, workload, index, order}, workload.is);
+    std::visit(StartCommandFields{scenario, workload, index, order}, workload.is);
     return order;
 }
 
-json stop_order(std::string const& client) { return order_to(client, "stop"); }
+json stop_order(std::string const& client) { return client_command(client, "stop"); }
 
-json kill_order(std::string const& client) { return order_to(client, "kill"); }
+json kill_order(std::string const& client) { return client_command(client, "kill"); }
 
 json set_order(std::string const& client, std::optional<kafka::Rate> const& rate)
 {
-    json order = order_to(client, "set");
+    json order = client_command(client, "set");
     order["rate"] = as_json(rate);
     return order;
 }
 
 json set_order(std::string const& client, kafka::ConsumerOrder const& work)
 {
-    json order = order_to(client, "set");
+    json order = client_command(client, "set");
     add_processing(order, work.processing, work.per_record);
     order["paused"] = work.paused;
     return order;
@@ -305,7 +305,7 @@ json set_order(std::string const& client, kafka::ConsumerOrder const& work)
 
 json seek_order(std::string const& client, kafka::SeekDetails const& where)
 {
-    json order = order_to(client, "seek");
+    json order = client_command(client, "seek");
     if (!where.topic.empty())
         order["topic"] = where.topic;
     if (where.partition)
@@ -314,9 +314,9 @@ json seek_order(std::string const& client, kafka::SeekDetails const& where)
     return order;
 }
 
-std::vector<NotForRealClients> not_for_real_clients(kafka::Scenario const& scenario)
+std::vector<UnsupportedWorkload> unsupported_workloads(kafka::Scenario const& scenario)
 {
-    std::vector<NotForRealClients> found;
+    std::vector<UnsupportedWorkload> found;
     for (kafka::Workload const& workload : scenario.workloads) {
         auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
         if (reader == nullptr || !reader->group)

@@ -31,8 +31,8 @@ nlohmann::json set_order(std::string const& client, kafka::ConsumerOrder const& 
 nlohmann::json seek_order(std::string const& client, kafka::SeekDetails const& where);
 
 // -- To the admin
-nlohmann::json create_order(kafka::Topic const& topic);
-nlohmann::json config_order(kafka::ConfigDetails const& details);
+nlohmann::json create_topic_command(kafka::Topic const& topic);
+nlohmann::json config_command(kafka::ConfigDetails const& details);
 // What a step asks of the cluster; nothing: it asks for nothing, or it changes voters.
 std::optional<nlohmann::json> admin_order(kafka::Action const& action);
 // add-controller and remove-controller, of each of their targets.
@@ -45,14 +45,14 @@ nlohmann::json voter_order(kafka::Verb verb, Voter const& voter);
 // What the end of a run needs and no disk has: {"partitions": [{"topic": "orders", "partition": 0,
 // "highWatermark": 41}], "groups": [{"group": "billing", "state": "STABLE", "members": [...],
 // "offsets": [{"topic": "orders", "partition": 0, "offset": 41}]}]}
-nlohmann::json describe_order(kafka::Scenario const& scenario);
+nlohmann::json describe_command(kafka::Scenario const& scenario);
 
 // -- What Kafka's Java clients cannot do of a workload, for who refuses it before anything starts.
-struct NotForRealClients {
+struct UnsupportedWorkload {
     kafka::Source where;
     std::string what;     // "shop has partitioner.class ..., which 4.4.0 does not have"
     std::string instead;  // May be empty.
 };
-std::vector<NotForRealClients> not_for_real_clients(kafka::Scenario const& scenario);
+std::vector<UnsupportedWorkload> unsupported_workloads(kafka::Scenario const& scenario);
 
 }  // namespace odradek::cli

@@ -20,12 +20,12 @@ using nlohmann::json;
 
 namespace {
 
-constexpr std::size_t last_words_bytes = 2000;
+constexpr std::size_t log_excerpt_bytes = 2000;
 
 }  // namespace
 
 Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
-                 std::vector<std::string> const& apart)
+                 std::vector<std::string> const& pausable)
     : log_(folder + "/clients.log")
 {
     std::vector<std::string> const command{home.java,
@@ -38,10 +38,10 @@ Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::strin
                                            client_program(home) + ":" + home.class_path,
                                            "odradek.Main",
                                            bootstrap};
-    for (std::size_t i = 0; i <= apart.size(); ++i) {
-        processes_.push_back(Child({.command = command, .log = log_, .talks = true}));
+    for (std::size_t i = 0; i <= pausable.size(); ++i) {
+        processes_.push_back(Child({.command = command, .log = log_, .piped = true}));
         if (i > 0)
-            apart_.emplace(apart[i - 1], i);
+            pausable_.emplace(pausable[i - 1], i);
         output_.add(processes_.back().out());
     }
 }
@@ -51,13 +51,13 @@ Clients::~Clients() = default;
 void Clients::begin(RealClock const& clock)
 {
     for (Child& process : processes_)
-        write(process, {{"id", ++last_order_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
+        write(process, {{"id", ++last_command_id_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
 }
 
 Child& Clients::process_of(json const& order)
 {
-    auto const apart = apart_.find(order.value("client", std::string{}));
-    return processes_[apart == apart_.end() ? 0 : apart->second];
+    auto const pausable = pausable_.find(order.value("client", std::string{}));
+    return processes_[pausable == pausable_.end() ? 0 : pausable->second];
 }
 
 // Ignores a dead process, which is_running() reports.
@@ -74,9 +74,9 @@ void Clients::write(Child& to, json const& order)
 
 std::int64_t Clients::order(json order)
 {
-    order["id"] = ++last_order_;
+    order["id"] = ++last_command_id_;
     write(process_of(order), order);
-    return last_order_;
+    return last_command_id_;
 }
 
 void Clients::wait_for_output(sim::Duration timeout)
@@ -90,13 +90,13 @@ std::vector<json> Clients::heard()
     return std::exchange(kept_, {});
 }
 
-json Clients::ask(json order, sim::Duration patience)
+json Clients::request(json order, sim::Duration timeout)
 {
     RealClock const since;
     std::int64_t const number = this->order(std::move(order));
-    while (sim::Duration{since.now().ns} < patience && is_running() && !interrupted_flag()) {
+    while (sim::Duration{since.now().ns} < timeout && is_running() && !interrupted_flag()) {
         constexpr sim::Duration look_again{100'000'000};
-        wait_for_output(std::min(patience, look_again));
+        wait_for_output(std::min(timeout, look_again));
         auto const answer = std::find_if(kept_.begin(), kept_.end(), [&](json const& said) {
             return said.value("answer", std::int64_t{0}) == number;
         });
@@ -109,18 +109,18 @@ json Clients::ask(json order, sim::Duration patience)
     return {{"answer", number}, {"error", "REQUEST_TIMED_OUT"}, {"message", "no response"}};
 }
 
-void Clients::catch_up(sim::Duration patience)
+void Clients::catch_up(sim::Duration timeout)
 {
     // A command for no client gets an immediate response, after all earlier output.
-    std::int64_t const first = last_order_ + 1;
+    std::int64_t const first = last_command_id_ + 1;
     for (Child& process : processes_)
-        write(process, {{"id", ++last_order_}, {"do", "seek"}, {"client", ""}});
+        write(process, {{"id", ++last_command_id_}, {"do", "seek"}, {"client", ""}});
     auto const is_it = [&](json const& said) {
         return said.value("answer", std::int64_t{0}) >= first;
     };
     RealClock const since;
     std::size_t answered = 0;
-    while (answered < processes_.size() && sim::Duration{since.now().ns} < patience &&
+    while (answered < processes_.size() && sim::Duration{since.now().ns} < timeout &&
            is_running() && !interrupted_flag()) {
         constexpr sim::Duration look_again{100'000'000};
         std::size_t const known = kept_.size();
@@ -134,14 +134,14 @@ void Clients::catch_up(sim::Duration patience)
 
 void Clients::pause(std::string const& client)
 {
-    if (auto const apart = apart_.find(client); apart != apart_.end())
-        processes_[apart->second].signal(SIGSTOP);
+    if (auto const pausable = pausable_.find(client); pausable != pausable_.end())
+        processes_[pausable->second].signal(SIGSTOP);
 }
 
 void Clients::resume(std::string const& client)
 {
-    if (auto const apart = apart_.find(client); apart != apart_.end())
-        processes_[apart->second].signal(SIGCONT);
+    if (auto const pausable = pausable_.find(client); pausable != pausable_.end())
+        processes_[pausable->second].signal(SIGCONT);
 }
 
 bool Clients::is_running()
@@ -150,10 +150,10 @@ bool Clients::is_running()
                        [](Child& process) { return process.is_running(); });
 }
 
-std::string Clients::last_words() const
+std::string Clients::log_excerpt() const
 {
     std::string const log = read_file(log_);
-    return log.substr(log.size() - std::min(log.size(), last_words_bytes));
+    return log.substr(log.size() - std::min(log.size(), log_excerpt_bytes));
 }
 
 }  // namespace odradek::cli

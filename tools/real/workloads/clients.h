@@ -21,10 +21,10 @@ class RealClock;
 class Clients {
 public:
     // Compiles the Java program on first use of this Kafka release, and starts it. `bootstrap` is
-    // bootstrap.servers; `folder` receives the log. Each client in `apart` gets its own process, so
-    // that it can be paused. The admin client accepts commands at once.
+    // bootstrap.servers; `folder` receives the log. Each client in `pausable` gets its own process,
+    // so that it can be paused. The admin client accepts commands at once.
     Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
-            std::vector<std::string> const& apart = {});
+            std::vector<std::string> const& pausable = {});
     // Kills the processes.
     ~Clients();
     Clients(Clients const&) = delete;
@@ -40,25 +40,25 @@ public:
     // client, but not across clients.
     std::vector<nlohmann::json> heard();
     // Sends a command and returns its response, or REQUEST_TIMED_OUT. Other output is queued.
-    nlohmann::json ask(nlohmann::json order, sim::Duration patience);
+    nlohmann::json request(nlohmann::json order, sim::Duration timeout);
     // Waits until all earlier output is queued. Under load, clients write faster than we read.
-    void catch_up(sim::Duration patience);
+    void catch_up(sim::Duration timeout);
     // Suspends a client that has its own process, like a long garbage collection.
     void pause(std::string const& client);
     void resume(std::string const& client);
     bool is_running();
     // The end of the log, for error messages.
-    std::string last_words() const;
+    std::string log_excerpt() const;
 
 private:
     Child& process_of(nlohmann::json const& order);
     void write(Child& to, nlohmann::json const& order);
 
     std::string log_;
-    std::vector<Child> processes_;              // The first has the admin.
-    std::map<std::string, std::size_t> apart_;  // Index into processes_, by client.
+    std::vector<Child> processes_;                 // The first has the admin.
+    std::map<std::string, std::size_t> pausable_;  // Index into processes_, by client.
     std::vector<nlohmann::json> kept_;
-    std::int64_t last_order_{0};
+    std::int64_t last_command_id_{0};
     LineReader output_;
 };
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 // An application that sends records as its scenario says; with a transactional.id in transactions.
-final class ProducerLife extends Life {
+final class ProducerApp extends Application {
     private static final long NEW_INSTANCE_DELAY = 1_000_000_000;
 
     private final List<String> topics;
@@ -16,7 +16,7 @@ final class ProducerLife extends Life {
     private volatile Producing producing;
     private boolean sending;  // Its thread is in send().
 
-    ProducerLife(JsonNode order, Kept kept) {
+    ProducerApp(JsonNode order, DurableState kept) {
         super(order, kept);
         topics = Json.strings(order.path("topics"));
         records = new Records(name, order, kept.draws);

@@ -19,7 +19,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 // An application that reads: alone, partitions that it has chosen, or as a member of a group. It
 // works on what a poll gives, here or in another thread, and commits as its scenario says.
-final class ReaderLife extends Life {
+final class ConsumerApp extends Application {
     private static final Duration CLOSE = Duration.ofSeconds(30);
     private static final Duration WHILE_OTHERS_WORK = Duration.ofMillis(5);
     private static final long LOOK_AGAIN = 1_000_000_000;  // Whether topics have grown.
@@ -38,7 +38,7 @@ final class ReaderLife extends Life {
     private volatile Reading reading;
     private Worker worker;
 
-    ReaderLife(JsonNode order, Kept kept) {
+    ConsumerApp(JsonNode order, DurableState kept) {
         super(order, kept);
         inGroup = order.has("group");
         atMostOnce = order.path("atMostOnce").asBoolean();
@@ -87,7 +87,7 @@ final class ReaderLife extends Life {
         if (!order.has("topicPattern")) {
             kafka.subscribe(Json.strings(order.path("topics")), reading);
         } else if (order.path("brokersMatch").asBoolean()) {
-            BrokersMatch.subscribe(kafka, order.get("topicPattern").asText(), reading);
+            PatternSubscription.subscribe(kafka, order.get("topicPattern").asText(), reading);
         } else {
             // Of the whole name.
             kafka.subscribe(Pattern.compile(order.get("topicPattern").asText()), reading);
@@ -134,16 +134,16 @@ final class ReaderLife extends Life {
     }
 
     private void turn(Reading mine) throws InterruptedException {
-        List<Given> given = mine.poll(isWorking() ? WHILE_OTHERS_WORK : timeout);
+        List<PolledBatch> given = mine.poll(isWorking() ? WHILE_OTHERS_WORK : timeout);
         if (worker != null)
             finishHanded(mine);
         boolean records = given.stream().anyMatch(one -> !one.records().isEmpty());
         if (!records) {
-            for (Given one : given)  // There was nothing to do.
+            for (PolledBatch one : given)  // There was nothing to do.
                 mine.processed(one, one.from(), one.to());
             return;
         }
-        for (Given one : given)
+        for (PolledBatch one : given)
             if (one.behindRecord() >= 0)
                 behind.put(one.partition(), new OffsetAndMetadata(one.behindRecord()));
         behind.keySet().retainAll(mine.kafka.assignment());
@@ -157,7 +157,7 @@ final class ReaderLife extends Life {
             return;
         }
         if (work.equals("paused"))
-            mine.kafka.pause(given.stream().map(Given::partition).toList());
+            mine.kafka.pause(given.stream().map(PolledBatch::partition).toList());
         worker.hand(given);
     }
 
@@ -165,9 +165,9 @@ final class ReaderLife extends Life {
     private void finishHanded(Reading mine) {
         for (var done = worker.takeDone(); done != null; done = worker.takeDone()) {
             if (work.equals("paused") && !mine.isPaused())
-                mine.kafka.resume(done.stream().map(Given::partition).toList());
+                mine.kafka.resume(done.stream().map(PolledBatch::partition).toList());
             var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-            for (Given one : done)
+            for (PolledBatch one : done)
                 if (!byRecord || one.behindRecord() >= 0)
                     offsets.put(one.partition(),
                                 new OffsetAndMetadata(byRecord ? one.behindRecord() : one.to()));

@@ -1,4 +1,4 @@
-#include "tools/real/servers/wellness.h"
+#include "tools/real/servers/health_check.h"
 
 #include <algorithm>
 
@@ -6,26 +6,26 @@
 
 namespace odradek::cli {
 
-std::string what_is_amiss(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster)
+std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster)
 {
     for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
         if (kafka::BrokerId const id{cluster.brokers.first_id + i}; !image.is_active(id))
             return fmt::format("broker-{} had not rejoined the cluster", id.value);
-    std::string amiss;
+    std::string problem;
     image.for_each_partition(
         [&](kafka::TopicPartition id, kafka::PartitionRegistration const& partition) {
-            if (!amiss.empty())
+            if (!problem.empty())
                 return;
             if (partition.leader == kafka::no_broker)
-                amiss = fmt::format("{} had no leader", image.name_of(id));
+                problem = fmt::format("{} had no leader", image.name_of(id));
             else if (partition.reassigning())
-                amiss = fmt::format("{} was still being reassigned", image.name_of(id));
+                problem = fmt::format("{} was still being reassigned", image.name_of(id));
             for (kafka::BrokerId const replica : partition.replicas)
                 if (std::count(partition.isr.begin(), partition.isr.end(), replica) == 0)
-                    amiss = fmt::format("broker-{} was not in the ISR of {}", replica.value,
-                                        image.name_of(id));
+                    problem = fmt::format("broker-{} was not in the ISR of {}", replica.value,
+                                          image.name_of(id));
         });
-    return amiss;
+    return problem;
 }
 
 void mark_not_recovered(RunRecord& record, std::string const& problem)
@@ -40,8 +40,8 @@ void mark_not_recovered(RunRecord& record, std::string const& problem)
     record.outcome = Outcome::inconclusive;
 }
 
-Traffic::Traffic(kafka::Scenario const& scenario)
-    : anybody_reads_(std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
+TrafficMonitor::TrafficMonitor(kafka::Scenario const& scenario)
+    : has_consumers_(std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
                                  [](kafka::Workload const& workload) {
                                      return !std::holds_alternative<kafka::ProducerWorkload>(
                                          workload.is);
@@ -49,7 +49,7 @@ Traffic::Traffic(kafka::Scenario const& scenario)
 {
 }
 
-void Traffic::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload)
+void TrafficMonitor::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload)
 {
     last_ = std::max(last_, at);
     track_producers(at, fact);
@@ -63,7 +63,7 @@ void Traffic::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t
     }
 }
 
-void Traffic::track_producers(sim::Instant at, kafka::Observation const& fact)
+void TrafficMonitor::track_producers(sim::Instant at, kafka::Observation const& fact)
 {
     auto const complete = [this](auto const& outcome) {
         if (producers_[outcome.client].pending == outcome.batch->first_number)
@@ -81,28 +81,29 @@ void Traffic::track_producers(sim::Instant at, kafka::Observation const& fact)
         producers_.erase(finished->client);
 }
 
-std::optional<std::uint32_t> Traffic::stalled_producer(sim::Instant healed,
-                                                       Kills const& kills) const
+std::optional<std::uint32_t> TrafficMonitor::stalled_producer(sim::Instant healed,
+                                                              Kills const& kills) const
 {
     for (auto const& [client, producer] : producers_) {
         bool stalled = producer.pending && producer.acknowledged_at < healed;
         // A client's last facts may arrive a moment after it was killed.
         for (auto const& [at, killed] : kills)
-            stalled = stalled && !(killed == client && at + a_moment >= producer.sent_at);
+            stalled = stalled && !(killed == client && at + quiet_period >= producer.sent_at);
         if (stalled)
             return client;
     }
     return std::nullopt;
 }
 
-bool Traffic::rests(sim::Instant now) const
+bool TrafficMonitor::is_drained(sim::Instant now) const
 {
     constexpr sim::Duration long_enough{12'000'000'000};  // To find a coordinator anew.
     bool const all_read = std::all_of(read_.begin(), read_.end(), [&](auto const& one) {
         auto const written = written_.find(one.first.second);
         return written == written_.end() || one.second >= written->second;
     });
-    return now - last_ >= (all_read && !(read_.empty() && anybody_reads_) ? a_moment : long_enough);
+    return now - last_ >=
+           (all_read && !(read_.empty() && has_consumers_) ? quiet_period : long_enough);
 }
 
 }  // namespace odradek::cli

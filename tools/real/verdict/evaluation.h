@@ -23,13 +23,13 @@ struct EndOfRun {
     std::vector<std::uint64_t> sometimes{};  // How often each of the scenario was the case.
 };
 
-struct Judged {
+struct Evaluation {
     RunRecord record;
     kafka::history::History history;  // For `odradek check`.
     kafka::Offset metadata_end;       // What was committed of the metadata at that moment.
 };
 
 // `disks` is as of the end afterwards.
-Judged judge(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end);
+Evaluation evaluate_run(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end);
 
 }  // namespace odradek::cli

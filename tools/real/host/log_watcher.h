@@ -7,7 +7,7 @@
 
 namespace odradek::cli {
 
-class AwaitedText {
+class LogWatcher {
 public:
     void begin_at_end_of(std::string const& path);
     // Since then; each part of the file is read once.

@@ -1,4 +1,4 @@
 package odradek;
 
 // The fields of a consumed record that observations report.
-record Told(long offset, String sender, long number) {}
+record PolledRecord(long offset, String sender, long number) {}

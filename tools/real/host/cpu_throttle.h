@@ -7,14 +7,14 @@
 
 namespace odradek::cli {
 
-class Sparing {
+class CpuThrottle {
 public:
     template <class Work>
-    void operator()(bool in_any_case, Work&& work)
+    void operator()(bool force, Work&& work)
     {
         constexpr std::int64_t share = 10;
         sim::Instant const begin = clock_.now();
-        if (begin < next_ && !in_any_case)
+        if (begin < next_ && !force)
             return;
         work();
         sim::Instant const end = clock_.now();

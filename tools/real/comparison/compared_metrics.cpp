@@ -1,4 +1,4 @@
-#include "tools/real/comparison/compared_figures.h"
+#include "tools/real/comparison/compared_metrics.h"
 
 #include <algorithm>
 #include <string>
@@ -11,15 +11,15 @@ namespace odradek::cli {
 
 namespace {
 
-using Is = SideFigure::Is;
+using Is = RunMetric::Is;
 
 // Adds a figure where the run that has it shows it: behind those that were before it.
-class FigureList {
+class ComparedMetricList {
 public:
     void begin_run() { place_ = 0; }
-    ComparedFigure& find(SideFigure const& figure)
+    ComparedMetric& find(RunMetric const& figure)
     {
-        auto const same = std::find_if(list_.begin(), list_.end(), [&](ComparedFigure const& each) {
+        auto const same = std::find_if(list_.begin(), list_.end(), [&](ComparedMetric const& each) {
             return each.figure.about == figure.about && each.figure.name == figure.name;
         });
         if (same != list_.end())
@@ -28,10 +28,10 @@ public:
             list_.insert(list_.begin() + static_cast<std::ptrdiff_t>(place_), {figure});
         return list_[place_++];
     }
-    std::vector<ComparedFigure>& list() { return list_; }
+    std::vector<ComparedMetric>& list() { return list_; }
 
 private:
-    std::vector<ComparedFigure> list_;
+    std::vector<ComparedMetric> list_;
     std::size_t place_{0};
 };
 
@@ -59,7 +59,7 @@ struct Machine {
     std::int64_t all_starts{0};
     kafka::Scenario const& scenario;
 
-    explicit Machine(Sides const& sides) : scenario(*sides.scenario)
+    explicit Machine(RealComparison const& sides) : scenario(*sides.scenario)
     {
         for (RealRun::ServerStart const& start : sides.real.starts) {
             longest_start = std::max(longest_start, start.took.ns);
@@ -74,7 +74,7 @@ struct Slack {
     std::int64_t above{0};
 };
 
-Slack slack_of(ComparedFigure const& compared, Machine const& machine)
+Slack slack_of(ComparedMetric const& compared, Machine const& machine)
 {
     switch (compared.figure.is) {
     case Is::count:
@@ -86,19 +86,19 @@ Slack slack_of(ComparedFigure const& compared, Machine const& machine)
             return {};
         std::int64_t const share =
             1 + *compared.highest / 100 +
-            records_sent_in(of_the_machine + sim::Duration{machine.longest_start}, machine.scenario,
-                            compared.figure.about);
+            records_sent_in(timing_tolerance + sim::Duration{machine.longest_start},
+                            machine.scenario, compared.figure.about);
         return {share, share};
     }
     case Is::time:
-        return {of_the_machine.ns, of_the_machine.ns + machine.longest_start};
+        return {timing_tolerance.ns, timing_tolerance.ns + machine.longest_start};
     case Is::times:
-        return {of_the_machine.ns, of_the_machine.ns + machine.all_starts};
+        return {timing_tolerance.ns, timing_tolerance.ns + machine.all_starts};
     }
     return {};
 }
 
-bool is_outside(ComparedFigure const& compared, Machine const& machine)
+bool is_outside(ComparedMetric const& compared, Machine const& machine)
 {
     if (!compared.is_real)
         return false;
@@ -115,7 +115,7 @@ bool is_outside(ComparedFigure const& compared, Machine const& machine)
 }
 
 // A law that was not violated has no figure: that is 0, provided that it was checked.
-void fill_in_violation(ComparedFigure& compared, std::size_t seeds)
+void fill_in_violation(ComparedMetric& compared, std::size_t seeds)
 {
     if (!compared.is_real)
         compared.figure.value = 0;
@@ -129,17 +129,17 @@ void fill_in_violation(ComparedFigure& compared, std::size_t seeds)
 
 }  // namespace
 
-std::vector<ComparedFigure> compare_figures(Sides const& sides)
+std::vector<ComparedMetric> compare_metrics(RealComparison const& sides)
 {
     std::vector<SimulatedRun> const& simulated = sides.simulated;
     RealRun const& real = sides.real;
-    FigureList figures;
-    for (SideFigure const& figure : side_figures(real.record, real.without_leader))
+    ComparedMetricList figures;
+    for (RunMetric const& figure : run_metrics(real.record, real.without_leader))
         figures.find(figure).is_real = true;
     for (SimulatedRun const& run : simulated) {
         figures.begin_run();
-        for (SideFigure const& figure : side_figures(run.record, run.without_leader)) {
-            ComparedFigure& compared = figures.find(figure);
+        for (RunMetric const& figure : run_metrics(run.record, run.without_leader)) {
+            ComparedMetric& compared = figures.find(figure);
             if (&run == &simulated.front())
                 compared.simulated = figure.value;
             ++compared.seeds;
@@ -148,7 +148,7 @@ std::vector<ComparedFigure> compare_figures(Sides const& sides)
         }
     }
     Machine const machine(sides);
-    for (ComparedFigure& compared : figures.list()) {
+    for (ComparedMetric& compared : figures.list()) {
         if (compared.figure.about == about_violations)
             fill_in_violation(compared, simulated.size());
         compared.outside = is_outside(compared, machine);

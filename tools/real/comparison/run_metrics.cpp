@@ -1,4 +1,4 @@
-#include "tools/real/comparison/side_figures.h"
+#include "tools/real/comparison/run_metrics.h"
 
 #include <algorithm>
 #include <string_view>
@@ -13,9 +13,9 @@ namespace odradek::cli {
 
 namespace {
 
-using Is = SideFigure::Is;
+using Is = RunMetric::Is;
 
-class FigureWriter {
+class RunMetricWriter {
 public:
     void about(std::string name) { about_ = std::move(name); }
     void add(std::string name, Is is, std::int64_t value)
@@ -26,14 +26,14 @@ public:
     {
         add(std::move(name), is, static_cast<std::int64_t>(value));
     }
-    std::vector<SideFigure> take() { return std::move(list_); }
+    std::vector<RunMetric> take() { return std::move(list_); }
 
 private:
     std::string about_;
-    std::vector<SideFigure> list_;
+    std::vector<RunMetric> list_;
 };
 
-void add_cluster(FigureWriter& figures, kafka::RunResult const& result)
+void add_cluster(RunMetricWriter& figures, kafka::RunResult const& result)
 {
     figures.about("cluster");
     figures.add("elections", Is::count, result.elections);
@@ -48,7 +48,8 @@ void add_cluster(FigureWriter& figures, kafka::RunResult const& result)
 }
 
 // The topic's partition that was without one for longest.
-void add_topics(FigureWriter& figures, std::map<std::string, sim::Duration> const& without_leader)
+void add_topics(RunMetricWriter& figures,
+                std::map<std::string, sim::Duration> const& without_leader)
 {
     std::map<std::string, sim::Duration> longest;
     for (auto const& [partition, time] : without_leader) {
@@ -61,7 +62,7 @@ void add_topics(FigureWriter& figures, std::map<std::string, sim::Duration> cons
     }
 }
 
-void add_workloads(FigureWriter& figures, kafka::RunResult const& result)
+void add_workloads(RunMetricWriter& figures, kafka::RunResult const& result)
 {
     std::vector<WorkloadSum> sums;
     add_clients(sums, result.clients);
@@ -84,7 +85,7 @@ void add_workloads(FigureWriter& figures, kafka::RunResult const& result)
     }
 }
 
-void add_groups(FigureWriter& figures, kafka::RunResult const& result)
+void add_groups(RunMetricWriter& figures, kafka::RunResult const& result)
 {
     for (kafka::GroupResult const& group : result.groups) {
         figures.about("group " + group.name);
@@ -99,10 +100,10 @@ void add_groups(FigureWriter& figures, kafka::RunResult const& result)
 
 }  // namespace
 
-std::vector<SideFigure> side_figures(RunRecord const& run,
-                                     std::map<std::string, sim::Duration> const& without_leader)
+std::vector<RunMetric> run_metrics(RunRecord const& run,
+                                   std::map<std::string, sim::Duration> const& without_leader)
 {
-    FigureWriter figures;
+    RunMetricWriter figures;
     for (BrokenLaw const& law : broken_laws({&run})) {
         figures.about(about_violations);
         figures.add(law.name, Is::records, law.count);
@@ -118,7 +119,7 @@ std::vector<SideFigure> side_figures(RunRecord const& run,
     return figures.take();
 }
 
-std::string value_text(SideFigure::Is is, std::int64_t value)
+std::string value_text(RunMetric::Is is, std::int64_t value)
 {
     if (!is_time(is))
         return std::to_string(value);

@@ -14,7 +14,7 @@ namespace odradek::cli {
 // What figures of broken laws are about.
 inline constexpr char const* about_violations = "violated";
 
-struct SideFigure {
+struct RunMetric {
     // What a value is, and with it how close two of them have to be. `times` are several together.
     enum class Is : std::uint8_t { count, records, time, times };
 
@@ -26,16 +26,16 @@ struct SideFigure {
 };
 
 // In the order in which they are shown; by `about` and `name` each is there once.
-std::vector<SideFigure> side_figures(RunRecord const& run,
-                                     std::map<std::string, sim::Duration> const& without_leader);
+std::vector<RunMetric> run_metrics(RunRecord const& run,
+                                   std::map<std::string, sim::Duration> const& without_leader);
 
-inline bool is_time(SideFigure::Is is)
+inline bool is_time(RunMetric::Is is)
 {
-    return is == SideFigure::Is::time || is == SideFigure::Is::times;
+    return is == RunMetric::Is::time || is == RunMetric::Is::times;
 }
 
 // "27.0 s", "4.2 ms", "650".
-std::string value_text(SideFigure::Is is, std::int64_t value);
+std::string value_text(RunMetric::Is is, std::int64_t value);
 // "12.0 s": when something happened in a real run.
 std::string moment_text(sim::Instant at);
 

@@ -18,24 +18,24 @@
 namespace odradek::cli {
 
 // Of the brokers and their partitions: "broker-2 is not in sync with orders-0"; empty: all is well.
-std::string what_is_amiss(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster);
+std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster);
 
 // Records that the cluster still had this problem at the end. Such a run is never ok: without an
 // unexpected violation it is inconclusive, because a slow machine may be the cause.
 void mark_not_recovered(RunRecord& record, std::string const& problem);
 
 // Whether records are still on their way: from producers, or to consumers.
-class Traffic {
+class TrafficMonitor {
 public:
-    explicit Traffic(kafka::Scenario const& scenario);
+    explicit TrafficMonitor(kafka::Scenario const& scenario);
 
     // `workload`: of the client that states it, by its place in the scenario.
     void see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload);
     // Everything that was acknowledged has been read by who reads there; or nothing has come for so
     // long that nothing will.
-    bool rests(sim::Instant now) const;
+    bool is_drained(sim::Instant now) const;
     // Something was written or read a moment ago.
-    bool moves(sim::Instant now) const { return now - last_ < a_moment; }
+    bool is_flowing(sim::Instant now) const { return now - last_ < quiet_period; }
     // A producer that still waits for its last record, and has had no acknowledgement since the
     // faults were healed. `kills`: when which client was killed.
     using Kills = std::vector<std::pair<sim::Instant, std::uint32_t>>;
@@ -50,13 +50,13 @@ private:
     void track_producers(sim::Instant at, kafka::Observation const& fact);
 
     // Longer than a consumer that is alive keeps silent between two polls.
-    static constexpr sim::Duration a_moment{2'000'000'000};
+    static constexpr sim::Duration quiet_period{2'000'000'000};
 
     std::map<kafka::TopicPartition, std::int64_t> written_;  // Up to there, exclusive.
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> read_;  // By workload.
     std::map<std::uint32_t, Producer> producers_;
     sim::Instant last_;
-    bool anybody_reads_;
+    bool has_consumers_;
 };
 
 }  // namespace odradek::cli

@@ -6,7 +6,7 @@ import org.apache.kafka.common.TopicPartition;
 
 // The records that one poll returned for one partition; none if the range had only markers or was
 // compacted. `tenure` counts how often the consumer has lost or revoked the partition.
-record Given(TopicPartition partition, int tenure, long from, long to,
+record PolledBatch(TopicPartition partition, int tenure, long from, long to,
              List<ConsumerRecord<byte[], byte[]>> records) {
     // As librdkafka commits, and who counts himself. -1: there was no record.
     long behindRecord() {

@@ -6,8 +6,8 @@ import org.apache.kafka.common.KafkaException;
 
 // Subscribes with a broker-side pattern (RE2/J, since Kafka 4.0). Uses reflection, because this
 // program is also compiled against older releases.
-final class BrokersMatch {
-    private BrokersMatch() {}
+final class PatternSubscription {
+    private PatternSubscription() {}
 
     static void subscribe(KafkaConsumer<?, ?> kafka, String pattern,
                           ConsumerRebalanceListener listener) {

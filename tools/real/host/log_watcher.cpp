@@ -1,4 +1,4 @@
-#include "tools/real/host/awaited_text.h"
+#include "tools/real/host/log_watcher.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,7 +7,7 @@
 
 namespace odradek::cli {
 
-void AwaitedText::begin_at_end_of(std::string const& path)
+void LogWatcher::begin_at_end_of(std::string const& path)
 {
     std::error_code missing;
     std::uintmax_t const size = std::filesystem::file_size(path, missing);
@@ -16,7 +16,7 @@ void AwaitedText::begin_at_end_of(std::string const& path)
     tail_.clear();
 }
 
-bool AwaitedText::is_in(std::string const& path, std::string_view text)
+bool LogWatcher::is_in(std::string const& path, std::string_view text)
 {
     if (seen_)
         return true;

@@ -1,4 +1,4 @@
-#include "tools/real/verdict/judged.h"
+#include "tools/real/verdict/evaluation.h"
 
 #include <algorithm>
 #include <map>
@@ -30,7 +30,7 @@ using kafka::Offset;
 using kafka::TopicPartition;
 
 // What the scenario wants judged, as far as it can be; laws on request where it names them.
-kafka::check::Judges::Options judged_for_real(kafka::Expect const& expect)
+kafka::check::Judges::Options checked_in_real_runs(kafka::Expect const& expect)
 {
     auto const named = [&](std::string_view law) {
         auto const is_it = [&](auto const& one) { return one.violation == law; };
@@ -42,7 +42,8 @@ kafka::check::Judges::Options judged_for_real(kafka::Expect const& expect)
     };
     kafka::check::Judges::Options options{false, {}, expect.skip};
     for (kafka::Law const& law : kafka::laws) {
-        bool const always = expect.all_invariants && law.judged == kafka::Law::Judged::always;
+        bool const always =
+            expect.all_invariants && law.evaluation == kafka::Law::Evaluation::always;
         if (is_judged_for_real(law.name) && (always || named(law.name)))
             options.only.emplace_back(law.name);
     }
@@ -52,20 +53,20 @@ kafka::check::Judges::Options judged_for_real(kafka::Expect const& expect)
 }  // namespace
 
 // What is made of one journal.
-class Judging {
+class RunEvaluator {
 public:
-    Judging(Journal::Facts& facts, ClusterOnDisk& disks, EndOfRun const& how)
+    RunEvaluator(Journal::Facts& facts, ClusterOnDisk& disks, EndOfRun const& how)
         : facts_(facts),
           scenario_(*facts.scenario),
           names_(facts.clients.names()),
           disks_(disks),
           how_(how),
-          judges_(judged_for_real(scenario_.expect)),
+          judges_(checked_in_real_runs(scenario_.expect)),
           clients_(scenario_),
           metrics_(scenario_, names_, clients_, figures_)
     {
     }
-    Judged judge();
+    Evaluation evaluate();
 
 private:
     void describe_end();
@@ -82,20 +83,20 @@ private:
     kafka::check::Judges judges_;
     kafka::check::ClusterEnd end_;
     kafka::Figures figures_;
-    Readers readers_;
+    ConsumerTracker readers_;
     ClientResults clients_;
     RealMetrics metrics_;
     kafka::RunResult result_;
 };
 
-void Judging::describe_end()
+void RunEvaluator::describe_end()
 {
     Offset metadata_end{0};
-    for (Journal::Facts::Stated const& one : facts_.stated)
+    for (Journal::Facts::TimedFact const& one : facts_.stated)
         if (auto const* committed = get_if<kafka::MetadataCommitted>(&one.is);
             committed != nullptr && one.at <= how_.at)
             metadata_end = std::max(metadata_end, committed->to);
-    disks_.go_back_to(metadata_end);
+    disks_.rewind_to(metadata_end);
     end_.time = how_.at;
     end_.settled_for = how_.settled_for;
     end_.controller = disks_.controller();
@@ -123,13 +124,13 @@ void Judging::describe_end()
 
 // Brokers write their log start offsets to disk only once a minute. One that has not restarted
 // since a confirmed deletion has the new start in memory.
-void Judging::raise_log_starts()
+void RunEvaluator::raise_log_starts()
 {
     std::map<kafka::BrokerId, sim::Instant> registered;
-    for (Journal::Facts::Stated const& one : facts_.stated)
+    for (Journal::Facts::TimedFact const& one : facts_.stated)
         if (auto const* broker = get_if<kafka::BrokerRegistered>(&one.is))
             registered[broker->broker] = one.at;
-    for (Journal::Facts::Stated const& one : facts_.stated)
+    for (Journal::Facts::TimedFact const& one : facts_.stated)
         if (auto const* deleted = get_if<kafka::RecordsDeleted>(&one.is))
             for (kafka::check::ReplicaEnd& log : end_.replicas)
                 if (log.partition == deleted->partition && registered[log.broker] < one.at &&
@@ -139,7 +140,7 @@ void Judging::raise_log_starts()
 
 // A broker does not report that it compacts, and the policy may come from any level of its
 // configuration. A compacted log has fewer records than offsets.
-void Judging::announce_compaction()
+void RunEvaluator::announce_compaction()
 {
     for (kafka::check::ReplicaEnd const& log : end_.replicas) {
         auto const policy = scenario_.cluster.config.find("log.cleanup.policy");
@@ -155,7 +156,7 @@ void Judging::announce_compaction()
     }
 }
 
-void Judging::see(OrderedFact const& fact)
+void RunEvaluator::see(OrderedFact const& fact)
 {
     metrics_.see(fact.at, fact.is);
     figures_.see(fact.at, fact.is, result_);
@@ -167,7 +168,7 @@ void Judging::see(OrderedFact const& fact)
     clients_.see(fact.at, fact.is);
 }
 
-std::vector<kafka::StartedClient> Judging::started_clients() const
+std::vector<kafka::StartedClient> RunEvaluator::started_clients() const
 {
     std::vector<kafka::StartedClient> started;
     std::uint32_t number = 0;
@@ -178,14 +179,14 @@ std::vector<kafka::StartedClient> Judging::started_clients() const
     return started;
 }
 
-Judged Judging::judge()
+Evaluation RunEvaluator::evaluate()
 {
     judges_.keep_history();
     describe_end();
     raise_log_starts();
     auto gone = facts_.gone.begin();
-    for (OrderedFact const& fact :
-         facts_in_order(std::exchange(facts_.stated, {}), facts_.reigns, facts_.records, how_.at)) {
+    for (OrderedFact const& fact : facts_in_order(std::exchange(facts_.stated, {}),
+                                                  facts_.epoch_starts, facts_.records, how_.at)) {
         for (; gone != facts_.gone.end() && gone->first <= fact.at; ++gone) {
             figures_.gone(gone->first, gone->second);
             readers_.gone(gone->second);
@@ -234,22 +235,22 @@ Judged Judging::judge()
                std::any_of(scenario_.expect.sometimes.begin(), scenario_.expect.sometimes.end(),
                            [&](kafka::Sometimes const& sometimes) {
                                return sometimes.name == one.name &&
-                                      !unseen_for_real(sometimes.when).empty();
+                                      !first_unobservable(sometimes.when).empty();
                            });
     });
-    Judged judged;
-    judged.history = judges_.history(end_, names_);
-    judged.metadata_end = disks_.image().end_offset();
-    judged.record.result = std::move(result_);
-    name_outcome(scenario_, names_, judged.record);
+    Evaluation evaluation;
+    evaluation.history = judges_.history(end_, names_);
+    evaluation.metadata_end = disks_.image().end_offset();
+    evaluation.record.result = std::move(result_);
+    name_outcome(scenario_, names_, evaluation.record);
     if (!ended)
-        judged.record.outcome = Outcome::interrupted;
-    return judged;
+        evaluation.record.outcome = Outcome::interrupted;
+    return evaluation;
 }
 
-Judged judge(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end)
+Evaluation evaluate_run(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end)
 {
-    return Judging(journal.facts(), disks, end).judge();
+    return RunEvaluator(journal.facts(), disks, end).evaluate();
 }
 
 }  // namespace odradek::cli

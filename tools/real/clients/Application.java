@@ -9,17 +9,17 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InterruptException;
 
 // One incarnation of an application and its Kafka client, running on its own thread.
-abstract class Life {
+abstract class Application {
     protected final String name;
     protected final JsonNode order;
-    protected final Kept kept;
+    protected final DurableState kept;
     protected volatile boolean stopping;
 
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final Thread thread;
     private volatile boolean silent;
 
-    protected Life(JsonNode order, Kept kept) {
+    protected Application(JsonNode order, DurableState kept) {
         this.order = order;
         this.kept = kept;
         name = order.get("client").asText();

@@ -6,17 +6,17 @@
 #include <optional>
 #include <vector>
 
+#include "tools/real/comparison/run_metrics.h"
 #include "tools/real/comparison/side_by_side.h"
-#include "tools/real/comparison/side_figures.h"
 
 namespace odradek::cli {
 
 // Real servers compute, flush and collect garbage, and simulated ones do not; so a time counts as
 // equal to all that are as close as this, and so do the records that are sent meanwhile.
-inline constexpr sim::Duration of_the_machine{1'000'000'000};
+inline constexpr sim::Duration timing_tolerance{1'000'000'000};
 
-struct ComparedFigure {
-    SideFigure figure;                      // Its value is the real one, if there is one.
+struct ComparedMetric {
+    RunMetric figure;                       // Its value is the real one, if there is one.
     bool is_real{false};                    // The real run has it.
     std::optional<std::int64_t> simulated;  // Of the run that stands beside the real one.
     std::size_t seeds{0};                   // How many have it.
@@ -26,6 +26,6 @@ struct ComparedFigure {
     bool outside{false};  // The real one is further from them than chance and the machine explain.
 };
 
-std::vector<ComparedFigure> compare_figures(Sides const& sides);
+std::vector<ComparedMetric> compare_metrics(RealComparison const& sides);
 
 }  // namespace odradek::cli

@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.InterruptException;
 // exactly-once  | records and offsets in one transaction; when it must, it aborts, and goes back
 // at-least-once | sends, flushes, commits; goes back when a send has failed
 // at-most-once  | commits, sends, flushes
-final class TransformLife extends Life {
+final class TransformApp extends Application {
     private static final Duration CLOSE = Duration.ofSeconds(30);
     private static final long NEW_INSTANCE_DELAY = 1_000_000_000;
 
@@ -31,7 +31,7 @@ final class TransformLife extends Life {
     private volatile Reading reading;
     private volatile Producing producing;
 
-    TransformLife(JsonNode order, Kept kept) {
+    TransformApp(JsonNode order, DurableState kept) {
         super(order, kept);
         to = Json.strings(order.path("to"));
         pattern = order.get("pattern").asText();
@@ -55,7 +55,7 @@ final class TransformLife extends Life {
                 var consumer = reading =
                     new Reading(this, config("consumerConfig"), pattern.equals("at-most-once"));
                 try {
-                    ReaderLife.subscribe(consumer.kafka, order, consumer);
+                    ConsumerApp.subscribe(consumer.kafka, order, consumer);
                     while (!finished())
                         if (!turn(consumer, producer))
                             break;
@@ -63,7 +63,7 @@ final class TransformLife extends Life {
                 } finally {
                     // Whoever is stopped leaves its group; whoever is killed is only gone.
                     Thread.interrupted();
-                    ReaderLife.close(consumer.kafka, dead() ? Duration.ZERO : CLOSE);
+                    ConsumerApp.close(consumer.kafka, dead() ? Duration.ZERO : CLOSE);
                 }
             }
             if (finished())
@@ -80,9 +80,9 @@ final class TransformLife extends Life {
 
     // False: both clients are to be closed, and made anew.
     private boolean turn(Reading consumer, Producing producer) throws InterruptedException {
-        List<Given> given = consumer.poll(timeout);
+        List<PolledBatch> given = consumer.poll(timeout);
         if (given.stream().allMatch(one -> one.records().isEmpty())) {
-            for (Given one : given)
+            for (PolledBatch one : given)
                 consumer.processed(one, one.from(), one.to());
             return true;
         }
@@ -115,7 +115,7 @@ final class TransformLife extends Life {
         }
     }
 
-    private boolean transact(List<Given> given, Reading consumer, Producing producer) {
+    private boolean transact(List<PolledBatch> given, Reading consumer, Producing producer) {
         long number = kept.nextTransaction++;
         if (!producer.begin(number))
             return false;
@@ -123,7 +123,7 @@ final class TransformLife extends Life {
         if (commit)
             try {
                 var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-                for (Given one : given)
+                for (PolledBatch one : given)
                     offsets.put(one.partition(), new OffsetAndMetadata(one.to()));
                 producer.kafka.sendOffsetsToTransaction(offsets, consumer.kafka.groupMetadata());
                 say(fact("OffsetsInTransaction").with("number", number)
@@ -144,9 +144,9 @@ final class TransformLife extends Life {
     }
 
     // A record for each record.
-    private boolean send(List<Given> all, Reading consumer, Producing producer) {
+    private boolean send(List<PolledBatch> all, Reading consumer, Producing producer) {
         long next = kept.nextRecord;
-        for (Given given : all) {
+        for (PolledBatch given : all) {
             say(fact("RecordsTransformed").with("group", order.path("group").asText())
                     .at(given.partition()).with("from", given.from()).with("to", given.to())
                     .with("records", () -> given.records().stream().map(Records::told)
@@ -156,7 +156,7 @@ final class TransformLife extends Life {
         }
         long number = kept.nextRecord;
         kept.nextRecord = next;
-        for (Given given : all)
+        for (PolledBatch given : all)
             for (var record : given.records()) {
                 String topic = to.get((int) (number % to.size()));
                 long now = Clock.now();

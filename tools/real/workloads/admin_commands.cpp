@@ -12,7 +12,7 @@ using nlohmann::json;
 
 namespace {
 
-json order_by(kafka::Verb verb) { return {{"do", to_string(verb)}}; }
+json admin_command_for(kafka::Verb verb) { return {{"do", to_string(verb)}}; }
 
 json partitions_of_group(std::vector<kafka::PartitionsOfTopic> const& topics)
 {
@@ -23,7 +23,7 @@ json partitions_of_group(std::vector<kafka::PartitionsOfTopic> const& topics)
 }
 
 // Each adds what its details say.
-struct AskFor {
+struct AdminCommandFields {
     json& order;
 
     void operator()(kafka::DeleteTopicDetails const& is) const { order["topic"] = is.topic; }
@@ -91,9 +91,9 @@ struct AskFor {
 
 }  // namespace
 
-json create_order(kafka::Topic const& topic)
+json create_topic_command(kafka::Topic const& topic)
 {
-    json order = order_by(kafka::Verb::create_topic);
+    json order = admin_command_for(kafka::Verb::create_topic);
     order.update({{"topic", topic.name},
                   {"partitions", topic.partitions},
                   {"replicationFactor", topic.replication_factor},
@@ -103,9 +103,9 @@ json create_order(kafka::Topic const& topic)
     return order;
 }
 
-json config_order(kafka::ConfigDetails const& details)
+json config_command(kafka::ConfigDetails const& details)
 {
-    json order = order_by(kafka::Verb::config);
+    json order = admin_command_for(kafka::Verb::config);
     if (!details.user.empty())
         order["quota"]["user"] = details.user;
     if (!details.client_id.empty())
@@ -127,9 +127,9 @@ std::optional<json> admin_order(kafka::Action const& action)
 {
     switch (action.verb) {
     case kafka::Verb::create_topic:
-        return create_order(std::get<kafka::CreateTopicDetails>(action.with).topic);
+        return create_topic_command(std::get<kafka::CreateTopicDetails>(action.with).topic);
     case kafka::Verb::config:
-        return config_order(std::get<kafka::ConfigDetails>(action.with));
+        return config_command(std::get<kafka::ConfigDetails>(action.with));
     case kafka::Verb::delete_topic:
     case kafka::Verb::add_partitions:
     case kafka::Verb::delete_records:
@@ -140,8 +140,8 @@ std::optional<json> admin_order(kafka::Action const& action)
     case kafka::Verb::reset_offsets:
     case kafka::Verb::delete_offsets:
     case kafka::Verb::delete_group: {
-        json order = order_by(action.verb);
-        std::visit(AskFor{order}, action.with);
+        json order = admin_command_for(action.verb);
+        std::visit(AdminCommandFields{order}, action.with);
         return order;
     }
     default:
@@ -151,12 +151,12 @@ std::optional<json> admin_order(kafka::Action const& action)
 
 json voter_order(kafka::Verb verb, Voter const& voter)
 {
-    json order = order_by(verb);
+    json order = admin_command_for(verb);
     order.update({{"controller", voter.id}, {"directory", voter.directory}, {"port", voter.port}});
     return order;
 }
 
-json describe_order(kafka::Scenario const& scenario)
+json describe_command(kafka::Scenario const& scenario)
 {
     std::set<std::string> groups;
     for (kafka::Workload const& workload : scenario.workloads) {
