@@ -18,7 +18,7 @@
 #include "tools/real/host/real_clock.h"
 #include "tools/real/relay/relays.h"
 #include "tools/real/servers/servers.h"
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 namespace odradek::tests::clients_test {
 
@@ -66,31 +66,31 @@ public:
         servers_.start();
         clients_.emplace(home_, servers_.bootstrap(), folder_.path());
         for (kafka::Topic const& topic : scenario_.topics) {
-            json const answer = ask(create_topic_command(topic));
+            json const answer = request(create_topic_command(topic));
             REQUIRE_MESSAGE(!answer.contains("error"), answer.dump());
         }
         clock_.begin();
         clients_->begin(clock_);
     }
 
-    json request(json order) { return clients_->ask(std::move(order), timeout); }
+    json request(json order) { return clients_->request(std::move(order), timeout); }
     void start(std::string const& workload, std::int32_t index = 0)
     {
         for (kafka::Workload const& is : scenario_.workloads)
             if (is.name == workload)
-                ask(start_order(scenario_, is, index));
+                request(start_command(scenario_, is, index));
     }
     void crash(std::string const& client)
     {
-        relays_.hang_up(client);
-        ask(kill_order(client));
-        relays_.let_back(client);
+        relays_.disconnect(client);
+        request(kill_command(client));
+        relays_.allow_reconnect(client);
     }
 
     // What was said of that kind, by that client.
     std::vector<json> const& facts(std::string const& client, std::string const& kind)
     {
-        for (json& fact : clients_->heard())
+        for (json& fact : clients_->take_output())
             if (fact.contains("is"))
                 facts_[{fact["client"], fact["is"]}].push_back(std::move(fact));
         return facts_[{client, kind}];
@@ -182,7 +182,7 @@ TEST_CASE("a real client that is killed falls silent, and its next life goes on 
     shop.crash("shop[0]");
     std::size_t const said = shop.facts("shop[0]", "RecordsSent").size();
     std::int64_t const last = *shop.numbers("shop[0]", "RecordsSent").rbegin();
-    shop.ask(describe_command({}));
+    shop.request(describe_command({}));
     CHECK(shop.facts("shop[0]", "RecordsSent").size() == said);
     CHECK(shop.facts("shop[0]", "ClientFinished").empty());
 
@@ -196,17 +196,17 @@ TEST_CASE("what real brokers refuse is said by Kafka's name of the error")
     Shop shop("{}");
     kafka::Topic orders;
     orders.name = "orders";
-    CHECK(shop.ask(create_topic_command(orders))["error"] == "TOPIC_ALREADY_EXISTS");
+    CHECK(shop.request(create_topic_command(orders))["error"] == "TOPIC_ALREADY_EXISTS");
     kafka::ConfigDetails config;
     config.topic = "orders";
     config.set["retention.mss"] = "1";
-    CHECK(shop.ask(config_command(config))["error"] == "INVALID_CONFIG");
+    CHECK(shop.request(config_command(config))["error"] == "INVALID_CONFIG");
     config.set = {{"retention.ms", "100000"}};
-    CHECK_FALSE(shop.ask(config_command(config)).contains("error"));
+    CHECK_FALSE(shop.request(config_command(config)).contains("error"));
     kafka::Action gone;
     gone.verb = kafka::Verb::delete_group;
     gone.with = kafka::DeleteGroupDetails{"billing"};
-    CHECK(shop.ask(*admin_order(gone))["error"] == "GROUP_ID_NOT_FOUND");
+    CHECK(shop.request(*admin_command(gone))["error"] == "GROUP_ID_NOT_FOUND");
 }
 
 TEST_CASE("real clients keep up with 5000 records a second, and what they say does too")

@@ -15,8 +15,8 @@
 #include "sim/storage/posix_backend.h"
 #include "tests/support/heard_clients.h"
 #include "tests/support/temporary_directory.h"
+#include "tools/real/verdict/checked_invariants.h"
 #include "tools/real/verdict/evaluation.h"
-#include "tools/real/verdict/judged_laws.h"
 #include "tools/text/whole_file.h"
 
 namespace odradek::tests::journal_test {
@@ -322,7 +322,7 @@ TEST_CASE("each judge of real runs speaks when its fact is broken, and is silent
     CHECK(verdict(whole) == "");
     for (Break const& broken : breaks()) {
         INFO(broken.law);
-        REQUIRE(is_judged_for_real(broken.law));
+        REQUIRE(is_checked_in_real_runs(broken.law));
         Facts said = facts;
         std::string const data = told.folder / "data";
         std::string const kept = told.folder / "kept";

@@ -100,20 +100,20 @@ TEST_CASE("what is no Kafka, or none that can run here, is named")
     test::TemporaryDirectory const folder;
     Variable const java("JAVA_HOME", java_of(folder, "17.0.1"));
     Variable const kafka("KAFKA_HOME", "");
-    CHECK(complaint("4.4") == "4.4 is no release of Kafka");
-    CHECK(complaint("2.8.0") == "Kafka 2.8.0 is not simulated, so nothing can stand beside it");
-    CHECK(complaint("latest") == "latest: is neither a release of Kafka nor a folder");
-    CHECK(complaint(folder.path()) == folder.path() + ": has no Kafka in it");
+    CHECK(complaint("4.4") == "4.4 is not a full Kafka release number");
+    CHECK(complaint("2.8.0") == "the simulator does not support Kafka 2.8.0");
+    CHECK(complaint("latest") == "latest: is neither a Kafka release nor a folder");
+    CHECK(complaint(folder.path()) == folder.path() + ": is not a Kafka installation");
     std::string const clients = kafka_of(folder, "4.3.0", {"kafka-clients-"});
-    CHECK(complaint(clients) == clients + ": has Kafka's clients, but no server");
+    CHECK(complaint(clients) == clients + ": contains Kafka's client jar but no server jar");
     std::string const old = kafka_of(folder, "2.8.0");
-    CHECK(complaint(old) == "Kafka 2.8.0 is not simulated, so nothing can stand beside it");
+    CHECK(complaint(old) == "the simulator does not support Kafka 2.8.0");
     std::string const home = kafka_of(folder, "4.4.0");
     Variable const too_old("JAVA_HOME", java_of(folder, "11.0.1"));
     CHECK(complaint(home) == folder / "java-11.0.1/bin/java: Java 11 is too old");
     Variable const nowhere("JAVA_HOME", "");
     Variable const path("PATH", folder.path());
-    CHECK(complaint(home) == "there is no Java");
+    CHECK(complaint(home) == "cannot find Java");
 }
 
 TEST_CASE("a release that nobody has fetched takes Maven")
@@ -123,7 +123,7 @@ TEST_CASE("a release that nobody has fetched takes Maven")
     Variable const kafka("KAFKA_HOME", "");
     Variable const cache("XDG_CACHE_HOME", folder.path());
     Variable const path("PATH", folder.path());
-    CHECK(complaint("4.4.0") == "Kafka 4.4.0 is not here, and there is no Maven to fetch it");
+    CHECK(complaint("4.4.0") == "cannot download Kafka 4.4.0 because Maven is not installed");
 }
 
 TEST_CASE("an unpublished release is reported alike whether or not Maven has cached the miss")
@@ -142,9 +142,9 @@ TEST_CASE("an unpublished release is reported alike whether or not Maven has cac
          {"Could not find artifact " + jar, "Failure to find " + jar + " in central was cached",
           "Failed to execute goal\n[ERROR] " + jar +
               " was not found in central during a previous attempt"})
-        CHECK(reported(error) == "there is no release 4.4.9 of Kafka");
+        CHECK(reported(error) == "Maven cannot find Kafka release 4.4.9");
     CHECK(reported(jar + " failed to transfer from central during a previous attempt")
-              .starts_with("Maven could not fetch"));
+              .starts_with("Maven could not download"));
 }
 
 TEST_CASE("a newer JDK compiles the cached clients for Java 17")

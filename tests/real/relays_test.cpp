@@ -139,14 +139,14 @@ TEST_CASE("of a process that was hung up nothing is heard, until it is let back"
     Cluster cluster;
     Call const shop = cluster.connect_to_1("shop[0]");
     Call const other = cluster.connect_to_1("shop[1]");
-    cluster.relays.hang_up("shop[0]");
+    cluster.relays.disconnect("shop[0]");
     shop.caller.write("still here");
     CHECK(receive(shop.server, 10) == ".");
     TestSocket const again = Cluster::call(cluster.to_1, "shop[0]");
     CHECK(receive(again, 10).size() == 1);
     let_pass(other);
     CHECK(is_silent(cluster.broker_1.socket));
-    cluster.relays.let_back("shop[0]");
+    cluster.relays.allow_reconnect("shop[0]");
     let_pass(cluster.connect_to_1("shop[0]"));
 }
 
@@ -157,7 +157,7 @@ TEST_CASE("a server that is hung up is heard by nobody, and hears nobody")
     Call const fetcher{Cluster::call(cluster.to_2, "broker-1-fetcher-0"),
                        cluster.broker_2.next_caller(), request_of("broker-1-fetcher-0", "hello")};
     CHECK(receive(fetcher.server, fetcher.first.size()) == fetcher.first);
-    cluster.relays.hang_up("broker-1");
+    cluster.relays.disconnect("broker-1");
     CHECK(receive(shop.caller, 10) == ".");
     CHECK(receive(fetcher.server, 10) == ".");
     CHECK(receive(Cluster::call(cluster.to_1, "shop[1]"), 10).size() == 1);

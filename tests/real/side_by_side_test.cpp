@@ -241,7 +241,7 @@ TEST_CASE("an invariant that real runs cannot check has no real value and no mar
         run.record.violation_partitions = {"orders-0"};
     }
     CHECK(marked(sides) == Names{});
-    CHECK(cli::comparison_text(sides, false, {}).find("190  not judged\n") != std::string::npos);
+    CHECK(cli::comparison_text(sides, false, {}).find("190   unchecked\n") != std::string::npos);
     auto const figure = nlohmann::json::parse(cli::comparison_json(sides))["figures"][0];
     CHECK(figure["name"] == "committed-prefix-agree");
     CHECK(figure["real"].is_null());

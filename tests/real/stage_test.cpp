@@ -95,7 +95,7 @@ MetadataImage three_brokers()
 // A stage with a timeline, and everything around it.
 struct Theatre {
     std::shared_ptr<Scenario const> scenario;
-    Cast cast;
+    ProcessRoster process_roster;
     Pretended processes;
     Relays relays;
     MetadataImage image{three_brokers()};
@@ -104,8 +104,9 @@ struct Theatre {
 
     explicit Theatre(std::string const& timeline)
         : scenario(read(timeline)),
-          cast(scenario),
-          stage(scenario, cast, processes, relays, Sight{image, [] { return std::optional{3001}; }},
+          process_roster(scenario),
+          stage(scenario, process_roster, processes, relays,
+                Sight{image, [] { return std::optional{3001}; }},
                 [this](std::string const& line) { lines.push_back(line); })
     {
         stage.begin();
@@ -155,7 +156,7 @@ TEST_CASE("a step waits for its condition, and another one until that step is ov
     Theatre theatre(R"({"when": {"event": "LeaderElected", "where": {"topic": "orders"}},
                         "id": "first", "do": "crash", "target": "broker:3", "for": "2s"},
                        {"after": "first", "delay": "1s", "do": "crash", "target": "broker:1"})");
-    Names names = theatre.cast.situation().names;
+    Names names = theatre.process_roster.situation().names;
     names.add_topic(TopicId{1}, "orders");
     PartitionChanged elected;
     elected.partition = {TopicId{1}, 0};
@@ -188,7 +189,7 @@ TEST_CASE("a server gives up if it ends and no step has ended it")
     theatre.told_by(2_s);
     theatre.processes.down.emplace_back("broker-2");
     auto const gave_up = [&](char const* name) {
-        return theatre.stage.gave_up(*theatre.cast.find(name));
+        return theatre.stage.gave_up(*theatre.process_roster.find(name));
     };
     CHECK_FALSE(gave_up("broker-1"));
     CHECK(gave_up("broker-2"));

@@ -13,7 +13,7 @@
 #include "model/protocol/topic_uuid.h"
 #include "tests/support/temporary_directory.h"
 #include "tools/real/comparison/controller_gaps.h"
-#include "tools/real/comparison/migration_course.h"
+#include "tools/real/comparison/migration_history.h"
 #include "tools/real/logs/znode_log.h"
 #include "tools/text/whole_file.h"
 
@@ -260,8 +260,8 @@ TEST_CASE("nobody decides until the next controller has read everything")
 
 TEST_CASE("a migration's table has both sides, state by state")
 {
-    MigrationCourse simulated;
-    MigrationCourse real;
+    MigrationHistory simulated;
+    MigrationHistory real;
     auto const at = [](std::int64_t ms) { return sim::Instant{ms * 1'000'000}; };
     for (auto const& [course, unit] : {std::pair{&simulated, 10}, {&real, 1000}}) {
         auto const enters = [&, of = course, step = unit](int moment, char const* line) {
@@ -278,7 +278,7 @@ TEST_CASE("a migration's table has both sides, state by state")
           "    WAIT_FOR_BROKERS                     20.0 s     10 ms       21.0 s     1.0 s\n"
           "    BECOME_CONTROLLER                    20.0 s     20 ms       22.0 s     2.0 s\n"
           "    DUAL_WRITE                           20.0 s         -       24.0 s         -\n"
-          "    no controller acts                              20 ms                  2.0 s\n\n");
+          "    no active controller                            20 ms                  2.0 s\n\n");
     CHECK(migration_table({}, {}).empty());
 }
 

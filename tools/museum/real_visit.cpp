@@ -10,9 +10,9 @@
 #include "model/catalog/laws.h"
 #include "sim/time.h"
 #include "tools/museum/text.h"
-#include "tools/real/host/demand.h"
-#include "tools/real/refused.h"
-#include "tools/real/verdict/judged_laws.h"
+#include "tools/real/host/resource_estimate.h"
+#include "tools/real/unsupported.h"
+#include "tools/real/verdict/checked_invariants.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/load.h"
 #include "tools/text/counted.h"
@@ -64,15 +64,15 @@ bool is_judged(std::string const& judge)
 {
     bool const is_law = std::any_of(std::begin(kafka::laws), std::end(kafka::laws),
                                     [&](kafka::Law const& law) { return law.name == judge; });
-    return !is_law || is_judged_for_real(judge);
+    return !is_law || is_checked_in_real_runs(judge);
 }
 
 std::string with_quotes(std::string_view text) { return fmt::format("\"{}\"", text); }
 
-std::string happenings_text(std::vector<RealRun::Happening> const& happened)
+std::string happenings_text(std::vector<RealRun::TimelineEntry> const& happened)
 {
     std::string text;
-    for (RealRun::Happening const& each : happened) {
+    for (RealRun::TimelineEntry const& each : happened) {
         std::string const lead = fmt::format("    {:>10}  ", sim::to_string(each.at));
         text += paragraph(lead, lead.size(), each.what);
     }
@@ -142,13 +142,13 @@ FoundExhibit staged_for_real(FoundExhibit const& found)
 void check_for_real(FoundExhibit const& staged)
 {
     std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(staged, false);
-    auto const refused = refused_for_real(*scenario, find_scenario(staged.file).text);
+    auto const refused = unsupported_features(*scenario, find_scenario(staged.file).text);
     if (!refused.empty())
         throw UserError{
             ExitCode::invalid,
             fmt::format("{}:{}:{}", staged.file, refused.front().line, refused.front().column),
             refused.front().message, refused.front().suggestion};
-    check_memory(demand_of(*scenario), free_memory_mb());
+    check_memory(estimate_resources(*scenario), free_memory_mb());
 }
 
 RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
@@ -167,7 +167,7 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         seeded.set.push_back(fmt::format("/run/seed={}", seed));
         std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(seeded, is_control);
         say(fmt::format("{}, run {} of {}{}: {}", staged.exhibit.name, i + 1, all,
-                        is_control ? " (control)" : "", to_string(demand_of(*scenario))));
+                        is_control ? " (control)" : "", to_string(estimate_resources(*scenario))));
         RealRun run = run_for_real(scenario, kafka, {});
         run.record.seed = seed;
         if (run.record.outcome == Outcome::interrupted) {

@@ -25,8 +25,8 @@ void check_for_real(FoundExhibit const& staged);
 
 struct RealVisit {
     Visit visit;
-    std::vector<std::vector<RealRun::Happening>> flawed;  // What was done in each run.
-    std::vector<std::vector<RealRun::Happening>> fixed;
+    std::vector<std::vector<RealRun::TimelineEntry>> flawed;  // What was done in each run.
+    std::vector<std::vector<RealRun::TimelineEntry>> fixed;
 };
 
 struct RealVisitPlan {

@@ -17,13 +17,13 @@
 #include "tools/real/logs/metadata_tail.h"
 #include "tools/real/logs/migration_log.h"
 #include "tools/real/real_folder.h"
-#include "tools/real/servers/cast.h"
 #include "tools/real/servers/health_check.h"
+#include "tools/real/servers/process_roster.h"
 #include "tools/real/timeline/real_processes.h"
 #include "tools/real/timeline/stage.h"
 #include "tools/real/verdict/evaluation.h"
 #include "tools/real/verdict/journal_facts.h"
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/result_json.h"
 #include "tools/terminal/signals.h"
@@ -44,11 +44,11 @@ std::vector<ServerFolder> folders(Servers const& servers, bool of_brokers_only)
     return folders;
 }
 
-std::vector<std::string> metadata_logs(Servers const& servers, Cast const& cast)
+std::vector<std::string> metadata_logs(Servers const& servers, ProcessRoster const& process_roster)
 {
     std::vector<std::string> logs;
-    for (kafka::NodeId const controller : cast.roster().controllers())
-        logs.push_back(servers.metadata_log_dir(cast.name(controller)));
+    for (kafka::NodeId const controller : process_roster.roster().controllers())
+        logs.push_back(servers.metadata_log_dir(process_roster.name(controller)));
     return logs;
 }
 
@@ -91,9 +91,9 @@ public:
         : scenario_(scenario),
           release_(kafka.release),
           others_(RealProcesses::find_others(*scenario)),
-          cast_(scenario),
+          process_roster_(scenario),
           servers_(*scenario, kafka, folder_.path(), relays_),
-          tail_(metadata_logs(servers_, cast_)),
+          tail_(metadata_logs(servers_, process_roster_)),
           journal_(scenario, folders(servers_, true)),
           traffic_(*scenario)
     {
@@ -103,9 +103,10 @@ public:
         });
         tail_.add_zookeeper(servers_.ensemble_data());
         servers_.start();
-        clients_.emplace(kafka, servers_.bootstrap(), folder_.path(), cast_.clients_to_pause());
+        clients_.emplace(kafka, servers_.bootstrap(), folder_.path(),
+                         process_roster_.clients_to_pause());
         processes_.emplace(servers_, others_, *clients_, relays_, journal_, clock_);
-        stage_.emplace(scenario, cast_, *processes_, relays_,
+        stage_.emplace(scenario, process_roster_, *processes_, relays_,
                        Sight{tail_.image(), [this] { return tail_.active_controller(); },
                              [this] { return servers_.ensemble_leader(); }},
                        [this](std::string const& line) { happened(line); });
@@ -173,8 +174,8 @@ private:
     // stay as they were.
     std::string recovery_problem()
     {
-        for (kafka::NodeId const server : cast_.roster().servers()) {
-            std::string const& name = cast_.name(server);
+        for (kafka::NodeId const server : process_roster_.roster().servers()) {
+            std::string const& name = process_roster_.name(server);
             if (stage_->gave_up(server))
                 return name + " had exited unexpectedly";
             if (servers_.is_running(name) && !servers_.is_ready(name))
@@ -265,8 +266,8 @@ private:
         replica_poll_throttle_(until == sim::Instant{}, [&] {
             journal_.look(now());
             without_leader_.look(now(), tail_.image(), [this](kafka::BrokerId broker) {
-                auto const node = cast_.roster().broker_node(broker);
-                return node && servers_.is_serving(cast_.name(*node));
+                auto const node = process_roster_.roster().broker_node(broker);
+                return node && servers_.is_serving(process_roster_.name(*node));
             });
         });
         for (nlohmann::json const& fact : processes_->heard())
@@ -277,10 +278,11 @@ private:
         processes_->look();
         for (kafka::Observation const& fact : std::exchange(seen_, {})) {
             std::optional<kafka::NodeId> const there =
-                cast_.source_of(fact, tail_.active_controller());
+                process_roster_.source_of(fact, tail_.active_controller());
             stage_->see(now(), fact, journal_.names(), there);
-            if (auto const client = there ? cast_.roster().client_number(*there) : std::nullopt)
-                traffic_.see(now(), fact, cast_.roster().plans()[*client].workload);
+            if (auto const client =
+                    there ? process_roster_.roster().client_number(*there) : std::nullopt)
+                traffic_.see(now(), fact, process_roster_.roster().plans()[*client].workload);
         }
         stage_->go_on(now());
         controller_gaps_.look(now(), serving_controller());
@@ -289,9 +291,9 @@ private:
 
     std::optional<std::string> serving_controller()
     {
-        auto const node = cast_.controller(tail_.active_controller());
-        if (node && servers_.is_serving(cast_.name(*node)))
-            return cast_.name(*node);
+        auto const node = process_roster_.controller(tail_.active_controller());
+        if (node && servers_.is_serving(process_roster_.name(*node)))
+            return process_roster_.name(*node);
         return std::nullopt;
     }
 
@@ -307,10 +309,10 @@ private:
 
     void detect_exits()
     {
-        for (kafka::NodeId const server : cast_.roster().servers()) {
+        for (kafka::NodeId const server : process_roster_.roster().servers()) {
             if (!stage_->gave_up(server) || !dead_.insert(server).second)
                 continue;
-            std::string const& name = cast_.name(server);
+            std::string const& name = process_roster_.name(server);
             journal_.gave_up(clock_.now(), name);
             happened(fmt::format("{} exited unexpectedly: {}", name, servers_.log_excerpt(name)));
         }
@@ -395,7 +397,7 @@ private:
     RealProcesses::Releases others_;
     RealClock clock_;
     ClusterFolder folder_;
-    Cast cast_;
+    ProcessRoster process_roster_;
     Relays relays_;
     Servers servers_;
     MetadataTail tail_;

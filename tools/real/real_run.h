@@ -8,7 +8,7 @@
 
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
-#include "tools/real/comparison/migration_course.h"
+#include "tools/real/comparison/migration_history.h"
 #include "tools/run/one_run.h"
 
 namespace odradek::cli {
@@ -17,7 +17,7 @@ struct KafkaHome;
 
 struct RealRun {
     // What the timeline did and what was seen of it.
-    struct Happening {
+    struct TimelineEntry {
         sim::Instant at;
         std::string what;  // "crash leader:orders-0 = broker-2", in one line.
     };
@@ -29,15 +29,15 @@ struct RealRun {
     };
 
     RunRecord record;
-    std::vector<Happening> happened;  // In order.
-    std::vector<ServerStart> starts;  // After time 0: those of steps, and of the healing.
-    sim::Duration began_after{};      // From the first server's start to time 0.
+    std::vector<TimelineEntry> happened;  // In order.
+    std::vector<ServerStart> starts;      // After time 0: those of steps, and of the healing.
+    sim::Duration began_after{};          // From the first server's start to time 0.
     std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
-    MigrationCourse migration;
+    MigrationHistory migration;
 };
 
-// Everything in it can be done for real (tools/real/refused.h). `out`: where the run's folder is
-// kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C ends the
+// Everything in it can be done for real (tools/real/unsupported.h). `out`: where the run's folder
+// is kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C ends the
 // run in order, and the record says what was seen until then.
 RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
                      std::string const& out);

@@ -10,7 +10,7 @@
 
 #include "tools/app.h"
 #include "tools/museum/exhibits.h"
-#include "tools/real/beside.h"
+#include "tools/real/real_command.h"
 #include "tools/report/report_files.h"
 #include "tools/report/reports_of_runs.h"
 #include "tools/run/all_runs.h"

@@ -36,7 +36,7 @@ final class Draws {
         return -Math.log(1 - random.nextDouble());
     }
 
-    // A duration or a size, as client_orders.cpp writes it. Nothing: 0.
+    // A duration or a size, as client_commands.cpp writes it. Nothing: 0.
     long sample(JsonNode spec) {
         if (spec == null || spec.isNull() || spec.isMissingNode())
             return 0;

@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "model/scenario/scenario.h"
-#include "tools/real/verdict/judged_laws.h"
+#include "tools/real/verdict/checked_invariants.h"
 
 namespace odradek::cli {
 
@@ -119,7 +119,7 @@ void fill_in_violation(ComparedMetric& compared, std::size_t seeds)
 {
     if (!compared.is_real)
         compared.figure.value = 0;
-    compared.judged = compared.is_real || is_judged_for_real(compared.figure.name);
+    compared.judged = compared.is_real || is_checked_in_real_runs(compared.figure.name);
     compared.is_real = compared.judged;
     compared.simulated = compared.simulated.value_or(0);
     compared.highest = compared.highest.value_or(0);

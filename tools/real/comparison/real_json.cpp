@@ -93,7 +93,7 @@ std::string comparison_json(RealComparison const& sides)
     json["figures"] = figures_json(sides);
     json["beganAfterNs"] = sides.real.began_after.ns;
     json["happened"] = Json::array();
-    for (RealRun::Happening const& happening : sides.real.happened)
+    for (RealRun::TimelineEntry const& happening : sides.real.happened)
         json["happened"].push_back({{"atNs", happening.at.ns}, {"what", happening.what}});
     json["starts"] = Json::array();
     for (RealRun::ServerStart const& start : sides.real.starts)

@@ -40,7 +40,7 @@ std::optional<MetadataFrom> migrated_to(kafka::Engine const& engine, std::string
 }
 
 // From what it says in the story of a run.
-void see_migration(MigrationCourse& course, kafka::Cluster const& cluster,
+void see_migration(MigrationHistory& course, kafka::Cluster const& cluster,
                    sim::StoryEvent const& event)
 {
     constexpr std::string_view back = " is back in sync";

@@ -10,7 +10,7 @@
 
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
-#include "tools/real/comparison/migration_course.h"
+#include "tools/real/comparison/migration_history.h"
 #include "tools/run/one_run.h"
 
 namespace odradek::cli {
@@ -19,7 +19,7 @@ namespace odradek::cli {
 struct SimulatedRun {
     RunRecord record;
     std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
-    MigrationCourse migration;
+    MigrationHistory migration;
 };
 
 inline constexpr std::uint64_t baseline_seed_count = 100;

@@ -92,7 +92,7 @@ std::string table(std::vector<ComparedMetric> const& figures, std::string const&
         if (figure.about != about)
             text += fmt::format("  {}\n", sim::one_line(figure.about));
         about = figure.about;
-        char const* const missing = compared.judged ? "-" : "not checked";
+        char const* const missing = compared.judged ? "-" : "unchecked";
         std::string const line = fmt::format(
             fmt::runtime(row), "  " + row_label(figure.name),
             compared.simulated ? value_text(figure.is, *compared.simulated) : "-",
@@ -121,7 +121,7 @@ std::string tolerance_note(RealRun const& real)
 
 std::string happened_text(RealRun const& real)
 {
-    std::vector<RealRun::Happening> all = real.happened;
+    std::vector<RealRun::TimelineEntry> all = real.happened;
     for (RealRun::ServerStart const& start : real.starts)
         all.push_back(
             {start.at + start.took, fmt::format("{} is ready {} after starting", start.server,
@@ -129,7 +129,7 @@ std::string happened_text(RealRun const& real)
     std::stable_sort(all.begin(), all.end(),
                      [](auto const& one, auto const& other) { return one.at < other.at; });
     std::string text = "  timeline of the real run\n";
-    for (RealRun::Happening const& happening : all)
+    for (RealRun::TimelineEntry const& happening : all)
         text +=
             fmt::format("  {:>9}  {}\n", moment_text(happening.at), sim::one_line(happening.what));
     return text + "\n";
@@ -150,7 +150,8 @@ std::string summary(RealComparison const& sides, std::vector<ComparedMetric> con
     if (code == ExitCode::interrupted)
         return fmt::format("{}  Kafka {}  {}: results not compared\n", paint.warning(verdict),
                            sides.release, sides.real.record.result.inconclusive_because);
-    return fmt::format("{}  Kafka {}  same verdict as {} of {}  {} of {} out of range{}\n",
+    return fmt::format("{4} of {5} outside the simulated range{6}\n"
+                       "{0}  Kafka {1}  same verdict as {2} of {3}\n",
                        code == ExitCode::held           ? paint.good(verdict)
                        : code == ExitCode::inconclusive ? paint.warning(verdict)
                                                         : paint.bad(verdict),

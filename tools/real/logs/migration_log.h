@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/time.h"
-#include "tools/real/comparison/migration_course.h"
+#include "tools/real/comparison/migration_history.h"
 
 namespace odradek::cli {
 

@@ -4,7 +4,7 @@
 
 namespace odradek::cli {
 
-void RelayPath::set(Way const& way)
+void RelayPath::set(PathFaults const& way)
 {
     for (std::uint32_t i = 0; i < faults_.links.size(); ++i)
         link_.remove_fault({}, i);

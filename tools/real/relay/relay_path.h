@@ -15,7 +15,7 @@ class RelayPath {
 public:
     explicit RelayPath(sim::Actor number) : link_(number) {}
 
-    void set(Way const& way);
+    void set(PathFaults const& way);
     bool is_cut() const { return faults_.cut; }
     bool is_held() const { return faults_.held; }
     // Whatever is sent is there at once.
@@ -28,7 +28,7 @@ public:
     bool loses_packet(sim::Chance& chance) { return link_.loses_packet(chance); }
 
 private:
-    Way faults_;
+    PathFaults faults_;
     sim::Link link_;
 };
 

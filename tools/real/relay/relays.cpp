@@ -163,7 +163,7 @@ std::uint16_t Relays::open_for(std::string const& caller, std::string const& ser
     return port;
 }
 
-void Relays::set(std::map<std::pair<std::string, std::string>, Way> const& pairs)
+void Relays::set(std::map<std::pair<std::string, std::string>, PathFaults> const& pairs)
 {
     loop_->execute([&] {
         for (auto const& [pair, faults] : pairs)
@@ -178,7 +178,7 @@ void Relays::rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids
     loop_->execute([&] { loop_->client_ids = ids; });
 }
 
-void Relays::hang_up(std::string const& process)
+void Relays::disconnect(std::string const& process)
 {
     loop_->execute([&] {
         loop_->dead.insert(process);
@@ -187,7 +187,7 @@ void Relays::hang_up(std::string const& process)
     });
 }
 
-void Relays::let_back(std::string const& process)
+void Relays::allow_reconnect(std::string const& process)
 {
     loop_->execute([&] { loop_->dead.erase(process); });
 }

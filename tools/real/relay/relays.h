@@ -17,13 +17,13 @@
 namespace odradek::cli {
 
 // The faults on the path from one process to another. The default is none.
-struct Way {
+struct PathFaults {
     bool cut{false};   // Nothing passes.
     bool held{false};  // Messages wait, and arrive in order when the hold ends.
     // Each one adds its latency, its loss and its resets; the smallest bandwidth counts.
     std::vector<kafka::LinkSettings> links{};
 
-    bool operator==(Way const&) const = default;
+    bool operator==(PathFaults const&) const = default;
 };
 
 class Relays {
@@ -42,8 +42,8 @@ public:
 
     // Sets the faults of each (from, to) pair, for requests and responses. All pairs change
     // atomically.
-    void set(std::map<std::pair<std::string, std::string>, Way> const& pairs);
-    void set(std::string const& from, std::string const& to, Way const& way)
+    void set(std::map<std::pair<std::string, std::string>, PathFaults> const& pairs);
+    void set(std::string const& from, std::string const& to, PathFaults const& way)
     {
         set({{{from, to}, way}});
     }
@@ -51,9 +51,9 @@ public:
     // Servers see these client ids on later connections; by client name.
     void rewrite_client_ids(std::map<std::string, QuotaClientIds> const& ids);
 
-    // Closes the connections of a killed process, and resets new ones until let_back().
-    void hang_up(std::string const& process);
-    void let_back(std::string const& process);
+    // Closes the connections of a killed process, and resets new ones until allow_reconnect().
+    void disconnect(std::string const& process);
+    void allow_reconnect(std::string const& process);
 
 private:
     struct EventLoop;

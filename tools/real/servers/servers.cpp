@@ -275,7 +275,7 @@ void Servers::crash(std::string const& server)
         return;
     one.process->signal(SIGKILL);
     one.process->wait(sim::Duration::forever());
-    relays_.hang_up(server);
+    relays_.disconnect(server);
 }
 
 void Servers::shut_down(std::string const& server)
@@ -307,7 +307,7 @@ void Servers::start(std::string const& server, KafkaHome const* other)
         command.push_back(word);
     one.paused = false;
     one.ready.begin_at_end_of(one.plan.log_file());
-    relays_.let_back(server);
+    relays_.allow_reconnect(server);
     one.process.emplace(Child::Plan{
         .command = std::move(command), .log = one.plan.log_file(), .folder = one.plan.folder});
 }

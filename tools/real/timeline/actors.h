@@ -13,7 +13,7 @@
 #include "model/scenario/terms.h"
 #include "model/versions/version.h"
 #include "tools/real/servers/server_files.h"
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 namespace odradek::cli {
 
@@ -58,7 +58,7 @@ public:
     virtual void pause(std::string const& process) = 0;
     virtual void resume(std::string const& process) = 0;
 
-    // -- Clients and the admin: orders of tools/real/workloads/client_orders.h
+    // -- Clients and the admin: orders of tools/real/workloads/client_commands.h
     using Answer = std::function<void(nlohmann::json const& answer)>;
     // The connections of a client that is killed end first.
     virtual void kill_client(std::string const& client, Answer then) = 0;

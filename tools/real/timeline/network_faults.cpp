@@ -9,7 +9,7 @@ namespace odradek::cli {
 
 namespace {
 
-Way way_of(kafka::Action const& action)
+PathFaults way_of(kafka::Action const& action)
 {
     switch (action.verb) {
     case kafka::Verb::link:
@@ -75,14 +75,14 @@ void NetworkFaults::mend(std::function<bool(Fault const&)> const& is_meant)
 
 void NetworkFaults::set_anew(std::set<Pair> const& pairs)
 {
-    std::map<Pair, Way> ways;
+    std::map<Pair, PathFaults> ways;
     for (Pair const& pair : pairs)
         ways[pair];
     for (Fault const& fault : faults_) {
         auto const found = ways.find(fault.pair);
         if (found == ways.end())
             continue;
-        Way& way = found->second;
+        PathFaults& way = found->second;
         way.cut |= fault.way.cut;
         way.held |= fault.way.held;
         way.links.insert(way.links.end(), fault.way.links.begin(), fault.way.links.end());

@@ -37,7 +37,7 @@ private:
         int number{0};
         std::uint32_t step{0};
         Pair pair;
-        Way way;
+        PathFaults way;
     };
 
     void mend(std::function<bool(Fault const&)> const& is_meant);

@@ -6,27 +6,28 @@ namespace odradek::cli {
 
 bool RealProcessDriver::is_running(kafka::NodeId node)
 {
-    return is_client(node) ? running_clients_.contains(node) : actors_.is_running(cast_.name(node));
+    return is_client(node) ? running_clients_.contains(node)
+                           : actors_.is_running(process_roster_.name(node));
 }
 
 void RealProcessDriver::start_client(kafka::Roster::Client const& client)
 {
-    kafka::Situation const& layout = cast_.situation();
+    kafka::Situation const& layout = process_roster_.situation();
     running_clients_.insert(client.node);
     layout.roster.for_each_of(client.workload, [&](auto const& member, std::int32_t number) {
         if (member.node == client.node)
-            actors_.order(start_order(layout.scenario, layout.workload(client), number), {});
+            actors_.order(start_command(layout.scenario, layout.workload(client), number), {});
     });
 }
 
 void RealProcessDriver::start(kafka::NodeId node)
 {
-    if (auto const client = cast_.roster().client_number(node))
-        start_client(cast_.roster().plans()[*client]);
+    if (auto const client = process_roster_.roster().client_number(node))
+        start_client(process_roster_.roster().plans()[*client]);
     else
-        actors_.start(cast_.name(node), std::exchange(upgrades_[node], std::nullopt));
-    watches_.see({kafka::WorldEvent::Kind::process_started, cast_.name(node),
-                  cast_.roster().broker_id(node)});
+        actors_.start(process_roster_.name(node), std::exchange(upgrades_[node], std::nullopt));
+    watches_.see({kafka::WorldEvent::Kind::process_started, process_roster_.name(node),
+                  process_roster_.roster().broker_id(node)});
 }
 
 Actors::Answer RealProcessDriver::on_exit(kafka::NodeId client)
@@ -40,17 +41,17 @@ bool RealProcessDriver::kill(kafka::NodeId node)
         return false;
     states_[node].stopping = true;
     if (is_client(node))
-        actors_.kill_client(cast_.name(node), on_exit(node));
+        actors_.kill_client(process_roster_.name(node), on_exit(node));
     else
-        actors_.crash(cast_.name(node));
+        actors_.crash(process_roster_.name(node));
     return true;
 }
 
 void RealProcessDriver::crash(kafka::NodeId node)
 {
     if (kill(node))
-        watches_.see({kafka::WorldEvent::Kind::process_crashed, cast_.name(node),
-                      cast_.roster().broker_id(node)});
+        watches_.see({kafka::WorldEvent::Kind::process_crashed, process_roster_.name(node),
+                      process_roster_.roster().broker_id(node)});
 }
 
 void RealProcessDriver::shut_down(kafka::NodeId node)
@@ -58,46 +59,48 @@ void RealProcessDriver::shut_down(kafka::NodeId node)
     if (states_[node].stopping)
         return;
     if (is_client(node))
-        actors_.order(stop_order(cast_.name(node)), on_exit(node));
+        actors_.order(stop_command(process_roster_.name(node)), on_exit(node));
     else
-        actors_.shut_down(cast_.name(node));
+        actors_.shut_down(process_roster_.name(node));
 }
 
 void RealProcessDriver::pause(kafka::NodeId node)
 {
     if (paused_.insert(node).second)
-        actors_.pause(cast_.name(node));
+        actors_.pause(process_roster_.name(node));
 }
 
 void RealProcessDriver::pause_ended(kafka::NodeId node)
 {
     if (states_[node].pauses == 0 && paused_.erase(node) != 0)
-        actors_.resume(cast_.name(node));
+        actors_.resume(process_roster_.name(node));
 }
 
 void RealProcessDriver::send(kafka::NodeId client, kafka::Order command)
 {
-    std::string const& name = cast_.name(client);
+    std::string const& name = process_roster_.name(client);
     if (auto const* work = std::get_if<kafka::ConsumerOrder>(&command))
-        actors_.order(work->seek ? seek_order(name, *work->seek) : set_order(name, *work), {});
+        actors_.order(work->seek ? seek_command(name, *work->seek) : set_command(name, *work), {});
     else
-        actors_.order(set_order(name, std::get<std::optional<kafka::Rate>>(command)), {});
+        actors_.order(set_command(name, std::get<std::optional<kafka::Rate>>(command)), {});
 }
 
 void RealUpgrades::restarted(kafka::NodeId server, kafka::Restarts::Round const& round,
                              kafka::Verb /*verb*/)
 {
-    std::string const& name = cast_.name(server);
+    std::string const& name = process_roster_.name(server);
     if (round.migrates)
         actors_.is_back(name);
     trace_(name + (actors_.is_running(name) ? " is back in sync" : " has stopped") +
-           (round.left.empty() ? "" : "; the next server is " + cast_.name(round.left.front())));
+           (round.left.empty()
+                ? ""
+                : "; the next server is " + process_roster_.name(round.left.front())));
 }
 
 bool RealUpgrades::has_zookeeper_controller(kafka::NodeId /*broker*/)
 {
-    auto const controller = cast_.controller(metadata_.controller());
-    return controller && cast_.roster().is_broker(*controller);
+    auto const controller = process_roster_.controller(metadata_.controller());
+    return controller && process_roster_.roster().is_broker(*controller);
 }
 
 void RealUpgrades::reconfigure(kafka::NodeId server, kafka::MigrationStep phase)
@@ -105,9 +108,10 @@ void RealUpgrades::reconfigure(kafka::NodeId server, kafka::MigrationStep phase)
     using kafka::MigrationStep;
     bool const kraft = phase == MigrationStep::kraft || phase == MigrationStep::finalize;
     in_kraft_mode_[server] = kraft;
-    actors_.migrate(cast_.name(server), kraft                          ? MetadataFrom::log
-                                        : phase == MigrationStep::back ? MetadataFrom::zookeeper
-                                                                       : MetadataFrom::both);
+    actors_.migrate(process_roster_.name(server), kraft ? MetadataFrom::log
+                                                  : phase == MigrationStep::back
+                                                      ? MetadataFrom::zookeeper
+                                                      : MetadataFrom::both);
 }
 
 void RealUpgrades::delete_znodes(kafka::MigrateDetails const& details)

@@ -12,7 +12,7 @@
 #include "model/cluster/actions/drivers.h"
 #include "model/cluster/faults/process_states.h"
 #include "model/cluster/steps/watches.h"
-#include "tools/real/servers/cast.h"
+#include "tools/real/servers/process_roster.h"
 #include "tools/real/timeline/actors.h"
 
 namespace odradek::cli {
@@ -29,9 +29,9 @@ using TraceLine = std::function<void(std::string const& line)>;
 
 class RealProcessDriver final : public kafka::ProcessDriver, public kafka::ClientDriver {
 public:
-    RealProcessDriver(Cast const& cast, Actors& actors, kafka::ProcessStates& states,
-                      kafka::Watches& watches)
-        : cast_(cast), actors_(actors), states_(states), watches_(watches)
+    RealProcessDriver(ProcessRoster const& process_roster, Actors& actors,
+                      kafka::ProcessStates& states, kafka::Watches& watches)
+        : process_roster_(process_roster), actors_(actors), states_(states), watches_(watches)
     {
     }
 
@@ -52,11 +52,11 @@ public:
 private:
     bool is_client(kafka::NodeId node) const
     {
-        return cast_.roster().client_number(node).has_value();
+        return process_roster_.roster().client_number(node).has_value();
     }
     Actors::Answer on_exit(kafka::NodeId client);
 
-    Cast const& cast_;
+    ProcessRoster const& process_roster_;
     Actors& actors_;
     kafka::ProcessStates& states_;
     kafka::Watches& watches_;
@@ -67,9 +67,9 @@ private:
 
 class RealUpgrades final : public kafka::RestartDriver, public kafka::MigrationDriver {
 public:
-    RealUpgrades(Cast const& cast, Actors& actors, RealProcessDriver& processes,
+    RealUpgrades(ProcessRoster const& process_roster, Actors& actors, RealProcessDriver& processes,
                  Sight const& metadata, TraceLine trace)
-        : cast_(cast),
+        : process_roster_(process_roster),
           actors_(actors),
           processes_(processes),
           metadata_(metadata),
@@ -84,7 +84,7 @@ public:
     }
     bool is_ready(kafka::NodeId server, kafka::Offset /*metadata*/) override
     {
-        return actors_.is_ready(cast_.name(server));
+        return actors_.is_ready(process_roster_.name(server));
     }
     void restarted(kafka::NodeId server, kafka::Restarts::Round const& round,
                    kafka::Verb verb) override;
@@ -96,7 +96,7 @@ public:
     void delete_znodes(kafka::MigrateDetails const& details) override;
 
 private:
-    Cast const& cast_;
+    ProcessRoster const& process_roster_;
     Actors& actors_;
     RealProcessDriver& processes_;
     Sight const& metadata_;

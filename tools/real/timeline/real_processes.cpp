@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/real/logs/migration_log.h"
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 namespace odradek::cli {
 
@@ -95,7 +95,7 @@ void RealProcesses::delete_znodes(std::vector<std::string> const& paths)
     servers_.delete_znodes(paths);
 }
 
-MigrationCourse RealProcesses::migration(std::int64_t zero_ms) const
+MigrationHistory RealProcesses::migration(std::int64_t zero_ms) const
 {
     struct Entered {
         std::string controller;
@@ -108,7 +108,7 @@ MigrationCourse RealProcesses::migration(std::int64_t zero_ms) const
                 entered.push_back({name, entry});
     std::stable_sort(entered.begin(), entered.end(),
                      [](Entered const& a, Entered const& b) { return a.entry.at < b.entry.at; });
-    MigrationCourse course;
+    MigrationHistory course;
     auto next = entered.begin();
     auto const enter_until = [&](sim::Instant at) {
         for (; next != entered.end() && next->entry.at <= at; ++next)
@@ -157,9 +157,9 @@ void RealProcesses::resume(std::string const& process)
 void RealProcesses::kill_client(std::string const& client, Answer then)
 {
     journal_.crashed(clock_.now(), client);
-    relays_.hang_up(client);
-    order(kill_order(client), [this, client, then](nlohmann::json const& answer) {
-        relays_.let_back(client);
+    relays_.disconnect(client);
+    order(kill_command(client), [this, client, then](nlohmann::json const& answer) {
+        relays_.allow_reconnect(client);
         if (then)
             then(answer);
     });
@@ -167,7 +167,7 @@ void RealProcesses::kill_client(std::string const& client, Answer then)
 
 void RealProcesses::order(nlohmann::json order, Answer then)
 {
-    std::int64_t const number = clients_.order(std::move(order));
+    std::int64_t const number = clients_.send(std::move(order));
     if (then)
         awaited_.emplace(number, std::move(then));
 }
@@ -175,7 +175,7 @@ void RealProcesses::order(nlohmann::json order, Answer then)
 std::vector<nlohmann::json> RealProcesses::heard()
 {
     std::vector<nlohmann::json> facts;
-    for (nlohmann::json& said : clients_.heard()) {
+    for (nlohmann::json& said : clients_.take_output()) {
         auto const answer = said.find("answer");
         if (answer == said.end()) {
             facts.push_back(std::move(said));

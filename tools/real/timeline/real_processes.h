@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/scenario/scenario.h"
-#include "tools/real/comparison/migration_course.h"
+#include "tools/real/comparison/migration_history.h"
 #include "tools/real/host/kafka_home.h"
 #include "tools/real/host/real_clock.h"
 #include "tools/real/real_run.h"
@@ -57,7 +57,7 @@ public:
     bool all_serve();
     std::vector<RealRun::ServerStart> const& starts() const { return starts_; }
     // How the cluster went from ZooKeeper to KRaft, by now. `zero_ms`: MetadataTail::zero_ms()
-    MigrationCourse migration(std::int64_t zero_ms) const;
+    MigrationHistory migration(std::int64_t zero_ms) const;
 
 private:
     bool is_server(std::string const& process) const;

@@ -52,25 +52,26 @@ std::string topic_request(kafka::Action const& action)
 
 }  // namespace
 
-Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario, Cast const& cast,
-             Actors& actors, Relays& relays, Sight metadata, TraceLine trace)
-    : cast_(cast),
+Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
+             ProcessRoster const& process_roster, Actors& actors, Relays& relays, Sight metadata,
+             TraceLine trace)
+    : process_roster_(process_roster),
       actors_(actors),
       metadata_(std::move(metadata)),
       trace_(std::move(trace)),
-      network_(relays, cast.everybody()),
-      state_(scenario, cast.situation().engine.node_count()),
+      network_(relays, process_roster.all_names()),
+      state_(scenario, process_roster.situation().engine.node_count()),
       random_(scenario->run.seed.value_or(1)),
-      sequencer_(state_, cast.situation(), agenda_, random_, lifecycle_,
+      sequencer_(state_, process_roster.situation(), agenda_, random_, lifecycle_,
                  {*this, processes_, upgrades_, upgrades_})
 {
-    for (kafka::NodeId const node : cast.roster().controllers())
+    for (kafka::NodeId const node : process_roster.roster().controllers())
         lifecycle_.set_excluded(node, scenario->cluster.zookeeper.has_value());
 }
 
 void Stage::begin()
 {
-    for (kafka::Roster::Client const& client : cast_.roster().plans())
+    for (kafka::Roster::Client const& client : process_roster_.roster().plans())
         if (!client.later)
             processes_.start_client(client);
     state_.script.timeline().begin(agenda_, random_);
@@ -129,16 +130,17 @@ std::vector<kafka::Notice> Stage::notices() const
         all.push_back(
             {"step-refused", "",
              step_label(state_.script, step) + " received no response before the run ended", true});
-    add_step_notices(state_, cast_.situation(), all);
+    add_step_notices(state_, process_roster_.situation(), all);
     return all;
 }
 
 Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& selection,
                             std::uint32_t step)
 {
-    return selection.resolve(cast_.written_out(selector, metadata_.image, metadata_.controller(),
-                                               metadata_.ensemble_leader, step, random_),
-                             cast_.situation(), random_);
+    return selection.resolve(
+        process_roster_.resolve_selector(selector, metadata_.image, metadata_.controller(),
+                                         metadata_.ensemble_leader, step, random_),
+        process_roster_.situation(), random_);
 }
 
 void Stage::before_step(kafka::ResolvedStep const& step, kafka::Deed const& record)
@@ -147,7 +149,7 @@ void Stage::before_step(kafka::ResolvedStep const& step, kafka::Deed const& reco
         trace_(fmt::format("{}: no process matches {}", to_string(step.action.verb),
                            to_string(step.action.target)));
     else
-        trace_(kafka::explain::words_of(record, cast_.cluster()));
+        trace_(kafka::explain::words_of(record, process_roster_.cluster()));
 }
 
 void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
@@ -162,9 +164,9 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
     case Verb::link: {
         std::vector<NetworkFaults::Processes> names;
         for (Nodes const& side : step.sides)
-            names.push_back(cast_.names(side));
-        step.fault.undo.emplace_back(kafka::ProxyFault{
-            network_.begin(step.action, step.number(), cast_.names(step.targets), names)});
+            names.push_back(process_roster_.names(side));
+        step.fault.undo.emplace_back(kafka::ProxyFault{network_.begin(
+            step.action, step.number(), process_roster_.names(step.targets), names)});
         return;
     }
     case Verb::snapshot:
@@ -177,15 +179,16 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
     case Verb::add_controller:
     case Verb::remove_controller:
         for (kafka::NodeId const node : step.targets)
-            send_admin_request(step.number(),
-                               voter_order(step.action.verb, actors_.voter(cast_.name(node))));
+            send_admin_request(
+                step.number(),
+                voter_command(step.action.verb, actors_.voter(process_roster_.name(node))));
         return;
     case Verb::note:
         return;
     default:
         break;
     }
-    if (auto order = admin_order(step.action))
+    if (auto order = admin_command(step.action))
         return send_admin_request(step.number(), std::move(*order));
     for (kafka::NodeId const node : step.targets)
         apply_to_process(step, node);
@@ -193,9 +196,9 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
 
 void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
 {
-    kafka::Scenario const& scenario = cast_.situation().scenario;
+    kafka::Scenario const& scenario = process_roster_.situation().scenario;
     if (step.action.verb == kafka::Verb::disk) {
-        actors_.stop_flushing(cast_.name(node));
+        actors_.stop_flushing(process_roster_.name(node));
         step.fault.undo.emplace_back(kafka::DiskFault{node});
     } else if (step.action.verb == kafka::Verb::power_loss) {
         lifecycle_.crash(node);
@@ -203,8 +206,8 @@ void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
             std::get<kafka::PowerLossDetails>(step.action.with)
                 .model.value_or(scenario.storage.by_default.power_loss.value_or(
                     kafka::PowerLoss::lose_unsynced));
-        for (std::string const& line :
-             actors_.lose_unflushed(cast_.name(node), model, scenario.run.seed.value_or(1)))
+        for (std::string const& line : actors_.lose_unflushed(process_roster_.name(node), model,
+                                                              scenario.run.seed.value_or(1)))
             trace_(line);
         if (step.action.lasts)
             step.fault.undo.emplace_back(kafka::StartAgain{node});
@@ -217,13 +220,13 @@ void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
 
 void Stage::fault_expired(kafka::ActiveFault const& /*fault*/, kafka::Deed const& record)
 {
-    trace_(kafka::explain::end_of(record, cast_.cluster()));
+    trace_(kafka::explain::end_of(record, process_roster_.cluster()));
 }
 
 void Stage::revert(kafka::Undo const& change)
 {
     if (auto const* disk = std::get_if<kafka::DiskFault>(&change))
-        actors_.flush_again(cast_.name(disk->node));
+        actors_.flush_again(process_roster_.name(disk->node));
     else
         network_.end(std::get<kafka::ProxyFault>(change).number);
 }

@@ -17,8 +17,9 @@ namespace odradek::cli {
 
 class Stage final : kafka::StepDriver {
 public:
-    Stage(std::shared_ptr<kafka::Scenario const> const& scenario, Cast const& cast, Actors& actors,
-          Relays& relays, Sight metadata, TraceLine trace);
+    Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
+          ProcessRoster const& process_roster, Actors& actors, Relays& relays, Sight metadata,
+          TraceLine trace);
     Stage(Stage const&) = delete;
 
     // Starts the clients and the timeline at time 0.
@@ -59,14 +60,14 @@ private:
     void revert(kafka::Undo const& change) override;
     void heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override
     {
-        network_.heal(cast_.names(nodes), step);
+        network_.heal(process_roster_.names(nodes), step);
     }
 
     void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
     void send_admin_request(std::uint32_t step, nlohmann::json order);
     void check_conditions(std::optional<kafka::NodeId> there);
 
-    Cast const& cast_;
+    ProcessRoster const& process_roster_;
     Actors& actors_;
     Sight metadata_;
     TraceLine trace_;
@@ -74,8 +75,8 @@ private:
     kafka::TimelineState state_;
     sim::Agenda agenda_;
     sim::Chance random_;
-    RealProcessDriver processes_{cast_, actors_, state_.processes, state_.watches};
-    RealUpgrades upgrades_{cast_, actors_, processes_, metadata_, trace_};
+    RealProcessDriver processes_{process_roster_, actors_, state_.processes, state_.watches};
+    RealUpgrades upgrades_{process_roster_, actors_, processes_, metadata_, trace_};
     kafka::ProcessLifecycle lifecycle_{state_.processes, processes_, agenda_};
     kafka::Sequencer sequencer_;
     std::vector<kafka::Notice> rejections_;

@@ -15,9 +15,9 @@
 #include "model/observations/clients.h"
 #include "model/observations/controller.h"
 #include "model/observations/replicas.h"
-#include "tools/real/refused.h"
+#include "tools/real/unsupported.h"
+#include "tools/real/verdict/checked_invariants.h"
 #include "tools/real/verdict/facts_in_order.h"
-#include "tools/real/verdict/judged_laws.h"
 #include "tools/real/verdict/real_metrics.h"
 #include "tools/real/verdict/real_state.h"
 #include "tools/real/workloads/client_results.h"
@@ -42,9 +42,8 @@ kafka::check::Judges::Options checked_in_real_runs(kafka::Expect const& expect)
     };
     kafka::check::Judges::Options options{false, {}, expect.skip};
     for (kafka::Law const& law : kafka::laws) {
-        bool const always =
-            expect.all_invariants && law.evaluation == kafka::Law::Evaluation::always;
-        if (is_judged_for_real(law.name) && (always || named(law.name)))
+        bool const always = expect.all_invariants && law.judged == kafka::Law::Judged::always;
+        if (is_checked_in_real_runs(law.name) && (always || named(law.name)))
             options.only.emplace_back(law.name);
     }
     return options;
@@ -205,7 +204,7 @@ Evaluation RunEvaluator::evaluate()
     result_.violations = judges_.violations();
     result_.properties = judges_.properties();
     for (sim::Property& property : result_.properties)
-        if (!is_judged_for_real(property.name))
+        if (!is_checked_in_real_runs(property.name))
             property.exercised = property.violated = 0;
     result_.groups = figures_.groups().results(how_.at);
     for (auto const& [name, delivery] : judges_.deliveries())

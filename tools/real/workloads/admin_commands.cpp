@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 namespace odradek::cli {
 
@@ -123,7 +123,7 @@ json config_command(kafka::ConfigDetails const& details)
     return order;
 }
 
-std::optional<json> admin_order(kafka::Action const& action)
+std::optional<json> admin_command(kafka::Action const& action)
 {
     switch (action.verb) {
     case kafka::Verb::create_topic:
@@ -149,7 +149,7 @@ std::optional<json> admin_order(kafka::Action const& action)
     }
 }
 
-json voter_order(kafka::Verb verb, Voter const& voter)
+json voter_command(kafka::Verb verb, Voter const& voter)
 {
     json order = admin_command_for(verb);
     order.update({{"controller", voter.id}, {"directory", voter.directory}, {"port", voter.port}});

@@ -54,16 +54,16 @@ void Clients::begin(RealClock const& clock)
         write(process, {{"id", ++last_command_id_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
 }
 
-Child& Clients::process_of(json const& order)
+Child& Clients::process_of(json const& command)
 {
-    auto const pausable = pausable_.find(order.value("client", std::string{}));
+    auto const pausable = pausable_.find(command.value("client", std::string{}));
     return processes_[pausable == pausable_.end() ? 0 : pausable->second];
 }
 
 // Ignores a dead process, which is_running() reports.
-void Clients::write(Child& to, json const& order)
+void Clients::write(Child& to, json const& command)
 {
-    std::string const line = order.dump() + "\n";
+    std::string const line = command.dump() + "\n";
     for (std::size_t at = 0; at < line.size();) {
         ssize_t const written = ::write(to.in(), line.data() + at, line.size() - at);
         if (written < 0 && errno != EINTR)
@@ -72,10 +72,10 @@ void Clients::write(Child& to, json const& order)
     }
 }
 
-std::int64_t Clients::order(json order)
+std::int64_t Clients::send(json command)
 {
-    order["id"] = ++last_command_id_;
-    write(process_of(order), order);
+    command["id"] = ++last_command_id_;
+    write(process_of(command), command);
     return last_command_id_;
 }
 
@@ -84,16 +84,16 @@ void Clients::wait_for_output(sim::Duration timeout)
     output_.read(timeout, [this](std::string_view line) { kept_.push_back(json::parse(line)); });
 }
 
-std::vector<json> Clients::heard()
+std::vector<json> Clients::take_output()
 {
     wait_for_output({});
     return std::exchange(kept_, {});
 }
 
-json Clients::request(json order, sim::Duration timeout)
+json Clients::request(json command, sim::Duration timeout)
 {
     RealClock const since;
-    std::int64_t const number = this->order(std::move(order));
+    std::int64_t const number = send(std::move(command));
     while (sim::Duration{since.now().ns} < timeout && is_running() && !interrupted_flag()) {
         constexpr sim::Duration look_again{100'000'000};
         wait_for_output(std::min(timeout, look_again));

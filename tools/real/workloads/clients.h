@@ -1,5 +1,5 @@
 // Runs a scenario's workloads and an admin client on Kafka's Java clients. They receive commands
-// (client_orders.h) and report observations as JSON lines (tools/real/clients/README.md).
+// (client_commands.h) and report observations as JSON lines (tools/real/clients/README.md).
 #pragma once
 
 #include <cstdint>
@@ -33,14 +33,14 @@ public:
     // Sets time 0. No client starts before it.
     void begin(RealClock const& clock);
     // Sends a command without waiting, and returns its id.
-    std::int64_t order(nlohmann::json order);
-    // Waits up to `timeout` for output, and queues it for heard().
+    std::int64_t send(nlohmann::json command);
+    // Waits up to `timeout` for output, and queues it for take_output().
     void wait_for_output(sim::Duration timeout);
     // Returns the new observations and responses without waiting. They are in order for each
     // client, but not across clients.
-    std::vector<nlohmann::json> heard();
+    std::vector<nlohmann::json> take_output();
     // Sends a command and returns its response, or REQUEST_TIMED_OUT. Other output is queued.
-    nlohmann::json request(nlohmann::json order, sim::Duration timeout);
+    nlohmann::json request(nlohmann::json command, sim::Duration timeout);
     // Waits until all earlier output is queued. Under load, clients write faster than we read.
     void catch_up(sim::Duration timeout);
     // Suspends a client that has its own process, like a long garbage collection.
@@ -51,8 +51,8 @@ public:
     std::string log_excerpt() const;
 
 private:
-    Child& process_of(nlohmann::json const& order);
-    void write(Child& to, nlohmann::json const& order);
+    Child& process_of(nlohmann::json const& command);
+    void write(Child& to, nlohmann::json const& command);
 
     std::string log_;
     std::vector<Child> processes_;                 // The first has the admin.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 namespace odradek::cli {
 

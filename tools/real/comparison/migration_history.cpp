@@ -1,4 +1,4 @@
-#include "tools/real/comparison/migration_course.h"
+#include "tools/real/comparison/migration_history.h"
 
 #include <algorithm>
 #include <utility>
@@ -54,7 +54,7 @@ std::optional<DriverStates> driver_states_in(std::string_view line)
     return before && now ? std::optional(DriverStates{*before, *now}) : std::nullopt;
 }
 
-void MigrationCourse::end(sim::Instant at, std::string const& process)
+void MigrationHistory::end(sim::Instant at, std::string const& process)
 {
     for (std::size_t i = 0; i < phases_.size(); ++i)
         if (whose_[i] == process) {
@@ -63,7 +63,7 @@ void MigrationCourse::end(sim::Instant at, std::string const& process)
         }
 }
 
-void MigrationCourse::enters(sim::Instant at, std::string const& controller, DriverStates states)
+void MigrationHistory::enters(sim::Instant at, std::string const& controller, DriverStates states)
 {
     std::string const driver = "driver of " + controller;
     end(at, driver);
@@ -74,7 +74,7 @@ void MigrationCourse::enters(sim::Instant at, std::string const& controller, Dri
     whose_.push_back(driver);
 }
 
-void MigrationCourse::starts(sim::Instant at, std::string const& server, MetadataFrom from)
+void MigrationHistory::starts(sim::Instant at, std::string const& server, MetadataFrom from)
 {
     if (std::exchange(started_.try_emplace(server, MetadataFrom::zookeeper).first->second, from) ==
         from)
@@ -86,9 +86,9 @@ void MigrationCourse::starts(sim::Instant at, std::string const& server, Metadat
     whose_.push_back(is_new ? std::string{} : server);
 }
 
-void MigrationCourse::is_back(sim::Instant at, std::string const& server) { end(at, server); }
+void MigrationHistory::is_back(sim::Instant at, std::string const& server) { end(at, server); }
 
-std::optional<sim::Duration> MigrationCourse::without_controller() const
+std::optional<sim::Duration> MigrationHistory::without_controller() const
 {
     std::optional<sim::Instant> gone;
     for (Phase const& phase : phases_) {
@@ -100,9 +100,9 @@ std::optional<sim::Duration> MigrationCourse::without_controller() const
     return std::nullopt;
 }
 
-std::string migration_table(MigrationCourse const& simulated, MigrationCourse const& real)
+std::string migration_table(MigrationHistory const& simulated, MigrationHistory const& real)
 {
-    using Phase = MigrationCourse::Phase;
+    using Phase = MigrationHistory::Phase;
     if (simulated.phases().empty() && real.phases().empty())
         return {};
     constexpr char const* row = "  {:<34}  {:>9}  {:>8}    {:>9}  {:>8}\n";

@@ -1,4 +1,4 @@
-#include "tools/real/beside.h"
+#include "tools/real/real_command.h"
 
 #include <algorithm>
 #include <array>
@@ -12,10 +12,10 @@
 #include "tools/museum/exhibits.h"
 #include "tools/real/comparison/real_json.h"
 #include "tools/real/comparison/side_by_side.h"
-#include "tools/real/host/demand.h"
 #include "tools/real/host/kafka_home.h"
+#include "tools/real/host/resource_estimate.h"
 #include "tools/real/real_run.h"
-#include "tools/real/refused.h"
+#include "tools/real/unsupported.h"
 #include "tools/run/chosen_variants.h"
 #include "tools/run/load.h"
 #include "tools/run/named_run.h"
@@ -167,7 +167,7 @@ ExitCode run_beside_real(RunArguments const& arguments)
     std::shared_ptr<kafka::Scenario const> const scenario =
         only_variant(file, read.variants, arguments);
     std::string const text = file == "-" ? std::string{} : find_scenario(file).text;
-    if (auto const refused = refused_for_real(*scenario, text); !refused.empty())
+    if (auto const refused = unsupported_features(*scenario, text); !refused.empty())
         return complain(refused);
     std::string const other = ignored_settings(*scenario);
     if (!other.empty() && !arguments.quiet)
@@ -181,7 +181,7 @@ ExitCode run_beside_real(RunArguments const& arguments)
     sides.repeat_real = repeat_line(file, arguments) +
                         (arguments.seeds.empty() ? "" : " --seeds " + arguments.seeds) +
                         " --real " + shell_word(arguments.real);
-    ResourceEstimate const estimate = demand_of(*scenario);
+    ResourceEstimate const estimate = estimate_resources(*scenario);
     check_memory(estimate, free_memory_mb());
     catch_interrupts();
     KafkaHome const kafka = find_kafka(arguments.real);

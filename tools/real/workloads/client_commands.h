@@ -19,29 +19,29 @@ std::string client_name(kafka::Workload const& workload, std::int32_t index);
 
 // -- To a client. It begins at once, or at the workload's `start` if that is later, and ends by
 // itself at its `stop`. Who was started before goes on with the numbers of its records.
-nlohmann::json start_order(kafka::Scenario const& scenario, kafka::Workload const& workload,
-                           std::int32_t index);
+nlohmann::json start_command(kafka::Scenario const& scenario, kafka::Workload const& workload,
+                             std::int32_t index);
 // Closed in order; answered when it is.
-nlohmann::json stop_order(std::string const& client);
+nlohmann::json stop_command(std::string const& client);
 // Its process dies: to be asked when its connections are gone. Answered when nothing of it is left.
-nlohmann::json kill_order(std::string const& client);
+nlohmann::json kill_command(std::string const& client);
 // What counts from here on (kafka::Settings has it, of producers and of consumers).
-nlohmann::json set_order(std::string const& client, std::optional<kafka::Rate> const& rate);
-nlohmann::json set_order(std::string const& client, kafka::ConsumerOrder const& work);
-nlohmann::json seek_order(std::string const& client, kafka::SeekDetails const& where);
+nlohmann::json set_command(std::string const& client, std::optional<kafka::Rate> const& rate);
+nlohmann::json set_command(std::string const& client, kafka::ConsumerOrder const& work);
+nlohmann::json seek_command(std::string const& client, kafka::SeekDetails const& where);
 
 // -- To the admin
 nlohmann::json create_topic_command(kafka::Topic const& topic);
 nlohmann::json config_command(kafka::ConfigDetails const& details);
 // What a step asks of the cluster; nothing: it asks for nothing, or it changes voters.
-std::optional<nlohmann::json> admin_order(kafka::Action const& action);
+std::optional<nlohmann::json> admin_command(kafka::Action const& action);
 // add-controller and remove-controller, of each of their targets.
 struct Voter {
     std::int32_t id{0};
     std::string directory;  // Its directory.id, from meta.properties.
     std::uint16_t port{0};  // Of its listener.
 };
-nlohmann::json voter_order(kafka::Verb verb, Voter const& voter);
+nlohmann::json voter_command(kafka::Verb verb, Voter const& voter);
 // What the end of a run needs and no disk has: {"partitions": [{"topic": "orders", "partition": 0,
 // "highWatermark": 41}], "groups": [{"group": "billing", "state": "STABLE", "members": [...],
 // "offsets": [{"topic": "orders", "partition": 0, "offset": 41}]}]}

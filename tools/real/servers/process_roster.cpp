@@ -1,4 +1,4 @@
-#include "tools/real/servers/cast.h"
+#include "tools/real/servers/process_roster.h"
 
 #include <algorithm>
 
@@ -9,12 +9,12 @@
 
 namespace odradek::cli {
 
-Cast::Cast(std::shared_ptr<kafka::Scenario const> const& scenario)
+ProcessRoster::ProcessRoster(std::shared_ptr<kafka::Scenario const> const& scenario)
     : cluster_(scenario, scenario->run.seed.value_or(1)), situation_(cluster_.situation())
 {
 }
 
-std::vector<std::string> Cast::names(std::vector<kafka::NodeId> const& nodes) const
+std::vector<std::string> ProcessRoster::names(std::vector<kafka::NodeId> const& nodes) const
 {
     std::vector<std::string> names;
     for (kafka::NodeId const node : nodes)
@@ -22,7 +22,7 @@ std::vector<std::string> Cast::names(std::vector<kafka::NodeId> const& nodes) co
     return names;
 }
 
-std::vector<std::string> Cast::everybody() const
+std::vector<std::string> ProcessRoster::all_names() const
 {
     std::vector<std::string> all = names(roster().servers());
     for (kafka::NodeId const node : roster().clients())
@@ -30,7 +30,7 @@ std::vector<std::string> Cast::everybody() const
     return all;
 }
 
-std::optional<kafka::NodeId> Cast::find(std::string const& name) const
+std::optional<kafka::NodeId> ProcessRoster::find(std::string const& name) const
 {
     for (std::vector<kafka::NodeId> const* const some : {&roster().servers(), &roster().clients()})
         for (kafka::NodeId const node : *some)
@@ -39,7 +39,7 @@ std::optional<kafka::NodeId> Cast::find(std::string const& name) const
     return std::nullopt;
 }
 
-std::optional<kafka::NodeId> Cast::controller(std::optional<std::int32_t> id) const
+std::optional<kafka::NodeId> ProcessRoster::controller(std::optional<std::int32_t> id) const
 {
     for (kafka::NodeId const node : roster().controllers())
         if (situation_.controllers().key_of(node).id.value == id)
@@ -48,8 +48,9 @@ std::optional<kafka::NodeId> Cast::controller(std::optional<std::int32_t> id) co
                                                        : std::nullopt;
 }
 
-std::optional<kafka::NodeId> Cast::source_of(kafka::Observation const& fact,
-                                             std::optional<std::int32_t> active_controller) const
+std::optional<kafka::NodeId>
+ProcessRoster::source_of(kafka::Observation const& fact,
+                         std::optional<std::int32_t> active_controller) const
 {
     using namespace kafka;
     return visit(
@@ -70,7 +71,7 @@ std::optional<kafka::NodeId> Cast::source_of(kafka::Observation const& fact,
         fact);
 }
 
-std::vector<std::string> Cast::clients_to_pause() const
+std::vector<std::string> ProcessRoster::clients_to_pause() const
 {
     std::vector<std::string> paused;
     for (kafka::Step const& step : situation_.scenario.timeline)
@@ -153,11 +154,11 @@ bool depends_on_metadata(kafka::SelectorTerm const& term)
 
 }  // namespace
 
-kafka::Selector Cast::written_out(kafka::Selector const& selector,
-                                  kafka::MetadataImage const& image,
-                                  std::optional<std::int32_t> active_controller,
-                                  std::function<std::string()> const& ensemble_leader,
-                                  std::uint32_t step, sim::Chance& chance) const
+kafka::Selector ProcessRoster::resolve_selector(kafka::Selector const& selector,
+                                                kafka::MetadataImage const& image,
+                                                std::optional<std::int32_t> active_controller,
+                                                std::function<std::string()> const& ensemble_leader,
+                                                std::uint32_t step, sim::Chance& chance) const
 {
     kafka::Selector written;
     auto const add = [&](kafka::SelectorKind kind, std::int32_t number, bool negated) {

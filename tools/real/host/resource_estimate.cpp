@@ -1,4 +1,4 @@
-#include "tools/real/host/demand.h"
+#include "tools/real/host/resource_estimate.h"
 
 #include <algorithm>
 #include <fstream>
@@ -38,7 +38,7 @@ std::optional<std::int64_t> proc_value(std::string_view name, char const* path)
 
 }  // namespace
 
-ResourceEstimate demand_of(kafka::Scenario const& scenario)
+ResourceEstimate estimate_resources(kafka::Scenario const& scenario)
 {
     kafka::ClusterSpec const& cluster = scenario.cluster;
     std::int32_t const pausable =

@@ -1,4 +1,4 @@
-#include "tools/real/refused.h"
+#include "tools/real/unsupported.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include "model/scenario/json.h"
 #include "model/switches/switches.h"
 #include "tools/real/verdict/real_metrics.h"
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 #include "tools/real/workloads/quota_identities.h"
 
 namespace odradek::cli {
@@ -221,8 +221,8 @@ std::string first_unobservable(kafka::Condition const& condition)
     return {};
 }
 
-std::vector<kafka::Diagnostic> refused_for_real(kafka::Scenario const& scenario,
-                                                std::string const& text)
+std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scenario,
+                                                    std::string const& text)
 {
     return SupportChecker(scenario, text).all();
 }

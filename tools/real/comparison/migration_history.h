@@ -23,7 +23,7 @@ struct DriverStates {
 };
 std::optional<DriverStates> driver_states_in(std::string_view line);
 
-class MigrationCourse {
+class MigrationHistory {
 public:
     // In order of time, each of one process.
     void enters(sim::Instant at, std::string const& controller, DriverStates states);
@@ -50,6 +50,6 @@ private:
 };
 
 // Both in one table; empty: there was no migration.
-std::string migration_table(MigrationCourse const& simulated, MigrationCourse const& real);
+std::string migration_table(MigrationHistory const& simulated, MigrationHistory const& real);
 
 }  // namespace odradek::cli

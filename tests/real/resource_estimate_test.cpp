@@ -1,10 +1,10 @@
-#include "tools/real/host/demand.h"
+#include "tools/real/host/resource_estimate.h"
 
 #include <doctest/doctest.h>
 
 #include "tools/text/user_error.h"
 
-namespace odradek::tests::demand_test {
+namespace odradek::tests::resource_estimate_test {
 
 using namespace odradek::cli;
 using namespace odradek::sim::literals;
@@ -13,8 +13,8 @@ TEST_CASE("what a real run takes is said before it starts")
 {
     CHECK(to_string(ResourceEstimate{
               .servers = 4, .memory_mb = 1'570, .start = 13'750_ms, .run = 90_s}) ==
-          "4 servers and their clients are 5 processes with some 1.5 GB of memory; they start in "
-          "some 14 s and run for at most 90 s");
+          "4 servers and their clients need 5 processes and about 1.5 GB of memory; "
+          "startup takes about 14 s and the run at most 90 s");
 }
 
 TEST_CASE("a machine without the memory for a real run is told so before anything starts")
@@ -27,9 +27,9 @@ TEST_CASE("a machine without the memory for a real run is told so before anythin
         FAIL("it would have started");
     } catch (UserError const& error) {
         CHECK(error.code == ExitCode::memory);
-        CHECK(error.message == "4 servers and their clients take some 1570 MB of memory, and this "
-                               "machine has 1000 MB free");
+        CHECK(error.message == "4 servers and their clients need about 1570 MB of memory, but "
+                               "only 1000 MB is free");
     }
 }
 
-}  // namespace odradek::tests::demand_test
+}  // namespace odradek::tests::resource_estimate_test

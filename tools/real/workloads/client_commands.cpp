@@ -1,4 +1,4 @@
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 #include <algorithm>
 #include <array>
@@ -272,8 +272,8 @@ std::string client_name(kafka::Workload const& workload, std::int32_t index)
     return fmt::format("{}[{}]", workload.name, index);
 }
 
-json start_order(kafka::Scenario const& scenario, kafka::Workload const& workload,
-                 std::int32_t index)
+json start_command(kafka::Scenario const& scenario, kafka::Workload const& workload,
+                   std::int32_t index)
 {
     json order = client_command(client_name(workload, index), "start");
     order["user"] = workload.user;
@@ -284,18 +284,18 @@ json start_order(kafka::Scenario const& scenario, kafka::Workload const& workloa
     return order;
 }
 
-json stop_order(std::string const& client) { return client_command(client, "stop"); }
+json stop_command(std::string const& client) { return client_command(client, "stop"); }
 
-json kill_order(std::string const& client) { return client_command(client, "kill"); }
+json kill_command(std::string const& client) { return client_command(client, "kill"); }
 
-json set_order(std::string const& client, std::optional<kafka::Rate> const& rate)
+json set_command(std::string const& client, std::optional<kafka::Rate> const& rate)
 {
     json order = client_command(client, "set");
     order["rate"] = as_json(rate);
     return order;
 }
 
-json set_order(std::string const& client, kafka::ConsumerOrder const& work)
+json set_command(std::string const& client, kafka::ConsumerOrder const& work)
 {
     json order = client_command(client, "set");
     add_processing(order, work.processing, work.per_record);
@@ -303,7 +303,7 @@ json set_order(std::string const& client, kafka::ConsumerOrder const& work)
     return order;
 }
 
-json seek_order(std::string const& client, kafka::SeekDetails const& where)
+json seek_command(std::string const& client, kafka::SeekDetails const& where)
 {
     json order = client_command(client, "seek");
     if (!where.topic.empty())

@@ -47,7 +47,7 @@ inline constexpr std::array real_run_invariants = {
     std::string_view("deleted-stays-deleted"),
 };
 
-constexpr bool is_judged_for_real(std::string_view law)
+constexpr bool is_checked_in_real_runs(std::string_view law)
 {
     return std::find(real_run_invariants.begin(), real_run_invariants.end(), law) !=
            real_run_invariants.end();

@@ -1,4 +1,4 @@
-#include "tools/real/workloads/client_orders.h"
+#include "tools/real/workloads/client_commands.h"
 
 #include <string>
 
@@ -8,7 +8,7 @@
 #include "model/scenario/reader.h"
 #include "tools/real/workloads/quota_identities.h"
 
-namespace odradek::tests::client_orders_test {
+namespace odradek::tests::client_commands_test {
 
 using namespace odradek::cli;
 using nlohmann::json;
@@ -32,7 +32,7 @@ kafka::Scenario scenario_with(std::string const& workloads, std::string const& t
 json start_of(std::string const& workload, std::int32_t index = 0)
 {
     kafka::Scenario const scenario = scenario_with(R"({"shop": )" + workload + "}");
-    return start_order(scenario, scenario.workloads.front(), index);
+    return start_command(scenario, scenario.workloads.front(), index);
 }
 
 }  // namespace
@@ -120,7 +120,7 @@ TEST_CASE("whatever an operator can ask of a cluster, a real one is asked too")
         {"at": "10s", "do": "delete-topic", "with": {"topic": "orders"}}])");
     std::vector<json> orders;
     for (kafka::Step const& step : scenario.timeline) {
-        std::optional<json> const order = admin_order(step.action);
+        std::optional<json> const order = admin_command(step.action);
         REQUIRE_MESSAGE(order, to_string(step.action.verb));
         CHECK((*order)["do"] == to_string(step.action.verb));
         orders.push_back(*order);
@@ -132,7 +132,7 @@ TEST_CASE("whatever an operator can ask of a cluster, a real one is asked too")
     CHECK(orders[5]["to"] == "shift-by");
     CHECK(orders[5]["value"] == -3);
     CHECK(orders[7]["cancel"] == true);
-    CHECK_FALSE(admin_order(kafka::Action{}));
+    CHECK_FALSE(admin_command(kafka::Action{}));
 }
 
 TEST_CASE("what Java's consumer cannot commit is named before a real run begins")
@@ -141,7 +141,7 @@ TEST_CASE("what Java's consumer cannot commit is named before a real run begins"
         "topics": ["orders"], "commitOffset": "last-record", "commit": )";
     auto const found = unsupported_workloads(scenario_with(group + R"("auto"}})"));
     REQUIRE(found.size() == 1);
-    CHECK(found.front().what.starts_with("billing commits its last record by the clock"));
+    CHECK(found.front().what.starts_with("billing auto-commits the offset of its last record"));
     CHECK(found.front().where.pointer == "/workloads/billing");
     CHECK(unsupported_workloads(scenario_with(group + R"("sync"}})")).empty());
 }
@@ -156,10 +156,10 @@ TEST_CASE("clients get their scenario's id and user only if it sets a quota")
         "with": {"user": "alice", "clientId": "<default>", "set": {"producer_byte_rate": 9}}}])");
     CHECK(quota_client_ids(scenario).at("shop[1]").produce == "bulk");
     CHECK(sasl_users(scenario) == std::set<std::string>{"ANONYMOUS", "alice"});
-    CHECK(start_order(scenario, scenario.workloads.front(), 0)["user"] == "alice");
-    json const order = admin_order(scenario.timeline.front().action).value();
+    CHECK(start_command(scenario, scenario.workloads.front(), 0)["user"] == "alice");
+    json const order = admin_command(scenario.timeline.front().action).value();
     CHECK(order["quota"] == json{{"user", "alice"}, {"client-id", "<default>"}});
     CHECK(order["set"] == json{{"producer_byte_rate", "9"}});
 }
 
-}  // namespace odradek::tests::client_orders_test
+}  // namespace odradek::tests::client_commands_test

@@ -11,8 +11,8 @@
 namespace odradek::cli {
 
 // `text` is the file's, to show the places in it; empty where it cannot be had again.
-std::vector<kafka::Diagnostic> refused_for_real(kafka::Scenario const& scenario,
-                                                std::string const& text);
+std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scenario,
+                                                    std::string const& text);
 
 // The first event or metric in it that a real cluster does not show; empty: there is none.
 std::string first_unobservable(kafka::Condition const& condition);

@@ -1,5 +1,5 @@
 // What a scenario asks for and no real cluster can do is refused before anything starts.
-#include "tools/real/refused.h"
+#include "tools/real/unsupported.h"
 
 #include <string>
 
@@ -7,7 +7,7 @@
 
 #include "model/scenario/reader.h"
 
-namespace odradek::tests::refused_test {
+namespace odradek::tests::unsupported_test {
 
 using namespace odradek::cli;
 using namespace odradek::kafka;
@@ -30,7 +30,7 @@ static std::string refusals_of(std::string const& rest, bool zookeeper = false)
     std::string const text = file_with(rest, zookeeper);
     ReadResult const read = read_scenario(text, "refused.json");
     REQUIRE_MESSAGE(!read.has_errors(), render(read.diagnostics));
-    return render(refused_for_real(read.variants.front(), text));
+    return render(unsupported_features(read.variants.front(), text));
 }
 
 TEST_CASE("what a real cluster can do is not refused")
@@ -48,10 +48,11 @@ TEST_CASE("each thing that cannot be done for real is named with its place in th
 {"at": "2s", "do": "clock", "target": "broker:1", "with": {"skew": "1h"}},
 {"when": {"event": "HighWatermarkAdvanced"}, "do": "crash", "target": "broker:1"}])");
     CHECK(said.find("refused.json:4:") != std::string::npos);
-    CHECK(said.find("/protocol/pre-vote: a real Kafka 4.4 has its own rules") != std::string::npos);
+    CHECK(said.find("/protocol/pre-vote: protocol switches cannot be changed on real Kafka 4.4") !=
+          std::string::npos);
     CHECK(said.find("refused.json:6:20: error: /timeline/0/do: power-loss") != std::string::npos);
     CHECK(said.find("/timeline/1/do: clock") != std::string::npos);
-    CHECK(said.find("HighWatermarkAdvanced cannot be seen") != std::string::npos);
+    CHECK(said.find("HighWatermarkAdvanced cannot be observed") != std::string::npos);
 }
 
 TEST_CASE("a broker can be cut off from ZooKeeper's servers, and these not from each other")
@@ -61,7 +62,7 @@ TEST_CASE("a broker can be cut off from ZooKeeper's servers, and these not from 
 {"at": "9s", "do": "partition", "between": ["zk:*", "broker:1"], "for": "5s"}])",
                       true) == "");
     CHECK(refusals_of(R"("timeline": [{"at": "1s", "do": "isolate", "target": "zk:leader"}])", true)
-              .find("/timeline/0/do: the network between real servers of ZooKeeper is not cut") !=
+              .find("/timeline/0/do: network faults between ZooKeeper servers") !=
           std::string::npos);
 }
 
@@ -80,7 +81,7 @@ TEST_CASE("what is not judged of a real run is said, so that its verdict is not 
     CHECK(proc_value(R"("expect": {"invariants": "all"})") == "");
     CHECK(proc_value(R"("expect": {"metrics": [
 {"metric": "transaction.open.time", "p99": {"max": "50ms"}}]})") ==
-          "bounds of transaction.open.time are not judged of the real side");
+          "the real run does not check the bounds on transaction.open.time");
     CHECK(proc_value(R"("expect": {"metrics": [
 {"metric": "produce.records.failed", "total": {"max": 0}}]})") == "");
 }
@@ -97,4 +98,4 @@ TEST_CASE("quotas run for real, unless a user's name cannot be a login")
     CHECK(refusals_for("a\\\"b").find("/workloads/shop/user") != std::string::npos);
 }
 
-}  // namespace odradek::tests::refused_test
+}  // namespace odradek::tests::unsupported_test

@@ -18,18 +18,18 @@
 
 namespace odradek::cli {
 
-class Cast {
+class ProcessRoster {
 public:
-    explicit Cast(std::shared_ptr<kafka::Scenario const> const& scenario);
-    Cast(Cast const&) = delete;
-    Cast& operator=(Cast const&) = delete;
+    explicit ProcessRoster(std::shared_ptr<kafka::Scenario const> const& scenario);
+    ProcessRoster(ProcessRoster const&) = delete;
+    ProcessRoster& operator=(ProcessRoster const&) = delete;
 
     kafka::Cluster const& cluster() const { return cluster_; }
     kafka::Roster const& roster() const { return situation_.roster; }
     kafka::Situation const& situation() const { return situation_; }
     std::string const& name(kafka::NodeId node) const { return situation_.name(node); }
     std::vector<std::string> names(std::vector<kafka::NodeId> const& nodes) const;
-    std::vector<std::string> everybody() const;  // Servers, then clients.
+    std::vector<std::string> all_names() const;  // Servers, then clients.
     std::optional<kafka::NodeId> find(std::string const& name) const;
     // By Kafka's node.id: one of a quorum, or the broker that has ZooKeeper's /controller.
     std::optional<kafka::NodeId> controller(std::optional<std::int32_t> id) const;
@@ -43,10 +43,11 @@ public:
     // as a real cluster's have it now: brokers and controllers by their numbers. `step` and
     // `chance` decide where some of several are meant. `ensemble_leader`: by its name, of
     // ZooKeeper.
-    kafka::Selector written_out(kafka::Selector const& selector, kafka::MetadataImage const& image,
-                                std::optional<std::int32_t> active_controller,
-                                std::function<std::string()> const& ensemble_leader,
-                                std::uint32_t step, sim::Chance& chance) const;
+    kafka::Selector resolve_selector(kafka::Selector const& selector,
+                                     kafka::MetadataImage const& image,
+                                     std::optional<std::int32_t> active_controller,
+                                     std::function<std::string()> const& ensemble_leader,
+                                     std::uint32_t step, sim::Chance& chance) const;
 
 private:
     kafka::Cluster cluster_;

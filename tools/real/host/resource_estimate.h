@@ -15,7 +15,7 @@ struct ResourceEstimate {
     sim::Duration run{};    // What the scenario itself takes, at most.
 };
 
-ResourceEstimate demand_of(kafka::Scenario const& scenario);
+ResourceEstimate estimate_resources(kafka::Scenario const& scenario);
 
 // "4 servers and their clients, each a process of its own: some 1.6 GB of memory; 15 s until they
 // serve, then 1 min 30 s".
