@@ -260,6 +260,33 @@ class Incidents(unittest.TestCase):
         self.assertIn("send() was blocked", text)
 
 
+class Bounds(unittest.TestCase):
+    def holds(self, metric, **bound):
+        given = scenario(step(10, "crash", "broker:1", 20), p=producer(), g=group())
+        return run(given | {"expect": {"metrics": [{"metric": metric, **bound}]}})[
+            "outcome"] == "held"
+
+    def test_a_gauge_without_a_window_is_sampled_throughout_the_run(self):
+        isr = {"labels": {"topic": "t"}}
+        self.assertFalse(self.holds("partition.isr", min={"min": 2}, **isr))
+        self.assertTrue(self.holds("partition.isr", min={"min": 1}, last={"min": 2}, **isr))
+
+    def test_the_total_of_outages_is_their_sum(self):
+        self.assertFalse(self.holds("partition.unwritable.time", total={"max": "1s"}))
+        self.assertTrue(self.holds("partition.unwritable.time", labels={"topic": "t"},
+                                   total={"min": "5s", "max": "15s"}))
+
+    def test_the_total_of_a_group_counter_in_a_window_is_its_increase(self):
+        self.assertTrue(self.holds("group.rebalances", window=["8s", "9s"], total={"max": 0}))
+
+
+class LenientConfig(unittest.TestCase):
+    def test_an_ignored_key_does_not_prevent_topic_creation(self):
+        given = scenario(topic={"errors.deadletterqueue.group.enable": True})
+        result = call("run", given, "--lenient-config", "--format", "json")
+        self.assertEqual(result["variants"][0]["runs"][0]["outcome"], "held")
+
+
 if __name__ == "__main__":
     PROGRAM = sys.argv.pop(1)
     unittest.main()
