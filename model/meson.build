@@ -561,7 +561,7 @@ model_sources = [
 # name, library, path prefixes
 units = [
   ['outcome', 'model_rest', [
-    'cluster/actions/', 'cluster/making/', 'cluster/outcome/', 'cluster/faults/',
+    'cluster/action', 'cluster/making/', 'cluster/outcome/', 'cluster/faults/',
     'cluster/steps/admin_steps', 'cluster/steps/selection', 'cluster/story',
     'explain/attribution', 'explain/client_incidents', 'explain/log_incidents', 'explain/suspects',
   ]],
@@ -638,3 +638,4 @@ endforeach
 model_dep = declare_dependency(link_with: model_libs, dependencies: sim_dep)
 # Enough to run a scenario.
 model_run_libs = [model_libs[0], model_libs[1], model_libs[3]]
+model_analysis_lib = model_libs[2]

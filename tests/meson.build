@@ -60,7 +60,7 @@ steady_state_tests = files(
   'support/token_ring.cpp',
   'sim/steady_state_test.cpp',
 )
-model_tests = files(
+model_tests = [
   'model/any_assignment_test.cpp',
   'model/assignors_test.cpp',
   'model/config_facts_test.cpp',
@@ -105,8 +105,8 @@ model_tests = files(
   'model/transaction_coordinator_test.cpp',
   'model/transaction_manager_test.cpp',
   'model/transaction_state_test.cpp',
-)
-replica_tests = files(
+]
+replica_tests = [
   'model/alter_partition_manager_test.cpp',
   'model/fetch_session_test.cpp',
   'model/log_dirs_test.cpp',
@@ -124,8 +124,8 @@ replica_tests = files(
   'model/replication_switches_test.cpp',
   'model/slot_index_test.cpp',
   'model/truncation_designs_test.cpp',
-)
-control_tests = files(
+]
+control_tests = [
   'model/broker_lifecycle_test.cpp',
   'model/broker_test.cpp',
   'model/broker_words_test.cpp',
@@ -142,20 +142,18 @@ control_tests = files(
   'model/directory_assignments_test.cpp',
   'model/server_test.cpp',
   'model/topic_words_test.cpp',
-)
-storage_tests = files(
+]
+storage_tests = [
   'model/cleaned_transactions_test.cpp',
   'model/log_cleaner_test.cpp',
   'model/replica_cleaner_test.cpp',
-)
-client_tests = files(
+]
+client_tests = [
   'model/accumulator_test.cpp',
   'model/admin_test.cpp',
   'model/client_versions_test.cpp',
   'model/client_words_test.cpp',
   'model/cluster_view_test.cpp',
-  'model/consumer_membership_test.cpp',
-  'model/coordinator_runtime_test.cpp',
   'model/group_answers_test.cpp',
   'model/group_member_test.cpp',
   'model/group_reset_test.cpp',
@@ -165,8 +163,8 @@ client_tests = files(
   'model/reader_test.cpp',
   'model/transaction_answers_test.cpp',
   'model/under_way_test.cpp',
-)
-machine_tests = files(
+]
+machine_tests = [
   'cluster/bounded_waits_test.cpp',
   'cluster/broker_costs_test.cpp',
   'cluster/dynamic_config_test.cpp',
@@ -175,8 +173,8 @@ machine_tests = files(
   'model/machine/collector_test.cpp',
   'model/machine/fetch_machine_test.cpp',
   'model/machine/heap_test.cpp',
-)
-check_tests = files(
+]
+check_tests = [
   'model/check/client_history_test.cpp',
   'model/check/compaction_test.cpp',
   'model/check/deletion_test.cpp',
@@ -214,8 +212,8 @@ check_tests = files(
   'model/check/transactions_test.cpp',
   'model/check/transformations_test.cpp',
   'model/check/violation_coverage_test.cpp',
-)
-kraft_tests = files(
+]
+kraft_tests = [
   'kraft/quorum_simulation_test.cpp',
   'kraft/quorum_switches_test.cpp',
   'kraft/quorum_voters_test.cpp',
@@ -223,8 +221,8 @@ kraft_tests = files(
   'kraft/quorum_world.cpp',
   'kraft/raft_rules_test.cpp',
   'kraft/snapshot_schedule_test.cpp',
-)
-zookeeper_tests = files(
+]
+zookeeper_tests = [
   'model/zk_controller/controller_switches_test.cpp',
   'model/zk_controller/controller_test.cpp',
   'model/zk_controller/controller_world.cpp',
@@ -240,8 +238,8 @@ zookeeper_tests = files(
   'model/zookeeper/ensemble_world.cpp',
   'model/zookeeper/story_test.cpp',
   'model/zookeeper/znodes_test.cpp',
-)
-record_bytes_tests = files(
+]
+record_bytes_tests = [
   'model/metadata_bytes_test.cpp',
   'model/record_bytes/batch_test.cpp',
   'model/record_bytes/compression_test.cpp',
@@ -249,8 +247,8 @@ record_bytes_tests = files(
   'model/record_bytes/index_test.cpp',
   'model/record_bytes/made_batches.cpp',
   'model/record_bytes/packing_test.cpp',
-)
-cluster_tests = files(
+]
+cluster_tests = [
   'cluster/availability_test.cpp',
   'cluster/chaos_budget_test.cpp',
   'cluster/chaos_test.cpp',
@@ -271,6 +269,7 @@ cluster_tests = files(
   'cluster/expectation_test.cpp',
   'cluster/replication_test.cpp',
   'cluster/restart_test.cpp',
+  'cluster/result_totals_test.cpp',
   'cluster/roster_test.cpp',
   'cluster/script_test.cpp',
   'cluster/selection_test.cpp',
@@ -279,20 +278,19 @@ cluster_tests = files(
   'cluster/upgrade_test.cpp',
   'cluster/timeline_test.cpp',
   'cluster/version_rules_test.cpp',
-  'support/model_cluster.cpp',
-)
-shrink_tests = files(
+]
+shrink_tests = [
   'shrink/ddmin_test.cpp',
   'shrink/simpler_test.cpp',
   'shrink/written_out_test.cpp',
-)
-explain_tests = files(
+]
+explain_tests = [
   'explain/causal_graph_test.cpp',
   'explain/chronicle_test.cpp',
   'explain/provenance_test.cpp',
   'explain/repeated_work_test.cpp',
   'explain/saying_test.cpp',
-)
+]
 tidy_tests = files(
   'support/source.cpp',
   'support/tidy.cpp',
@@ -326,62 +324,85 @@ if lmdb_found
   test_backends += lmdb_backend
 endif
 
-# What takes time lies in the model; tests are compiled more often than they run.
-test_options = get_option('optimization') == '3' ? ['optimization=1'] : []
-# Compiled file by file, the tests of the model are one library, so that its headers are parsed once
-# for all. Compiled in heaps, each program has its own.
-in_heaps = jumbo or get_option('unity') == 'on'
-if not in_heaps
-  model_test_objects = static_library('model_test_objects',
-    model_tests, replica_tests, storage_tests, control_tests, client_tests, check_tests,
-    cluster_tests, kraft_tests, machine_tests, zookeeper_tests, record_bytes_tests, shrink_tests,
-    explain_tests,
-    cpp_pch: 'precompiled/tests.h',
-    dependencies: [model_dep, doctest_dep],
-    override_options: test_options,
-    build_by_default: false,
-  )
-endif
+# Tests spend their time in the model, so they are optimized for build time.
+test_options = [tools_optimization]
 
-# name, sources, what it links, timeout in seconds
-foreach row : [
-  ['sim', sim_tests, sim_dep, 120],
-  ['steady_state', steady_state_tests, sim_dep, 30],
-  ['model', model_tests, model_dep, 300],
-  ['replica', replica_tests, model_dep, 300],
-  ['storage', storage_tests, model_dep, 300],
-  ['control', control_tests, model_dep, 300],
-  ['client', client_tests, model_dep, 300],
-  ['check', check_tests, model_dep, 60],
-  ['cluster', cluster_tests, model_dep, 300],
-  ['kraft', kraft_tests, model_dep, 120],
-  ['machine', machine_tests + files('support/model_cluster.cpp'), model_dep, 120],
-  ['zookeeper', zookeeper_tests, model_dep, 120],
-  ['record_bytes', record_bytes_tests, model_dep, 300],
-  ['shrink', shrink_tests + files('support/model_cluster.cpp'), model_dep, 60],
-  ['explain', explain_tests + files('support/model_cluster.cpp'), model_dep, 60],
-  ['tidy', tidy_tests, sim_dep, 30],
+# name, sources, timeout in seconds
+model_suites = [
+  ['model', model_tests, 300],
+  ['replica', replica_tests, 300],
+  ['storage', storage_tests, 300],
+  ['control', control_tests, 300],
+  ['client', client_tests, 300],
+  ['check', check_tests, 60],
+  ['cluster', cluster_tests, 300],
+  ['kraft', kraft_tests, 120],
+  ['machine', machine_tests, 120],
+  ['zookeeper', zookeeper_tests, 120],
+  ['record_bytes', record_bytes_tests, 300],
+  ['shrink', shrink_tests, 60],
+  ['explain', explain_tests, 60],
 ]
-  from_library = not in_heaps and row[2] == model_dep
-  test(row[0],
-    executable(row[0] + '_tests',
-      from_library ? [] : row[1],
-      objects: from_library ? model_test_objects.extract_objects(row[1]) : [],
-      link_whole: test_main,
-      dependencies: [row[2], doctest_dep],
-      cpp_args: jumbo_args,
-      override_options: test_options + (in_heaps ? ['unity=on', 'unity_size=15'] : []),
-    ),
+# One target compiles all of them, so that they share a precompiled header.
+cluster_support = files('support/model_cluster.cpp')
+model_test_sources = [cluster_support]
+sources_of = {}
+foreach row : model_suites
+  sources = files(row[1])
+  if jumbo
+    sources = configure_file(input: one_file, output: row[0] + '_tests.cpp', configuration: {
+      'files': '#include "tests/' + '"\n#include "tests/'.join(row[1]) + '"',
+    })
+  endif
+  sources_of += {row[0]: sources}
+  model_test_sources += sources
+endforeach
+model_test_objects = static_library('model_test_objects', model_test_sources,
+  cpp_pch: 'precompiled/tests.h',
+  cpp_args: jumbo_args,
+  dependencies: [model_dep, doctest_dep],
+  override_options: test_options + ['unity=off'],
+  build_by_default: false,
+)
+
+# name, program, timeout in seconds
+unit_suites = []
+foreach row : model_suites
+  cases = static_library(row[0] + '_cases',
+    objects: model_test_objects.extract_objects(sources_of[row[0]], cluster_support))
+  # The linker keeps the first copy of a template, so the optimized libraries come first.
+  program = executable(row[0] + '_tests', link_whole: [sim_lib, model_libs, cases, test_main])
+  unit_suites += [[row[0], program, row[2]]]
+endforeach
+foreach row : [['sim', sim_tests, 120], ['steady_state', steady_state_tests, 30],
+    ['tidy', tidy_tests, 30]]
+  program = executable(row[0] + '_tests', row[1],
+    link_whole: test_main,
+    dependencies: [sim_dep, doctest_dep],
+    cpp_args: jumbo_args,
+    override_options: test_options + (jumbo ? ['unity=on', 'unity_size=25'] : []),
+  )
+  unit_suites += [[row[0], program, row[2]]]
+endforeach
+
+# `tools/test` runs the suite `quick`, which needs no optional component of the command line.
+odradek_base = partial_programs[0]
+quick_targets = [odradek_base] + test_backends
+foreach row : unit_suites
+  is_quick = row[0] not in ['explain', 'shrink', 'kraft', 'zookeeper', 'machine', 'cluster']
+  quick_targets += is_quick ? row[1] : []
+  test(row[0], row[1],
     depends: test_backends,
     env: {
       'ODRADEK_ROOT': meson.project_source_root(),
       'ODRADEK_BUILD': meson.project_build_root(),
     },
-    suite: row[0],
-    timeout: row[3],
+    suite: is_quick ? [row[0], 'quick'] : row[0],
+    timeout: row[2],
     workdir: meson.project_source_root(),
   )
 endforeach
+alias_target('quick_tests', quick_targets)
 
 if allocator_dep.found()
   test('block_cache',
@@ -721,9 +742,9 @@ foreach row : [
   ['zookeeper/tried-once-more.json', 60],
   ['zookeeper/version-of-a-moment-ago.json', 60],
 ]
-  test(row[0], odradek,
+  test(row[0], odradek_base,
     args: ['run', files('../scenarios' / row[0])],
-    suite: 'scenario',
+    suite: row[1] > 120 ? 'scenario' : ['scenario', 'quick'],
     timeout: row[1],
   )
 endforeach
@@ -822,11 +843,10 @@ real_tests = executable('real_tests',
     'real/zookeeper_test.cpp',
     'support/heard_clients.cpp',
   ),
-  link_whole: tools_lib,
-  link_with: [test_main, build_version_lib, real_libs, web_server_lib],
-  override_options: ['unity=on', 'unity_size=4'] + test_options,
-  dependencies: [allocator_dep, model_dep, json_dep, cli11_dep, md4c_dep, threads_dep,
-    line_editor_dep, doctest_dep],
+  link_with: test_main,
+  cpp_args: jumbo_args,
+  override_options: ['unity=on', 'unity_size=12'] + test_options,
+  dependencies: [all_tools_dep, doctest_dep, with_real ? [] : disabler()],
 )
 test('real', real_tests,
   args: '--test-suite-exclude=java',
@@ -922,7 +942,7 @@ test('course-translations', import('python').find_installation(),
 foreach name : [
   'check', 'cli', 'completions', 'course', 'explain', 'folder', 'kafka_tools', 'museum', 'new',
   'printed_commands', 'recipes', 'released', 'replay', 'report', 'risk', 'shrink', 'sweep', 'texts',
-  'tune', 'causes', 'inputs', 'verdicts',
+  'tune', 'causes', 'inputs', 'verdicts', 'reference', 'summary',
 ]
   test('command-line-' + name, import('python').find_installation(),
     args: [files('tools' / name + '_test.py'), odradek],
@@ -936,6 +956,19 @@ test('launcher', import('python').find_installation(),
   args: files('tools/launcher_test.py'),
   suite: 'cli',
   timeout: 60,
+)
+
+test('manual-reference', import('python').find_installation(),
+  args: [files('../tools/manual/generate.py'), odradek, '--check'],
+  suite: 'readme',
+  timeout: 120,
+)
+
+test('components', import('python').find_installation(),
+  args: [files('tools/components_test.py'), odradek],
+  depends: partial_programs,
+  suite: 'cli',
+  timeout: 120,
 )
 
 test('ci', import('python').find_installation(),

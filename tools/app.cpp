@@ -144,6 +144,13 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
     for (std::size_t i = 1; i < std::min<std::size_t>(words.size(), 3); ++i)
         if (i == 1 || words[1] == "help")
             words[i] = without_sh(words[i]);
+    auto const named =
+        std::find_if(words.begin() + std::min(argc, 1), words.end(), [](std::string const& word) {
+            return !word.starts_with('-') && word != "help";
+        });
+    for (Verb const& verb : verbs)
+        if (named != words.end() && *named == verb.name)
+            require_component(verb.component);
     std::vector<char const*> pointers;
     for (std::string const& word : words)
         pointers.push_back(word.c_str());

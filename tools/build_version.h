@@ -5,5 +5,6 @@ namespace odradek::cli {
 
 extern char const* const version;  // "0.1.0"
 extern char const* const build;    // The commit, "4f2c1a9", with "-dirty" if sources were changed.
+extern char const* const source_digest;
 
 }  // namespace odradek::cli

@@ -11,6 +11,7 @@
 #include "sim/ensure.h"
 #include "tools/app.h"
 #include "tools/build_version.h"
+#include "tools/components/component.h"
 #include "tools/temporary_shelf.h"
 #include "tools/terminal/help.h"
 #include "tools/terminal/signals.h"
@@ -111,6 +112,7 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
 int main(int argc, char** argv)
 {
     using namespace odradek::cli;
+    remember_command_line(argv);
     odradek::sim::shelving.put = put_on_temporary_shelf;
     Wishes const wishes = wishes_in(argc, argv);
     set_exit_code_for_want_of_memory(number(ExitCode::memory, wishes.style));

@@ -30,11 +30,25 @@ build_version = vcs_tag(
   output: 'build_version.cpp',
 )
 
+source_digest = vcs_tag(
+  command: [import('python').find_installation('python3').full_path(),
+    meson.current_source_dir() / 'components' / 'source_digest.py'],
+  input: 'components/source_digest.cpp.in',
+  output: 'source_digest.cpp',
+)
+
 # In a library of its own: each commit changes it, and what is compiled with it.
-build_version_lib = static_library('build_version', build_version,
+build_version_lib = static_library('build_version', build_version, source_digest,
   include_directories: include_directories('..'),
   cpp_args: '-DODRADEK_VERSION="' + meson.project_version() + '"',
 )
+
+# Runs spend their time in the model, so the command line is optimized for build time.
+tools_optimization = 'optimization=' + (optimization == '3' ? 'g' : optimization)
+tools_deps = [model_dep.partial_dependency(compile_args: true, includes: true), fmt_dep, json_dep,
+  cli11_dep, md4c_dep, threads_dep, line_editor_dep]
+with_real = get_option('real').require(host_machine.system() == 'linux',
+  error_message: '--real needs Linux').allowed()
 
 subdir('real')
 
@@ -60,18 +74,6 @@ course_source = custom_target('course',
   output: 'course_pages.cpp',
   depfile: 'course_pages.d',
 )
-
-# The web server by itself: hardly anything takes as long to compile, and it changes seldom.
-web_server_lib = static_library('web_server', 'course/local_server.cpp',
-  cpp_args: ['-w'],
-  override_options: [
-    'optimization=' + (get_option('optimization') == '3' ? 'g' : get_option('optimization')),
-  ],
-  dependencies: [model_dep, threads_dep],
-)
-
-# By itself, so that tests can link all the rest.
-main_lib = static_library('main', 'main.cpp', dependencies: [model_dep, json_dep, cli11_dep])
 
 tools_sources = [
   'app.cpp',
@@ -104,8 +106,8 @@ tools_sources = [
   'kafka/consumer_perf_test.cpp',
   'kafka/delete_records.cpp',
   'kafka/described_configs.cpp',
-  'kafka/described_quotas.cpp',
   'kafka/described_group.cpp',
+  'kafka/described_quotas.cpp',
   'kafka/dump_log.cpp',
   'kafka/features.cpp',
   'kafka/generated_reassignment.cpp',
@@ -144,6 +146,7 @@ tools_sources = [
   'reference/configs.cpp',
   'reference/examples.cpp',
   'reference/gallery.cpp',
+  'reference/invariants.cpp',
   'reference/schema.cpp',
   'reference/switches.cpp',
   'reference/validate.cpp',
@@ -170,6 +173,7 @@ tools_sources = [
   'report/report_data.cpp',
   'report/report_files.cpp',
   'report/reports_of_runs.cpp',
+  'report/run_reports.cpp',
   'report/shiviz.cpp',
   'report/steps_of_run.cpp',
   'report/trimmed.cpp',
@@ -202,8 +206,11 @@ tools_sources = [
   'run/result_numbers.cpp',
   'run/result_text.cpp',
   'run/run.cpp',
+  'run/screen.cpp',
   'run/storage.cpp',
   'run/story_choice.cpp',
+  'run/summary.cpp',
+  'run/summary_table.cpp',
   'run/tested_laws.cpp',
   'run/variants_table.cpp',
   'run/violation_causes.cpp',
@@ -248,64 +255,107 @@ tools_sources = [
   'tune/row.cpp',
   'tune/text.cpp',
   'tune/tune.cpp',
-  'verbs.cpp',
 ]
 
-# With `jumbo` the files of some rooms are one file each.
-# name, what begins so and is in no row above
-rooms = [
-  ['running', ['run/', 'sweep/', 'shrink/']],
-  ['kafka', ['kafka/']],
-  ['others', ['']],
+# Compilation units, as in model/meson.build. A new feature gets its own component, so that the
+# first build does not grow.
+# name, component, path prefixes
+units = [
+  ['sweep', 'analysis', ['check/', 'new/', 'risk/', 'run/line', 'shrink/', 'sweep/', 'tune/']],
+  ['base', 'base', [
+    'app', 'options', 'temporary_', 'reference/', 'run/', 'terminal/', 'text/',
+    'explain/causes', 'explain/complaint', 'kafka/described_group', 'kafka/java_properties',
+    'museum/exhibits', 'replay/lockstep', 'report/headline', 'report/report_files',
+  ]],
+  ['kafka', 'kafka', ['kafka/']],
+  ['course', 'course', ['course/']],
+  ['real', 'real', ['museum/real_']],
+  ['analysis', 'analysis', ['']],
 ]
-tools_files = jumbo ? [] : files(tools_sources)
-if jumbo
-  files_in = {}
-  foreach source : tools_sources
-    foreach row : rooms
-      fits = false
-      foreach beginning : row[1]
-        fits = fits or source.startswith(beginning)
-      endforeach
-      if fits
-        files_in += {row[0]: files_in.get(row[0], []) + source}
-        break
-      endif
+files_of = {}
+foreach source : tools_sources
+  foreach unit : units
+    fits = false
+    foreach prefix : unit[2]
+      fits = fits or source.startswith(prefix)
     endforeach
+    if fits
+      files_of += {unit[0]: files_of.get(unit[0], []) + source}
+      break
+    endif
   endforeach
-  foreach name, sources : files_in
-    tools_files += configure_file(input: one_file, output: name + '.cpp', configuration: {
-      'files': '#include "tools/' + '"\n#include "tools/'.join(sources) + '"',
+endforeach
+sources_of = {}
+foreach unit : units
+  sources = files(files_of[unit[0]])
+  if jumbo
+    sources = configure_file(input: one_file, output: unit[0] + '.cpp', configuration: {
+      'files': '#include "tools/' + '"\n#include "tools/'.join(files_of[unit[0]]) + '"',
     })
-  endforeach
+  endif
+  sources_of += {unit[1]: sources_of.get(unit[1], []) + sources}
+endforeach
+
+# A partial program has one component and those that it requires; see components/component.h.
+# name, required components, further sources, further libraries
+components = [
+  ['base', [], [gallery_source], []],
+  ['analysis', ['base'], [page_source], [model_analysis_lib]],
+  ['kafka', ['base'], [], [real_logs_lib]],
+  ['course', ['base', 'analysis'], [course_source, 'course/local_server.cpp'], []],
+]
+if with_real
+  components += [['real', ['base', 'analysis'], [], [real_lib, real_logs_lib]]]
 endif
+libs_of = {}
+programs = {}
+foreach row : components
+  lib = static_library('tools_' + row[0], sources_of[row[0]], row[2],
+    cpp_pch: jumbo ? [] : 'precompiled/tools.h',
+    cpp_args: jumbo_args,
+    override_options: ['unity=' + (jumbo ? 'off' : 'on'), 'unity_size=10', tools_optimization],
+    dependencies: tools_deps,
+    build_by_default: false,
+  )
+  libs_of += {row[0]: row[3] + [lib]}
+  programs += {'odradek-' + row[0]: row[1] + [row[0]]}
+endforeach
+programs += {'odradek': libs_of.keys() + ['all']}
 
-tools_lib = static_library('tools',
-  tools_files,
-  gallery_source,
-  page_source,
-  course_source,
-  cpp_pch: jumbo ? [] : 'precompiled/tools.h',
-  cpp_args: jumbo_args,
-  # What takes time is in the libraries; here it is compiling: most of a file's share of it are the
-  # templates of json, so some files are always compiled as one.
-  override_options: [
-    'unity=' + (jumbo ? 'off' : 'on'),
-    'unity_size=10',
-    'optimization=' + (get_option('optimization') == '3' ? 'g' : get_option('optimization')),
-  ],
-  dependencies: [model_dep, json_dep, cli11_dep, md4c_dep, threads_dep, line_editor_dep],
-)
+# Separate, so that tests can link everything else.
+main_lib = static_library('main', 'main.cpp',
+  dependencies: tools_deps, override_options: tools_optimization)
 
-odradek = executable('odradek',
-  cpp_args: profile_args,  # So its operator new is inlined.
-  # Of a template or an inline function the linker keeps the first copy that it meets: so first what
-  # is compiled for speed.
-  link_whole: [sim_lib] + model_libs + [tools_lib],
-  link_with: [main_lib, build_version_lib, real_libs, web_server_lib],
-  dependencies: [allocator_dep, model_dep, md4c_dep, threads_dep, line_editor_dep],
-  install: true,
-)
+partial_programs = []
+foreach name, linked : programs
+  # The linker keeps the first copy of a template, so the optimized libraries come first.
+  libs = [sim_lib] + model_run_libs
+  foreach component : linked
+    libs += libs_of.get(component, [])
+  endforeach
+  libs += static_library(name + '-commands', 'components/component.cpp', 'verbs.cpp',
+    cpp_args: ['-DODRADEK_COMPONENTS=' + ','.join(linked),
+      '-DODRADEK_REAL=' + with_real.to_string()],
+    override_options: ['unity=on', tools_optimization],
+    dependencies: tools_deps,
+    build_by_default: false,
+  )
+  tools_dep = declare_dependency(link_whole: libs, link_with: build_version_lib,
+    dependencies: [allocator_dep, tools_deps])
+  program = executable(name,
+    cpp_args: profile_args,
+    link_with: main_lib,
+    dependencies: tools_dep,
+    build_by_default: name == 'odradek',
+    install: name == 'odradek',
+  )
+  if name == 'odradek'
+    odradek = program
+    all_tools_dep = tools_dep
+  else
+    partial_programs += program
+  endif
+endforeach
 
 benchmark_dep = dependency('benchmark', required: get_option('benchmarks'))
 subdir('bench')

@@ -164,7 +164,7 @@ install_packages() {
   case $manager in
     apt-get)
       # A foreign source that does not answer is no reason to stop; a package not found is.
-      as_root apt-get -q update || say 'some package lists could not be refreshed, going on'
+      as_root apt-get -q update || say 'some package lists could not be refreshed; continuing'
       as_root env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends \
         -o Dpkg::Use-Pty=0 "$@"
       ;;
@@ -184,7 +184,7 @@ need() {
   packages=$(missing_packages "$manager" "$@")
   if [ -n "$packages" ]; then
     if [ -z "$manager" ]; then
-      die "no package manager known here; please install (Debian's names):$packages"
+      die "no supported package manager was found; please install (Debian's names):$packages"
     fi
     # Unquoted on purpose: a list of names.
     # shellcheck disable=SC2086
@@ -280,6 +280,32 @@ compilers() {
   [ "$count" -gt 0 ] || count=1
   echo "$count"
 }
+
+# build_targets DIR TARGET...: builds ninja targets and shows progress on stderr. Without a terminal,
+# it prints one line for each 10 % of the steps, and the whole log if the build fails. Standard input
+# is left for the program.
+build_targets() (
+  dir=$1
+  shift
+  set -- ninja -C "$dir" -j "$(compilers "$dir")" "$@"
+  if [ -t 2 ]; then
+    NINJA_STATUS='[%f/%t, %e s] ' "$@" >&2 </dev/null
+    exit
+  fi
+  shown=0
+  { NINJA_STATUS='step %f %t ' "$@" 2>&1 </dev/null && echo built; } | tee "$dir.log" |
+    while read -r word finished total _; do
+      if [ "$word" = step ] && [ "$total" -ge 5 ] && [ $((10 * finished / total)) -gt "$shown" ]; then
+        shown=$((10 * finished / total))
+        say "built $finished of $total"
+      fi
+    done
+  [ "$(tail -n 1 "$dir.log")" = built ] || {
+    cat "$dir.log" >&2
+    exit 1
+  }
+  rm -f "$dir.log"
+)
 
 # One build at a time per checkout, where the system has flock.
 take_lock() {

@@ -1,11 +1,12 @@
-// A verb: what it is called, what can be typed behind it, and what it does. Each is made in the
-// file that performs it; tools/verbs.cpp has the list.
+// A command of the command line. The file that implements it provides its options and its function;
+// tools/verbs.cpp adds its name, summary and component.
 #pragma once
 
 #include <functional>
 #include <memory>
 #include <utility>
 
+#include "tools/components/component.h"
 #include "tools/exit_code.h"
 #include "tools/options.h"
 
@@ -16,9 +17,8 @@ struct Verb {
     using Deed = std::function<ExitCode()>;
 
     template <class Arguments>
-    Verb(char const* name, char const* doc, void (*options)(Options&, Arguments&),
-         ExitCode (*perform)(Arguments const&))
-        : name(name), doc(doc), declare([options, perform](Options& behind) -> Deed {
+    Verb(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&))
+        : declare([options, perform](Options& behind) -> Deed {
               auto const typed = std::make_shared<Arguments>();
               options(behind, *typed);
               return [perform, typed] { return perform(*typed); };
@@ -26,13 +26,11 @@ struct Verb {
     {
     }
 
-    Verb(char const* name, char const* doc, std::function<Deed(Options&)> declare)
-        : name(name), doc(doc), declare(std::move(declare))
-    {
-    }
+    explicit Verb(std::function<Deed(Options&)> declare) : declare(std::move(declare)) {}
 
-    char const* name;
-    char const* doc;
+    char const* name{""};
+    char const* doc{""};
+    Component component{Component::base};
     std::function<Deed(Options&)> declare;
 };
 

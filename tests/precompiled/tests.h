@@ -11,4 +11,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "model/process/out.h"
+#include "model/cluster/cluster.h"
+#include "model/cluster/process.h"
+#include "model/messages/any.h"
+#include "model/observations/any.h"

@@ -25,12 +25,14 @@ class Launcher(unittest.TestCase):
         for path in self.root.rglob("*"):
             os.utime(path, (1000, 1000))
 
-    def built(self, name: str, at: int, where: pathlib.Path | None = None) -> pathlib.Path:
-        program = self.root / "build" / name / "tools" / "odradek"
-        program.parent.mkdir(parents=True)
-        program.write_text(f'#!/bin/sh\necho {name} "$@"\n', encoding="utf-8")
+    def built(self, name: str, at: int, where: pathlib.Path | None = None,
+              target: str = "odradek") -> pathlib.Path:
+        program = self.root / "build" / name / "tools" / target
+        program.parent.mkdir(parents=True, exist_ok=True)
+        program.write_text(f'#!/bin/sh\necho {name}{target.removeprefix("odradek")} "$@"\n',
+                           encoding="utf-8")
         program.chmod(0o755)
-        stamp = self.root / "build" / name / "odradek.stamp"
+        stamp = self.root / "build" / name / f"{target}.stamp"
         stamp.write_text(f"{where or self.root}\n", encoding="utf-8")
         os.utime(stamp, (at, at))
         return program
@@ -50,6 +52,14 @@ class Launcher(unittest.TestCase):
     def test_it_is_not_started_once_a_source_has_changed(self) -> None:
         self.built("optimized", at=2000)
         os.utime(self.root / "model" / "broker.cpp", (2500, 2500))
+        self.built("release", at=3000)
+        self.assertEqual(self.says("run"), "release run")
+
+    def test_a_partial_program_is_used_until_the_complete_one_is_built(self) -> None:
+        self.built("release", at=3000, target="odradek-base")
+        self.built("release", at=3000, target="odradek-kafka")
+        self.assertEqual(self.says("run"), "release-base run")
+        self.assertEqual(self.says("--component", "kafka", "x"), "release-kafka x")
         self.built("release", at=3000)
         self.assertEqual(self.says("run"), "release run")
 

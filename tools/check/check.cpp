@@ -197,9 +197,6 @@ static void check_options(Options& options, CheckArguments& a)
     options.color(a);
 }
 
-Verb check_verb()
-{
-    return {"check", "Check a client history for anomalies.", check_options, check};
-}
+Verb check_verb() { return {check_options, check}; }
 
 }  // namespace odradek::cli

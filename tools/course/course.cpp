@@ -201,9 +201,6 @@ static void course_options(Options& options, CourseArguments& a)
                   "Limit each simulation started from the page to N seconds (default: 60).");
 }
 
-Verb course_verb()
-{
-    return {"course", "Open interactive lessons on Kafka internals.", course_options, course};
-}
+Verb course_verb() { return {course_options, course}; }
 
 }  // namespace odradek::cli

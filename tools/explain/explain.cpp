@@ -415,10 +415,6 @@ static void explain_options(Options& options, ExplainArguments& a)
     options.color(a);
 }
 
-Verb explain_verb()
-{
-    return {"explain", "Explain the cause of a violation step by step, or trace one record.",
-            explain_options, explain};
-}
+Verb explain_verb() { return {explain_options, explain}; }
 
 }  // namespace odradek::cli

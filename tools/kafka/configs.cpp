@@ -320,10 +320,6 @@ static void kafka_configs_options(Options& options, EntityArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_configs_verb()
-{
-    return {"kafka-configs", "Describe configurations and quotas in a saved run.",
-            kafka_configs_options, kafka_configs};
-}
+Verb kafka_configs_verb() { return {kafka_configs_options, kafka_configs}; }
 
 }  // namespace odradek::cli

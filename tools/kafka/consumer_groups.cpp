@@ -482,10 +482,6 @@ static void kafka_consumer_groups_options(Options& options, ConsumerGroupsArgume
     add_run_folder(options, a);
 }
 
-Verb kafka_consumer_groups_verb()
-{
-    return {"kafka-consumer-groups", "Describe consumer groups and lag in a saved run.",
-            kafka_consumer_groups_options, kafka_consumer_groups};
-}
+Verb kafka_consumer_groups_verb() { return {kafka_consumer_groups_options, kafka_consumer_groups}; }
 
 }  // namespace odradek::cli

@@ -273,8 +273,7 @@ static void kafka_consumer_perf_test_options(Options& options, PerfArguments& a)
 
 Verb kafka_consumer_perf_test_verb()
 {
-    return {"kafka-consumer-perf-test", "Benchmark a consumer on a simulated cluster.",
-            kafka_consumer_perf_test_options, kafka_consumer_perf_test};
+    return {kafka_consumer_perf_test_options, kafka_consumer_perf_test};
 }
 
 }  // namespace odradek::cli

@@ -81,10 +81,6 @@ static void kafka_delete_records_options(Options& options, DeletionArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_delete_records_verb()
-{
-    return {"kafka-delete-records", "Simulate deleting records in a saved run.",
-            kafka_delete_records_options, kafka_delete_records};
-}
+Verb kafka_delete_records_verb() { return {kafka_delete_records_options, kafka_delete_records}; }
 
 }  // namespace odradek::cli

@@ -56,9 +56,12 @@ std::map<std::string, DescribedGroup> groups_on_disk(SavedReal const& real)
 
 std::map<std::string, DescribedGroup> described_groups(ClusterView const& view)
 {
-    if (view.real() != nullptr)
-        return groups_on_disk(*view.real());
-    kafka::Cluster const& cluster = *view.simulated();
+    return view.real() != nullptr ? groups_on_disk(*view.real())
+                                  : described_groups(*view.simulated());
+}
+
+std::map<std::string, DescribedGroup> described_groups(kafka::Cluster const& cluster)
+{
     std::map<std::string, DescribedGroup> groups;
     auto const topic = cluster.image().topic(kafka::consumer_offsets_topic_name);
     if (!topic)

@@ -41,5 +41,6 @@ struct DescribedGroup {
 
 // Those that somebody coordinates, by name.
 std::map<std::string, DescribedGroup> described_groups(ClusterView const& cluster);
+std::map<std::string, DescribedGroup> described_groups(kafka::Cluster const& cluster);
 
 }  // namespace odradek::cli

@@ -149,10 +149,6 @@ static void kafka_dump_log_options(Options& options, DumpArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_dump_log_verb()
-{
-    return {"kafka-dump-log", "Dump log segments and index files.", kafka_dump_log_options,
-            kafka_dump_log};
-}
+Verb kafka_dump_log_verb() { return {kafka_dump_log_options, kafka_dump_log}; }
 
 }  // namespace odradek::cli

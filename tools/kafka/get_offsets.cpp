@@ -258,10 +258,6 @@ static void kafka_get_offsets_options(Options& options, OffsetsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_get_offsets_verb()
-{
-    return {"kafka-get-offsets", "Look up partition offsets in a saved run.",
-            kafka_get_offsets_options, kafka_get_offsets};
-}
+Verb kafka_get_offsets_verb() { return {kafka_get_offsets_options, kafka_get_offsets}; }
 
 }  // namespace odradek::cli

@@ -195,10 +195,6 @@ static void kafka_leader_election_options(Options& options, ElectionArguments& a
     add_run_folder(options, a);
 }
 
-Verb kafka_leader_election_verb()
-{
-    return {"kafka-leader-election", "Simulate a leader election in a saved run.",
-            kafka_leader_election_options, kafka_leader_election};
-}
+Verb kafka_leader_election_verb() { return {kafka_leader_election_options, kafka_leader_election}; }
 
 }  // namespace odradek::cli

@@ -150,10 +150,6 @@ static void kafka_log_dirs_options(Options& options, LogDirsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_log_dirs_verb()
-{
-    return {"kafka-log-dirs", "Describe broker log directories in a saved run.",
-            kafka_log_dirs_options, kafka_log_dirs};
-}
+Verb kafka_log_dirs_verb() { return {kafka_log_dirs_options, kafka_log_dirs}; }
 
 }  // namespace odradek::cli

@@ -227,10 +227,6 @@ static void kafka_metadata_quorum_options(Options& options, QuorumArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_metadata_quorum_verb()
-{
-    return {"kafka-metadata-quorum", "Describe the KRaft quorum in a saved run.",
-            kafka_metadata_quorum_options, kafka_metadata_quorum};
-}
+Verb kafka_metadata_quorum_verb() { return {kafka_metadata_quorum_options, kafka_metadata_quorum}; }
 
 }  // namespace odradek::cli

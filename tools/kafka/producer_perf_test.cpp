@@ -223,8 +223,7 @@ static void kafka_producer_perf_test_options(Options& options, PerfArguments& a)
 
 Verb kafka_producer_perf_test_verb()
 {
-    return {"kafka-producer-perf-test", "Benchmark a producer on a simulated cluster.",
-            kafka_producer_perf_test_options, kafka_producer_perf_test};
+    return {kafka_producer_perf_test_options, kafka_producer_perf_test};
 }
 
 }  // namespace odradek::cli

@@ -450,8 +450,7 @@ static void kafka_reassign_partitions_options(Options& options, ReassignmentArgu
 
 Verb kafka_reassign_partitions_verb()
 {
-    return {"kafka-reassign-partitions", "Inspect or simulate reassignments in a saved run.",
-            kafka_reassign_partitions_options, kafka_reassign_partitions};
+    return {kafka_reassign_partitions_options, kafka_reassign_partitions};
 }
 
 }  // namespace odradek::cli

@@ -287,10 +287,6 @@ static void kafka_topics_options(Options& options, TopicsArguments& a)
     add_run_folder(options, a);
 }
 
-Verb kafka_topics_verb()
-{
-    return {"kafka-topics", "List or describe topics in a saved run.", kafka_topics_options,
-            kafka_topics};
-}
+Verb kafka_topics_verb() { return {kafka_topics_options, kafka_topics}; }
 
 }  // namespace odradek::cli

@@ -428,10 +428,6 @@ static void kafka_transactions_options(Options& options, TransactionsArguments& 
     add_run_folder(options, a);
 }
 
-Verb kafka_transactions_verb()
-{
-    return {"kafka-transactions", "Inspect transactions in a saved run.",
-            kafka_transactions_options, kafka_transactions};
-}
+Verb kafka_transactions_verb() { return {kafka_transactions_options, kafka_transactions}; }
 
 }  // namespace odradek::cli

@@ -7,6 +7,8 @@
 
 #include <fmt/core.h>
 
+#include "tools/components/component.h"
+#include "tools/components/entry_points.h"
 #include "tools/museum/json.h"
 #include "tools/museum/real_visit.h"
 #include "tools/museum/text.h"
@@ -179,34 +181,8 @@ ExitCode run_on_real_brokers(MuseumArguments const& arguments,
                              std::vector<FoundExhibit> const& exhibits)
 {
     MuseumOptions const options = read_museum_options(arguments);
-    std::vector<FoundExhibit> staged;
-    for (FoundExhibit const& found : exhibits)
-        check_for_real(staged.emplace_back(staged_for_real(found)));
-    KafkaHome const kafka = find_kafka(arguments.real);
-    catch_interrupts();
-    Paint const paint{shows_color(arguments.color, stdout)};
-    std::vector<Visit> visits;
-    for (FoundExhibit const& found : staged) {
-        RealVisitPlan plan{found.first_seed};
-        if (options.seeds) {
-            plan.times = options.seeds->count;
-            if (options.seeds->has_first)
-                plan.first_seed = options.seeds->first;
-        }
-        plan.controls = options.fix_seeds.value_or(plan.controls);
-        RealVisit const real = visit_for_real(by_rules_of(found, kafka.version), kafka, plan,
-                                              [&](std::string_view which) {
-                                                  if (!arguments.quiet)
-                                                      fmt::print(stderr, "{}\n", which);
-                                              });
-        visits.push_back(real.visit);
-        if (options.format == Format::text) {
-            fmt::print("{}", real_visit_text(real, kafka, arguments.verbose, paint));
-            std::fflush(stdout);
-        }
-        if (real.visit.interrupted)
-            break;
-    }
+    std::vector<Visit> const visits = entry_points.real_exhibits(
+        exhibits, {arguments.real, arguments, options.format, options.seeds, options.fix_seeds});
     ExitCode const code = code_of(visits);
     if (options.format == Format::json)
         fmt::print("{}", visits_json(visits, code));
@@ -299,6 +275,8 @@ static ExitCode museum(MuseumArguments const& arguments)
                           "choose one from `odradek museum list`, or use --all");
     if (arguments.all && !arguments.names.empty())
         throw usage_error("--all cannot be used with exhibit names");
+    if (!arguments.real.empty())
+        require_component(Component::real);
     if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
         throw usage_error("--report only works with `museum run` and without --real",
                           "remove --report");
@@ -349,9 +327,6 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.exit_code_style(a);
 }
 
-Verb museum_verb()
-{
-    return {"museum", "List and reproduce known Kafka bugs.", museum_options, museum};
-}
+Verb museum_verb() { return {museum_options, museum}; }
 
 }  // namespace odradek::cli

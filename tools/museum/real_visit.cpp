@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdio>
 #include <utility>
 
 #include <fmt/format.h>
@@ -9,12 +10,14 @@
 
 #include "model/catalog/laws.h"
 #include "sim/time.h"
+#include "tools/components/entry_points.h"
 #include "tools/museum/text.h"
 #include "tools/real/host/resource_estimate.h"
 #include "tools/real/unsupported.h"
 #include "tools/real/verdict/checked_invariants.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/load.h"
+#include "tools/terminal/signals.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
 #include "tools/text/user_error.h"
@@ -218,6 +221,40 @@ std::string real_visit_text(RealVisit const& real, KafkaHome const& kafka, bool 
                               : visit.good()    ? paint.good("PASS")
                                                 : paint.bad("FAIL"),
                               visit.catches(), runs, controls);
+}
+
+std::vector<Visit> run_real_exhibits(std::vector<FoundExhibit> const& exhibits,
+                                     RealVisitOptions const& options)
+{
+    std::vector<FoundExhibit> staged;
+    for (FoundExhibit const& found : exhibits)
+        check_for_real(staged.emplace_back(staged_for_real(found)));
+    KafkaHome const kafka = find_kafka(options.release);
+    catch_interrupts();
+    Paint const paint{shows_color(options.arguments.color, stdout)};
+    std::vector<Visit> visits;
+    for (FoundExhibit const& found : staged) {
+        RealVisitPlan plan{found.first_seed};
+        if (options.seeds) {
+            plan.times = options.seeds->count;
+            if (options.seeds->has_first)
+                plan.first_seed = options.seeds->first;
+        }
+        plan.controls = options.fix_seeds.value_or(plan.controls);
+        RealVisit const real = visit_for_real(by_rules_of(found, kafka.version), kafka, plan,
+                                              [&](std::string_view which) {
+                                                  if (!options.arguments.quiet)
+                                                      fmt::print(stderr, "{}\n", which);
+                                              });
+        visits.push_back(real.visit);
+        if (options.format == Format::text) {
+            fmt::print("{}", real_visit_text(real, kafka, options.arguments.verbose, paint));
+            std::fflush(stdout);
+        }
+        if (real.visit.interrupted)
+            break;
+    }
+    return visits;
 }
 
 }  // namespace odradek::cli

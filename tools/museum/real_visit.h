@@ -4,14 +4,17 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tools/arguments.h"
 #include "tools/museum/museum.h"
 #include "tools/real/host/kafka_home.h"
 #include "tools/real/real_run.h"
 #include "tools/terminal/terminal.h"
+#include "tools/text/values.h"
 
 namespace odradek::cli {
 
@@ -27,6 +30,14 @@ struct RealVisit {
     Visit visit;
     std::vector<std::vector<RealRun::TimelineEntry>> flawed;  // What was done in each run.
     std::vector<std::vector<RealRun::TimelineEntry>> fixed;
+};
+
+struct RealVisitOptions {
+    std::string release;
+    ScenarioArguments arguments;
+    Format format{Format::text};
+    std::optional<SeedRange> seeds;
+    std::optional<std::uint64_t> fix_seeds;
 };
 
 struct RealVisitPlan {

@@ -116,9 +116,6 @@ static void new_options(Options& options, NewArguments& a)
     options.color(a);
 }
 
-Verb new_verb()
-{
-    return {"new", "Generate a starter scenario for your cluster.", new_options, write_new};
-}
+Verb new_verb() { return {new_options, write_new}; }
 
 }  // namespace odradek::cli

@@ -1,5 +1,4 @@
-#include "tools/real/real_command.h"
-
+// `odradek run FILE --real RELEASE`: runs the scenario on real Kafka and on the simulator.
 #include <algorithm>
 #include <array>
 #include <cstdio>
@@ -9,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "tools/app.h"
+#include "tools/components/entry_points.h"
 #include "tools/museum/exhibits.h"
 #include "tools/real/comparison/real_json.h"
 #include "tools/real/comparison/side_by_side.h"
@@ -16,6 +16,7 @@
 #include "tools/real/host/resource_estimate.h"
 #include "tools/real/real_run.h"
 #include "tools/real/unsupported.h"
+#include "tools/run/arguments.h"
 #include "tools/run/chosen_variants.h"
 #include "tools/run/load.h"
 #include "tools/run/named_run.h"

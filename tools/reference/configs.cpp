@@ -221,9 +221,6 @@ static void configs_options(Options& options, ConfigsArguments& a)
     options.format(a);
 }
 
-Verb configs_verb()
-{
-    return {"configs", "List Kafka's configuration keys and defaults.", configs_options, configs};
-}
+Verb configs_verb() { return {configs_options, configs}; }
 
 }  // namespace odradek::cli

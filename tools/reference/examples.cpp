@@ -148,9 +148,6 @@ static void examples_options(Options& options, ExamplesArguments& a)
                   "Set the output format of the list (default: text).");
 }
 
-Verb examples_verb()
-{
-    return {"examples", "List, show or copy the built-in scenarios.", examples_options, examples};
-}
+Verb examples_verb() { return {examples_options, examples}; }
 
 }  // namespace odradek::cli

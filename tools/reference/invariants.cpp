@@ -175,9 +175,6 @@ void invariants_options(Options& options, InvariantsArguments& a)
 
 }  // namespace
 
-Verb invariants_verb()
-{
-    return {"invariants", "List and explain the invariants.", invariants_options, print_invariants};
-}
+Verb invariants_verb() { return {invariants_options, print_invariants}; }
 
 }  // namespace odradek::cli

@@ -19,8 +19,7 @@ static ExitCode schema(OutputArguments const& /*none*/)
 
 Verb schema_verb()
 {
-    return {"schema", "Print the JSON schema of scenario files.",
-            +[](Options&, OutputArguments&) {}, schema};
+    return {+[](Options&, OutputArguments&) {}, schema};
 }
 
 }  // namespace odradek::cli

@@ -241,10 +241,6 @@ static void switches_options(Options& options, SwitchesArguments& a)
     options.format(a, "text|json|tsv");
 }
 
-Verb switches_verb()
-{
-    return {"switches", "List the protocol rules a scenario can change.", switches_options,
-            switches};
-}
+Verb switches_verb() { return {switches_options, switches}; }
 
 }  // namespace odradek::cli

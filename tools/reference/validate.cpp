@@ -112,10 +112,6 @@ static void validate_options(Options& options, ScenarioArguments& a)
     options.color(a);
 }
 
-Verb validate_verb()
-{
-    return {"validate", "Check scenarios for errors without running them.", validate_options,
-            validate};
-}
+Verb validate_verb() { return {validate_options, validate}; }
 
 }  // namespace odradek::cli

@@ -125,9 +125,6 @@ static void debug_options(Options& options, DebugArguments& a)
     options.quiet(a, "warnings or hints");
 }
 
-Verb debug_verb()
-{
-    return {"debug", "Step forward and backward through a run.", debug_options, debug};
-}
+Verb debug_verb() { return {debug_options, debug}; }
 
 }  // namespace odradek::cli

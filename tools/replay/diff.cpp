@@ -405,9 +405,6 @@ static void diff_options(Options& options, DiffArguments& a)
     options.quiet(a, "warnings or hints");
 }
 
-Verb diff_verb()
-{
-    return {"diff", "Find the first event where two runs diverge.", diff_options, diff};
-}
+Verb diff_verb() { return {diff_options, diff}; }
 
 }  // namespace odradek::cli

@@ -420,9 +420,6 @@ static void replay_options(Options& options, ReplayArguments& a)
     options.exit_code_style(a);
 }
 
-Verb replay_verb()
-{
-    return {"replay", "Repeat a saved run, exactly or with a change.", replay_options, replay};
-}
+Verb replay_verb() { return {replay_options, replay}; }
 
 }  // namespace odradek::cli

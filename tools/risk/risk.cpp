@@ -192,9 +192,6 @@ static void risk_options(Options& options, RiskArguments& a)
     options.color(a);
 }
 
-Verb risk_verb()
-{
-    return {"risk", "Estimate the risk of data loss and outages.", risk_options, risk};
-}
+Verb risk_verb() { return {risk_options, risk}; }
 
 }  // namespace odradek::cli

@@ -9,10 +9,10 @@
 #include <fmt/core.h>
 
 #include "tools/app.h"
+#include "tools/components/component.h"
+#include "tools/components/entry_points.h"
 #include "tools/museum/exhibits.h"
-#include "tools/real/real_command.h"
 #include "tools/report/report_files.h"
-#include "tools/report/reports_of_runs.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/chosen_variants.h"
 #include "tools/run/data_storage.h"
@@ -361,7 +361,7 @@ ExitCode run_as_told(RunArguments const& arguments)
 {
     RunOptions const options = read_run_options(arguments);
     if (!arguments.real.empty())
-        return run_beside_real(arguments);
+        return entry_points.real_run(arguments);
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
     kafka::ReadResult const read = load(file, arguments);
@@ -404,12 +404,7 @@ ExitCode run_as_told(RunArguments const& arguments)
     print_storage_failures(report);
     print_tail(report, arguments, runner.virtual_ns(), watch.milliseconds());
     if (!options.reports.empty())
-        report::write_reports_of(options.reports,
-                                 {.kind = "run",
-                                  .title = sweep.variants.front().scenario->name,
-                                  .command = report.repeat(),
-                                  .text = report_text(report, arguments.verbose, Paint{})},
-                                 report::candidates_in(report, options.until));
+        entry_points.run_reports(options.reports, report, arguments, options.until);
     return report.code;
 }
 
@@ -417,6 +412,10 @@ ExitCode run_as_told(RunArguments const& arguments)
 
 static ExitCode run(RunArguments const& arguments)
 {
+    if (!arguments.real.empty())
+        require_component(Component::real);
+    if (!arguments.reports.empty())
+        require_component(Component::analysis);
     return run_as_told(with_file_after_share(arguments));
 }
 
@@ -492,14 +491,15 @@ RunArguments run_arguments_of(std::vector<std::string> const& words)
     for (std::string const& word : words)
         pointers.push_back(word.c_str());
     RunArguments typed;
-    Verb const only("run", "", [&typed](Options& options) -> Verb::Deed {
+    Verb only([&typed](Options& options) -> Verb::Deed {
         run_options(options, typed);
         return {};
     });
+    only.name = "run";
     parse_command(static_cast<int>(pointers.size()), pointers.data(), {only});
     return typed;
 }
 
-Verb run_verb() { return {"run", "Run a scenario and check its invariants.", run_options, run}; }
+Verb run_verb() { return {run_options, run}; }
 
 }  // namespace odradek::cli

@@ -133,9 +133,6 @@ static void storage_options(Options& options, StorageArguments& a)
     options.flag("-v,--verbose", a.verbose, "List every file.");
 }
 
-Verb storage_verb()
-{
-    return {"storage", "Verify the files written by --backend posix.", storage_options, storage};
-}
+Verb storage_verb() { return {storage_options, storage}; }
 
 }  // namespace odradek::cli

@@ -343,9 +343,6 @@ static void shrink_options(Options& options, ShrinkArguments& a)
     options.color(a);
 }
 
-Verb shrink_verb()
-{
-    return {"shrink", "Reduce a failure to a minimal scenario.", shrink_options, shrink};
-}
+Verb shrink_verb() { return {shrink_options, shrink}; }
 
 }  // namespace odradek::cli

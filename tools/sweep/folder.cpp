@@ -39,19 +39,13 @@ constexpr char const* plan_schema = "odradek/sweep/1";
     throw io_error(path, fmt::format("{}: {}", what, std::strerror(errno)));
 }
 
-// A build from changed sources is told from the next one by the program itself.
+// A build from changed sources is identified by those sources, whichever components it has.
 std::string program_digest()
 {
     std::string_view const name = build;
     if (name.find("dirty") == std::string_view::npos && name != "no commit")
         return {};
-    try {
-        sim::Digest digest;
-        digest.add(read_file("/proc/self/exe"));
-        return digest.text();
-    } catch (UserError const&) {
-        return {};  // Not on Linux.
-    }
+    return source_digest;
 }
 
 Json planned_variant(Variant const& variant)

@@ -169,9 +169,6 @@ static void merge_options(Options& options, SweepArguments& a)
     add_result(options, a);
 }
 
-Verb merge_verb()
-{
-    return {"merge", "Combine the results of a sharded sweep.", merge_options, merge};
-}
+Verb merge_verb() { return {merge_options, merge}; }
 
 }  // namespace odradek::cli

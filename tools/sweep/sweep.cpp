@@ -537,9 +537,6 @@ static void sweep_options(Options& options, SweepArguments& a)
                   "and compare every event.");
 }
 
-Verb sweep_verb()
-{
-    return {"sweep", "Run many seeds and scenarios on all cores.", sweep_options, sweep};
-}
+Verb sweep_verb() { return {sweep_options, sweep}; }
 
 }  // namespace odradek::cli

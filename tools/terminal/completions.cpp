@@ -274,9 +274,6 @@ static void completions_options(Options& options, CompletionsArguments& a)
     options.value("SHELL", a.shell, "bash|zsh|fish", "Shell to generate the script for.");
 }
 
-Verb completions_verb()
-{
-    return {"completions", "Print a shell completion script.", completions_options, completions};
-}
+Verb completions_verb() { return {completions_options, completions}; }
 
 }  // namespace odradek::cli

@@ -300,6 +300,6 @@ static void help_options(Options& options, HelpArguments& a)
                   "Command to describe. Omit it to list all commands.");
 }
 
-Verb help_verb() { return {"help", "Show help for a command.", help_options, help}; }
+Verb help_verb() { return {help_options, help}; }
 
 }  // namespace odradek::cli

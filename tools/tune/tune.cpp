@@ -164,9 +164,6 @@ static void tune_options(Options& options, TuneArguments& a)
     options.color(a);
 }
 
-Verb tune_verb()
-{
-    return {"tune", "Compare throughput and latency across settings.", tune_options, tune};
-}
+Verb tune_verb() { return {tune_options, tune}; }
 
 }  // namespace odradek::cli

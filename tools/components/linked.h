@@ -1,0 +1,23 @@
+// The components of this program. Only for the sources that tools/meson.build compiles once for
+// each program.
+#pragma once
+
+#include <algorithm>
+#include <array>
+
+#include "tools/components/component.h"
+
+#ifndef ODRADEK_COMPONENTS
+#define ODRADEK_COMPONENTS base
+#endif
+
+namespace odradek::cli {
+
+constexpr bool is_linked(Component component)
+{
+    using enum Component;
+    constexpr std::array linked{ODRADEK_COMPONENTS};
+    return std::find(linked.begin(), linked.end(), component) != linked.end();
+}
+
+}  // namespace odradek::cli
