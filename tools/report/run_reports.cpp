@@ -11,7 +11,7 @@ void write_run_reports(std::vector<ReportFile> const& files, Report const& repor
 {
     report::write_reports_of(files,
                              {.kind = "run",
-                              .title = sweep.variants.front().scenario->name,
+                              .title = report.sweep->variants.front().scenario->name,
                               .command = report.repeat(),
                               .text = report_text(report, arguments.verbose, Paint{})},
                              report::candidates_in(report, until));
