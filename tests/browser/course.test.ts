@@ -39,7 +39,7 @@ test('a lesson is read, stepped through, and run with another setting', async ()
   const lesson = page.getByRole('article', { name: 'Lesson' });
   await lesson.getByRole('heading', { name: /^3\. / }).waitFor();
 
-  const answer = lesson.getByText('18 instead of 98', { exact: false });
+  const answer = lesson.getByText('18 orders instead of 98', { exact: false });
   expect(await answer.isVisible()).toBe(false);
   await lesson.getByText('Answer 1').click();
   await answer.waitFor();
@@ -78,7 +78,7 @@ test('the lost and duplicated invoices of a pipeline are in view', async () => {
   await page.goto(new URL('/07-once', address).href);
   const table = page.locator('.tables table').first();
   const printed = await page.locator('.lesson pre').first().innerText();
-  for (const count of [/(\d+) are missing/, /(\d+) are in its results twice/]) {
+  for (const count of [/(\d+)\s+are\s+missing/, /(\d+)\s+are\s+duplicated/]) {
     const name = new RegExp(`\\b${count.exec(printed)?.[1] ?? 'none'}\\b`);
     const cell = await table.getByRole('cell', { name }).first().boundingBox();
     expect(cell && cell.x + cell.width).toBeLessThan(1440);
