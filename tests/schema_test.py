@@ -156,7 +156,7 @@ def main():
         only_warned = ": error: " not in told
         beyond = path.stem in BEYOND_THE_SCHEMA
         # Editors may say that there is no such field; it does nothing any more.
-        passed_over = "\" has no effect; leave it out" in told
+        passed_over = "\" has no effect; remove it" in told
         if only_warned and refused and not passed_over:
             problems.append(f"{path}: only a warning, but the schema refuses it")
         elif refused and beyond:

@@ -56,22 +56,53 @@ def check_summary(name, text, run):
             yield from equal(f"{name} {state}", int(count[1]) if count else 0, account[state])
     elif account["sent"]:
         yield f"{name}: no line of records"
+    yield from check_headline(name, text, account)
+
+
+def check_headline(name, text, account):
     headline = re.search(r"(\d+) acknowledged records? (?:is|are) lost", text)
     yield from equal(f"{name} headline", int(headline[1]) if headline else 0, account["lost"])
-    if account["lost"] and "Nothing was lost" in text:
-        yield f"{name}: says that nothing was lost"
+    if (account["lost"] or account["unreadable"]) and "No records were lost" in text:
+        yield f"{name}: says that no records were lost"
 
 
-def check_text(program, run):
-    text = program.output("run")
-    yield from check_summary("text", text, run)
-    yield from equal("text digest", re.findall(r"digest (\w{32})", text), [run["digest"]])
-    if outage := re.search(r"the longest: not writable (\d+\.?(\d*)) (\w+)", text):
+def check_longest_outage(name, label, text, run):
+    if outage := re.search(rf"{label} (\d+\.?(\d*)) (\w+)", text):
         unit = UNIT_NS[outage[3]]
         if abs(float(outage[1]) * unit - longest_ns(run)) > unit / 10 ** len(outage[2]):
-            yield f"text: {outage[0]}, expected {longest_ns(run)} ns"
-    elif longest_ns(run) >= UNIT_NS["s"]:
-        yield "text: no outage"
+            yield f"{name}: {outage[0]}, expected {longest_ns(run)} ns"
+    elif longest_ns(run) >= UNIT_NS["ms"]:
+        yield f"{name}: no outage"
+
+
+def check_workload_table(text, run):
+    rows = re.findall(r"(?m)^  (\S+)((?: +(?:\d+|-)){5}) ", text)
+    if client_sum(run, "recordsSent") and not rows:
+        yield "summary: no workload table"
+    for workload, cells in rows:
+        clients = [client for client in run["clients"] if client["workload"] == workload]
+        expected = [
+            sum(client.get(f"records{key}", 0) for client in clients)
+            for key in ("Sent", "Acknowledged", "Failed", "Unknown", "Consumed")
+        ]
+        actual = [int(cell) for cell in cells.replace("-", "0").split()]
+        yield from equal(f"summary row {workload}", actual, expected)
+
+
+def check_default_text(program, run):
+    text = program.output("run")
+    verdict = {"held": "ok", "violated": "VIOLATED"}.get(run["outcome"], run["outcome"])
+    yield from equal("summary verdict", text.splitlines()[2].split()[0], verdict)
+    yield from check_headline("summary", " ".join(text.split()), run["records"])
+    yield from check_workload_table(text, run)
+    yield from check_longest_outage("summary", "longest write outage", text, run)
+
+
+def check_verbose_text(program, run):
+    text = program.output("run", "-v")
+    yield from check_summary("-v", text, run)
+    yield from equal("-v digest", re.findall(r"digest (\w{32})", text), [run["digest"]])
+    yield from check_longest_outage("-v", "longest partition outages: not writable", text, run)
 
 
 def check_html(program, run):
@@ -146,7 +177,8 @@ def check_rerun(option):
 # Each check runs on the multiples of its period. The periods are coprime with each other and with
 # the period of probe cases.
 SAMPLED_CHECKS = (
-    (5, check_text),
+    (5, check_default_text),
+    (7, check_verbose_text),
     (11, check_sweep),
     (13, check_risk),
     (19, check_html),

@@ -82,7 +82,7 @@ class Causes(Case):
     def test_run_explain_sweep_and_the_report_print_the_cause(self):
         with tempfile.TemporaryDirectory() as folder:
             for code, verb, *options in (
-                (1, "run", "--report", "html=report.html"), (0, "explain"),
+                (1, "run", "-v", "--report", "html=report.html"), (0, "explain"),
                 (1, "sweep", "--seeds", "1..2"),
             ):
                 text = self.exits(code, verb, "first-failure", *options, cwd=folder).stdout

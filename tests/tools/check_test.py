@@ -120,17 +120,17 @@ class Check(Case):
     def test_what_is_malformed_is_said_with_its_place(self):
         text = lines(SENDS) + '{"process":1,"type":"okay","f":"poll"}\n'
         done = self.judge(65, text)
-        self.assertIn('<stdin>:2:21: error: there is no type "okay"; did you mean', done.stderr)
+        self.assertIn('<stdin>:2:21: error: unknown type "okay"; did you mean', done.stderr)
         self.assertEqual(done.stdout, "")
         error = self.found(65, text)
         self.assertEqual(error["schema"], "odradek/error/1")
         self.assertEqual((error["errors"][0]["line"], error["errors"][0]["column"]), (2, 21))
         broken_off = self.judge(0, lines(SENDS, MORE, READS) + '{"process":1,"ty')
-        self.assertIn("<stdin>:4:17: warning: the file breaks off here", broken_off.stderr)
+        self.assertIn("<stdin>:4:17: warning: the file is truncated here", broken_off.stderr)
 
     def test_what_cannot_be_read_is_another_matter(self):
         self.assertIn("no-such-file", self.exits(74, "check", "no-such-file").stderr)
-        self.assertIn("check needs one history", self.exits(64, "check").stderr)
+        self.assertIn("check needs exactly one history", self.exits(64, "check").stderr)
 
     def test_a_broken_history_is_told_on_one_screen_unless_all_is_wanted(self):
         sends = [["send", "x", [2 * at, at]] for at in range(1000)]

@@ -51,7 +51,7 @@ class Ci(unittest.TestCase):
 
     def test_any_error_of_a_step_fails_the_job(self):
         self.stub("tools/lint", "")
-        for suite in ("real", "browser"):
+        for suite in ("slow", "real", "browser"):
             self.stub("tools/test", f'[ "$1" != {suite} ] || exit 69')
             self.assertIn(f"FAIL  {suite}", self.exits(1, ".ci/run"))
         self.stub("tools/test", '[ -n "$1" ]')
@@ -59,9 +59,10 @@ class Ci(unittest.TestCase):
 
     def test_retries_and_skips_are_repeated_before_the_last_line(self):
         self.stub("tools/lint", "echo 'SKIP  this'")
-        self.stub("tools/test", '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
-        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-3:],
-                         ["SKIP  this", "RETRY that", "1 passed, 0 failed"])
+        self.stub("tools/test", '[ "$1" != slow ] || echo "SKIP  slow"\n'
+                                '[ "$1" != real ] || echo "RETRY that"; echo "1 passed, 0 failed"')
+        self.assertEqual(self.exits(0, ".ci/run").splitlines()[-4:],
+                         ["SKIP  slow", "SKIP  this", "RETRY that", "1 passed, 0 failed"])
 
     def test_a_broken_program_fails_the_real_suite_even_where_it_may_be_skipped(self):
         self.declare("suite real")

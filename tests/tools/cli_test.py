@@ -35,6 +35,10 @@ def odradek(*arguments, env=None, cwd=HERE):
     )
 
 
+def unwrapped(text):
+    return " ".join(text.split())
+
+
 class Case(unittest.TestCase):
     def exits(self, code, *arguments, **options):
         done = odradek(*arguments, **options)
@@ -72,8 +76,8 @@ class Usage(Case):
             (("run", "quiet.json", "--sed", "3"), 'unknown option --sed; did you mean "--seed"'),
             (("run", "quiet.json", "--sed=3"), 'unknown option --sed; did you mean "--seed"'),
             (("run", "quiet.json", "--storry"), 'unknown option --storry; did you mean "--story"'),
-            (("runn", "quiet.json"), 'there is no verb "runn"; did you mean "run" or "tune"?'),
-            (("help", "configz"), 'there is no verb "configz"; did you mean "configs"?'),
+            (("runn", "quiet.json"), 'unknown command "runn"; did you mean "run" or "tune"?'),
+            (("help", "configz"), 'unknown command "configz"; did you mean "configs"?'),
             (("run", "quiet.json", "other.json"), 'unexpected argument "other.json"'),
             (("run", "quiet.json", "--seed"), "--seed needs a value"),
             (("run", "quiet.json", "--seed", "1", "--seed", "2"), "--seed is given 2 times"),
@@ -84,20 +88,21 @@ class Usage(Case):
              "--to 2s is before --from 3s"),
             (("run", "quiet.json", "--story", "--from", "11s"), "it ends at 10.000000 s"),
             (("run", "quiet.json", "--story", "--about", "order-0"), 'did you mean "orders-0"'),
-            (("run", "quiet.json", "--story", "--about", "cheese"), 'this run has no "cheese"'),
+            (("run", "quiet.json", "--story", "--about", "cheese"),
+             'nothing in this run is named "cheese"'),
             (("run",), "run needs a scenario file"),
-            (("run", "quiet.json", "--seed", "seven"), '"seven" is not a seed'),
+            (("run", "quiet.json", "--seed", "seven"), 'invalid seed "seven"'),
             (("run", "quiet.json", "--seed", "-1"), "--seed"),
             (("run", "quiet.json", "--seeds", "9..1"), "did you mean 1..9?"),
-            (("run", "quiet.json", "--seeds", "0"), "0 seeds are no run"),
-            (("run", "quiet.json", "--seed", "1", "--seeds", "2"), "exclude each other"),
+            (("run", "quiet.json", "--seeds", "0"), "seeds must be at least 1"),
+            (("run", "quiet.json", "--seed", "1", "--seeds", "2"), "cannot be used together"),
             (("run", "quiet.json", "--format", "jsn"), 'did you mean "json"?'),
             (("run", "quiet.json", "--until", "5"), "--until"),
             (("run", "quiet.json", "--jobs", "0"), "--jobs"),
-            (("run", "variants.json", "--variant", "4"), "there are 4, numbered from 0"),
+            (("run", "variants.json", "--variant", "4"), "has 4 variants, numbered from 0"),
             (("run", "variants.json", "--variant", "acks=2"), "acks=all,partitions=2"),
             (("kafka-topics", "--run", "out"), "kafka-topics needs one of --describe and --list"),
-            (("kafka-topics", "--describe"), "a run, and there is none under ./out"),
+            (("kafka-topics", "--describe"), "a saved run, but none was found in ./out"),
             (("completions", "tcsh"), "bash"),
             (("configs", "min.insync.replica"), 'did you mean "min.insync.replicas"?'),
             (("configs", "acks", "--scope", "broker"), "producer"),
@@ -169,7 +174,7 @@ class Facts(Case):
             self.assertIn(word, one)
         self.assertLessEqual(max(map(len, one.splitlines())), 80)
         said = self.exits(64, "switches", "trunkation").stderr
-        self.assertIn('there is no switch "trunkation"; did you mean "truncation"?', said)
+        self.assertIn('unknown switch "trunkation"; did you mean "truncation"?', said)
         switches = self.loads(0, "switches", "--format", "json")["switches"]
         self.assertTrue(switches[0]["values"][0]["simulated"])
 
@@ -218,7 +223,7 @@ class Facts(Case):
 
 class Running(Case):
     def test_a_run_that_holds_exits_with_0_and_says_how_to_repeat_it(self):
-        done = self.exits(0, "run", "quiet.json")
+        done = self.exits(0, "run", "quiet.json", "-v")
         head = r"^quiet  kafka 4\.0  3 brokers, 1 KRaft controller  seed 7  "
         self.assertRegex(done.stdout, head)
         self.assertRegex(done.stdout, r"payments: \d+ records sent, \d+ acknowledged, 0 failed")
@@ -227,7 +232,7 @@ class Running(Case):
         self.assertRegex(done.stdout, r"\nPASS  1 run  0 violated  10 s virtual, \d+ events\b")
         last = done.stderr.splitlines()[-1]
         self.assertEqual(last, "repeat: odradek run quiet.json --seed 7")
-        again = self.exits(0, *last.split()[2:])
+        again = self.exits(0, *last.split()[2:], "-v")
         self.assertEqual(again.stdout, done.stdout)
 
     def test_stdout_is_the_same_every_time_and_for_every_number_of_jobs(self):
@@ -242,9 +247,10 @@ class Running(Case):
 
     def test_what_users_lost_or_waited_for_stands_before_all_figures(self):
         for scenario, said in (
-            ("leader-crash", "Nothing was lost; orders-0 could not be written for 8.2 s."),
+            ("leader-crash",
+             "No records were lost; orders-0 was unavailable for writes for 8.2 s."),
             ("rolling-restart",
-             "Nothing was lost; every partition could be written to again within 1 ms."),
+             "No records were lost; every partition accepted writes again within 1 ms."),
             ("first-failure", "190 acknowledged records are lost."),
         ):
             code = 1 if scenario == "first-failure" else 0
@@ -254,8 +260,8 @@ class Running(Case):
     def test_what_readers_have_lost_is_not_called_nothing(self):
         said = self.exits(0, "run", "course/once-twice-or-never",
                           "--variant", "pattern=at-most-once").stdout
-        self.assertIn("Group billing has lost 70 records on the way; Kafka has lost none.", said)
-        self.assertNotIn("Nothing was lost", said)
+        self.assertIn("Group billing failed to process 70 records; Kafka itself lost none.", said)
+        self.assertNotIn("No records were lost", said)
         late = {"type": "reader", "topics": ["my-topic"], "start": "1000s",
                 "config": {"auto.offset.reset": "earliest"}}
         said = self.exits(0, "run", "course/seven-days",
@@ -294,8 +300,8 @@ class Running(Case):
         self.assertLess(len(killed), len(self.story()))
 
     def test_what_is_left_out_of_a_story_changes_no_run(self):
-        whole = self.exits(0, "run", "quiet.json").stdout
-        some = self.exits(0, "run", "quiet.json", "--story", "--to", "1s").stdout
+        whole = self.exits(0, "run", "quiet.json", "-v").stdout
+        some = self.exits(0, "run", "quiet.json", "--story", "--to", "1s", "-v").stdout
         self.assertTrue(some.endswith(whole))
 
     def test_runs_are_ordered_by_variant_and_seed(self):
@@ -323,7 +329,7 @@ class Running(Case):
 
     def test_a_random_seed_is_printed(self):
         done = self.exits(2, "run", "quiet.json", "--seed", "random", "--until", "100ms")
-        seed = re.search(r"drew the random seed (\d+)", done.stderr)[1]
+        seed = re.search(r"using random seed (\d+)", done.stderr)[1]
         self.assertIn(f"--seed {seed} --until 100ms", done.stderr.splitlines()[-1])
 
     def test_one_variant_is_chosen_by_number_or_name(self):
@@ -347,38 +353,40 @@ class Running(Case):
             path = os.path.join(folder, "resolved.json")
             with open(path, "w", encoding="utf-8") as file:
                 file.write(text)
-            same = self.exits(0, "run", "quiet.json").stdout
-            self.assertEqual(self.exits(0, "run", path).stdout, same)
+            same = self.exits(0, "run", "quiet.json", "-v").stdout
+            self.assertEqual(self.exits(0, "run", path, "-v").stdout, same)
         self.assertEqual(len(self.loads(0, "run", "variants.json", "--print-resolved")), 4)
 
     def test_until_stops_and_judges_no_end(self):
         done = self.exits(2, "run", "quiet.json", "--until", "2s")
-        self.assertIn("stopped at 2.000000 s by --until; the end was not judged", done.stdout)
+        self.assertIn("stopped at 2.000000 s by --until; the final state was not checked",
+                      done.stdout)
         self.assertIn("\nINCONCLUSIVE  1 run", done.stdout)
         self.assertTrue(done.stderr.endswith(" --until 2s\n"))
 
     def test_what_is_required_and_does_not_happen_fails(self):
         done = self.exits(1, "run", "required-in-vain.json")
         self.assertIn("VIOLATED", done.stdout)
-        self.assertIn("lost-write is required and did not occur: 0 found", done.stdout)
+        self.assertIn("lost-write is required but did not occur: 0 found", done.stdout)
         self.assertIn("\nFAIL  1 run  1 violated", done.stdout)
 
     def test_what_some_seed_must_show_is_judged_over_all_of_them(self):
         done = self.exits(1, "run", "some-seed.json")
-        self.assertIn("no seed of 2 had it", done.stdout)
+        self.assertIn("none of the 2 seeds had that many", unwrapped(done.stdout))
         self.exits(0, "run", "some-seed.json", "--seed", "1")
 
     def test_what_is_never_reached_in_many_runs_is_inconclusive(self):
         done = self.exits(2, "run", "never-reached.json", "--seeds", "2")
-        self.assertIn("a hundred elections: was to be seen sometimes", done.stdout)
+        self.assertIn("a hundred elections: this `sometimes` condition was not reached",
+                      done.stdout)
         single = self.exits(0, "run", "never-reached.json").stdout
         self.assertIn("not reached: a hundred elections", single)
 
     def test_what_was_set_up_and_did_not_happen_does_not_pass_and_is_said_first(self):
         done = self.exits(2, "run", "refused.json")
-        top = done.stdout[: done.stdout.index("what happened")]
+        top = done.stdout[: done.stdout.index("  workload  ")]
         self.assertIn("inconclusive", top)
-        self.assertIn("the step add-partitions at 4.000000 s was refused: INVALID_PARTITIONS", top)
+        self.assertIn("the add-partitions step at 4.000000 s was rejected: INVALID_PARTITIONS", top)
         result = self.loads(2, "run", "refused.json", "--format", "json")
         self.assertEqual(result["schema"], "odradek/result/1")
         notice = result["variants"][0]["runs"][0]["notices"][0]
@@ -390,13 +398,13 @@ class Running(Case):
 
     def test_a_budget_of_events_leaves_it_inconclusive(self):
         done = self.exits(2, "run", "quiet.json", "--set", "/run/maxEvents=500")
-        self.assertIn("budget of 500 events", done.stdout)
+        self.assertIn("limit of 500 events", done.stdout)
 
     def test_a_scenario_that_names_no_kafka_is_told_which_it_gets(self):
         for verb in ("validate", "run"):
             said = self.exits(0, verb, "quiet.json").stderr
-            self.assertIn('quiet.json does not say "run": { "kafka": ... }, so this is Kafka 4.0; '
-                          'the newest is "', said)
+            self.assertIn('quiet.json does not set "run": { "kafka": ... }, so Kafka 4.0 is '
+                          'simulated; the latest version is "', said)
         self.assertEqual(
             self.exits(0, "validate", "quiet.json", "--set", "/run/kafka=4.0").stderr, "")
 
@@ -428,7 +436,7 @@ class Running(Case):
             process.send_signal(signal.SIGINT)
             out, err = process.communicate(timeout=60)
         self.assertEqual(process.returncode, 130, err)
-        self.assertRegex(out, r"\nINTERRUPTED  \d+ runs? of 100000, the next is seed \d+")
+        self.assertRegex(out, r"\nINTERRUPTED  \d+ runs? of 100000 \(next seed: \d+\)")
         self.assertIn("repeat: odradek run quiet.json", err.splitlines()[-1])
 
     @staticmethod

@@ -181,7 +181,7 @@ class Lessons(Case):
             self.assertTrue(served.address.startswith("http://127.0.0.1:"), served.address)
             for page in ("01-message", "03-acks", "05-groups"):
                 report = served.report(f"{served.root}/{page}")
-                self.assertIn("<h3>Change it</h3>", report["lesson"]["html"])
+                self.assertIn("<h3>Exercises</h3>", report["lesson"]["html"])
                 self.assertTrue(report["runs"][0]["steps"])
                 self.assertTrue(report["lesson"]["settings"])
 
@@ -213,7 +213,7 @@ class Lessons(Case):
             self.assertIn(told["errors"][0]["text"], wrong.stderr)
             status, told = served.run_again(action, {"/cluster/brokers/count": "1"})
             self.assertEqual(status, 422)
-            self.assertIn('there is no setting "/cluster/brokers/count" here',
+            self.assertIn('unknown setting "/cluster/brokers/count"',
                           told["errors"][0]["text"])
             self.assertEqual(served.ask(action, "[1]")[0], 422)
 
@@ -225,7 +225,7 @@ class Lessons(Case):
             status, told = served.run_again(served.root + "/03-long?scenario=orders",
                                             {"/run/duration": "1000h"})
             self.assertEqual(status, 422, str(told)[:300])
-            self.assertIn("takes longer than 1 s", told["errors"][0]["text"])
+            self.assertIn("exceeded the time limit of 1 s", told["errors"][0]["text"])
             self.assertIn("--set /run/duration=1000h", told["errors"][0]["text"])
 
     def test_only_its_own_pages_are_answered(self):
@@ -294,12 +294,12 @@ class Lessons(Case):
         self.write("bad/01-bad.md", "# Bad\n\n```\n$ odradek run nowhere.json\n```\n")
         self.write("empty/README.md", "# Nothing\n")
         for code, arguments, said in (
-            (64, ("13",), "there is no lesson \"13\"; they are numbered from 1 to 12"),
+            (64, ("13",), "unknown lesson \"13\"; use a number from 1 to 12"),
             (64, ("3", "4"), 'unexpected argument "4"'),
-            (64, ("3", "--port", "99999"), 'port: "99999" is no port'),
-            (64, ("3", "--language", "xx"), 'there is no page in "xx"; known'),
+            (64, ("3", "--port", "99999"), 'port: invalid port "99999"'),
+            (64, ("3", "--language", "xx"), 'no lessons are available in "xx"; the languages'),
             (74, ("nowhere.md",), "nowhere.md: cannot be read"),
-            (74, (os.path.join(self.folder, "empty"),), "has no lesson"),
+            (74, (os.path.join(self.folder, "empty"),), "contains no lessons"),
             (74, (os.path.join(self.folder, "bad"), "1"), "01-bad.md: in `odradek run nowhere"),
         ):
             with self.subTest(arguments=arguments):

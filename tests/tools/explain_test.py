@@ -37,41 +37,41 @@ class Reasons(Explanation):
         self.in_order(
             self.explains("--exhibit", "truncation-high-watermark", "--violation", "lost-write"),
             "lost-write, orders-0",
-            "the flaw: truncation",
-            "an operator asks for the preferred leaders of orders",
-            "cuts its log from 751 back to 750",
+            "bug: truncation",
+            "an operator requests a preferred leader election for orders",
+            "truncates its log from offset 751 to 750",
             "*> 40.200000 s broker-1 crashes",
-            "broker-3: leads from epoch 4 on; its log ends at 750",
-            "cuts its log from 752 back to 601",
-            "without any one of these it would not have happened",
-            "point of no return: repairing everything",
+            "broker-3: becomes leader in epoch 4; log end offset 750",
+            "truncates its log from offset 752 to 601",
+            "the violation does not occur if any one of these steps is removed",
+            "point of no return: healing all faults",
         )
 
     def test_a_lost_write_says_who_had_it_when_its_producer_was_told_that_it_is_safe(self):
         self.in_order(
             self.explains("first-failure"),
             "* 10.000000 s broker-1 and broker-2 crash",
-            "broker-1 is no longer in sync in orders-0; in sync: broker-3",
-            "shop[0] is told that it is written (acks=all); it is on broker-3",
+            "broker-1 is no longer in sync for orders-0; ISR: broker-3",
+            "shop[0] receives the acknowledgement (acks=all); the record is on broker-3",
             "*> 29.000000 s broker-3 crashes",
-            "though it was not in sync: the election is unclean",
-            "cuts its log from 240 back to 50",
+            "it was not in the ISR, so the election is unclean",
+            "truncates its log from offset 240 to 50",
         )
 
     def test_a_loss_of_power_explains_why_a_log_came_back_empty(self):
         self.in_order(
             self.explains("--exhibit", "former-life-leaves-isr", "--violation", "lost-write"),
             "broker-1 loses power",
-            "its log ends at 0",
-            "cuts its log from 194 back to 0",
+            "the log end offset is 0",
+            "truncates its log from offset 194 to 0",
         )
 
     def test_a_request_that_arrives_late_is_named_with_the_moment_at_which_it_was_sent(self):
         self.in_order(
             self.explains("--exhibit", "late-end-without-epochs"),
-            "the network is bad from clerk[0] to broker-1",
+            "the network is degraded from clerk[0] to broker-1",
             "EndTxnRequest from clerk[0] arrives, sent at 12.98",
-            "the transaction of clerk (producer 0 epoch 0) is to be committed",
+            "the transaction of clerk (producer 0 epoch 0) starts to commit",
             "audit[0] reads clerk[0]#529 at offset 231",
         )
 
@@ -80,21 +80,21 @@ class Reasons(Explanation):
             self.explains("--exhibit", "answers-before-leaving-ignored"),
             "billing[0] loses orders-4, orders-5 and orders-6",
             "billing[0] joins, and epoch 6 begins with 4 members; 2 of 8 partitions move",
-            "billing[0] is given orders-4 and orders-5 in epoch 6 of billing",
-            "billing[1] still has orders-4",
+            "billing[0] is assigned orders-4 and orders-5 in epoch 6 of billing",
+            "billing[1] still owns orders-4",
         )
 
     def test_a_commit_that_goes_back_is_told_with_who_commits_it_and_who_had_committed_more(self):
         self.in_order(
             self.explains("--exhibit", "forgotten-member-owns-nothing"),
-            "old[0] is no member any more: it was not heard of for its session",
-            "old[0] of epoch 4 commits 836; before it was 873, by new[0]",
+            "old[0] is removed from the group: its session expired",
+            "old[0] in epoch 4 commits offset 836; the previous commit was 873, by new[0]",
         )
 
     def test_a_leader_of_the_quorum_is_told_with_its_voters_by_their_names(self):
         self.in_order(
             self.explains("--exhibit", "check-quorum"),
-            "controller-0 still appends as leader of epoch 1",
+            "controller-0 is still appending as leader of epoch 1",
             "controller-1: is elected leader of the metadata quorum in epoch 3 with 2 of 3 votes, "
             "its own and that of controller-2",
         )
@@ -104,7 +104,8 @@ class Reasons(Explanation):
             self.exits(0, "explain", "-q", "--exhibit", "chaos-finds-truncation-high-watermark",
                        "--format", "json").stdout)
         done = [step for step in report["steps"]
-                if step["process"] == "world" and not step["what"].startswith("over: ")]
+                if step["process"] == "world"
+                and not step["what"].startswith("no longer in effect: ")]
         blamed = [step for step in done if step["inevitable"]]
         self.assertTrue(blamed)
         self.assertLess(len(blamed), len(done))
@@ -112,32 +113,33 @@ class Reasons(Explanation):
 
     def test_what_happens_by_itself_blames_no_fault(self):
         text = self.explains("--exhibit", "aborted-list-in-delayed-fetch")
-        self.assertIn("it happens without anything being done to the cluster", text)
-        self.assertIn("audit[0] reads clerk[0]#0 at offset 0 from broker-3 with the fix: it is "
-                      "given something else", text)
-        self.assertNotIn("it would not have happened", text)
+        self.assertIn("the violation occurs without any fault or timeline step", text)
+        self.assertIn("audit[0] reads clerk[0]#0 at offset 0 from broker-3 with the fix: it "
+                      "receives a different input", text)
+        self.assertNotIn("* necessary", text)
 
 
 class Flaws(Explanation):
     def test_a_flaw_is_told_with_its_question_both_answers_and_where_it_decides(self):
         self.in_order(
             self.explains("--exhibit", "five-batches-remembered"),
-            'the flaw: five-batches-remembered "off" instead of "on" (KAFKA-5494)',
-            "How many batches of a producer a partition remembers.",
-            "with the flaw: the last one",
-            "with the fix: as many as may be under way, five",
+            'bug: five-batches-remembered "off" instead of "on" (KAFKA-5494)',
+            "How many recent batches per producer a partition tracks for deduplication.",
+            "with the bug: the partition tracks only the last batch",
+            "with the fix: the partition tracks the last five batches",
             "payments[0]#800 at offset 600",
-            "! 9.090936 s broker-1: refuses a batch of producer 0 epoch 0",
-            "with the fix: producer 0 sent sequence 600 again; it is at offset 600 already",
+            "! 9.090936 s broker-1: rejects a batch from producer 0 epoch 0",
+            "with the fix: producer 0 sent a duplicate of sequence 600, "
+            "which is already at offset 600",
             "payments[0]#800 at offset 605",
         )
 
     def test_what_is_let_pass_in_silence_is_told_with_what_the_fix_would_have_said(self):
         self.in_order(
             self.explains("--exhibit", "commit-needs-member-epoch"),
-            "! 39.000112 s broker-2: takes the OffsetCommitRequest from billing[0]",
-            "with the fix: billing[0] of epoch 3 may not commit: it is no member any more",
-            "billing[0] of epoch 3 commits 590; before it was 926, by billing[1]",
+            "! 39.000112 s broker-2: receives the OffsetCommitRequest from billing[0]",
+            "with the fix: billing[0] in epoch 3 cannot commit offsets: it is no longer a member",
+            "billing[0] in epoch 3 commits offset 590; the previous commit was 926, by billing[1]",
         )
 
     def test_what_only_the_fix_does_is_told_in_its_place(self):
@@ -151,20 +153,20 @@ class Flaws(Explanation):
         self.in_order(
             self.explains("--exhibit", "truncation-high-watermark"),
             "broker-3: follows broker-1 in epoch 3",
-            "cuts its log from 751 back to 750",
-            "with the fix this does not happen",
+            "truncates its log from offset 751 to 750",
+            "with the fix, this does not happen",
         )
 
     def test_with_the_fix_there_is_no_flaw_to_tell(self):
         done = self.exits(0, "explain", "-q", "--exhibit", "five-batches-remembered", "--with-fix")
-        self.assertIn("Nothing went wrong", done.stdout)
-        self.assertNotIn("the flaw", done.stdout)
+        self.assertIn("No violations: all invariants", done.stdout)
+        self.assertNotIn("bug:", done.stdout)
 
 
 class Waiting(Explanation):
     def test_a_transaction_that_nobody_ends_says_what_it_waits_for(self):
         text = self.explains("--exhibit", "marker-retry-idempotent")
-        self.assertIn("who waits for whom", text)
+        self.assertIn("blocked at the end of the run", text)
         self.assertIn("the transaction of clerk ->", text)
         self.assertIn("INVALID_PRODUCER_EPOCH", text)
 
@@ -175,19 +177,20 @@ class Records(Explanation):
         by_name = self.explains("leader-crash", "--record", "payments[0]#100")
         self.assertEqual(by_offset, by_name)
         self.in_order(
-            by_name, "sends it", "writes it", "copies it", "high watermark", "is told", "reads it"
+            by_name, "sends it", "appends it", "replicates it", "high watermark",
+            "receives the acknowledgement", "reads it"
         )
 
     def test_what_was_cut_away_is_told_with_who_cut_it_and_why(self):
         text = self.explains(
             "--exhibit", "truncation-high-watermark", "--record", "payments[0]#750"
         )
-        self.in_order(text, "cuts its log from 751 to 750", "the high watermark was 750",
-                      "it is on no replica any more")
+        self.in_order(text, "truncates its log from offset 751 to 750",
+                      "the high watermark was 750", "it is no longer on any replica")
 
     def test_a_record_that_is_none_is_refused(self):
         done = self.exits(64, "explain", "leader-crash", "--record", "orders-0@99999999")
-        self.assertIn("no client's record ever stood at", done.stderr)
+        self.assertIn("no client record was ever written at", done.stderr)
         self.exits(64, "explain", "leader-crash", "--record", "orders")
 
 
@@ -228,24 +231,25 @@ class Forms(Explanation):
     def test_of_a_run_that_is_well_it_tells_what_happened(self):
         self.in_order(
             self.explains("leader-crash"),
-            "Nothing went wrong",
-            "Nothing was lost; orders-0 could not be written for 8.2 s.",
-            "The slowest record took 8.269 s, and for 8.162 s of that nobody led orders-0.",
+            "No violations: all invariants",
+            "No records were lost; orders-0 was unavailable for writes for 8.2 s.",
+            "The slowest record took 8.269 s; for 8.162 s of that time, "
+            "there was no leader for orders-0.",
             "20.000000 s broker-2 crashes",
             "is elected leader of orders-0 in epoch 1",
-            "took longest to be acknowledged",
-            "nobody led orders-0",
+            "had the highest acknowledgement latency",
+            "there was no leader for orders-0",
             "--record orders-0@100",
         )
 
     def test_a_record_that_is_there_twice_was_sent_twice(self):
         self.in_order(
             self.explains("course/idempotence", "--variant", "enable.idempotence=false"),
-            "is in orders-0 twice",
-            "the network is cut",
+            "appears twice in orders-0",
+            "the network is partitioned",
             "at offset 500",
             "at offset 509",
-            "shop[0] was not told that it is written, and sent it again",
+            "shop[0] received no acknowledgement and retried",
         )
 
     def test_the_time_of_the_slowest_record_adds_up(self):
@@ -255,7 +259,7 @@ class Forms(Explanation):
         latency = course["slowest"]["latency"]
         self.assertAlmostEqual(
             sum(seconds.values()), float(latency.split()[0]) * self.unit(latency), places=5)
-        self.assertGreater(seconds["nobody led orders-0"], 8)
+        self.assertGreater(seconds["there was no leader for orders-0"], 8)
 
     @staticmethod
     def unit(duration):
@@ -266,18 +270,18 @@ class Forms(Explanation):
         self.in_order(
             self.explains("leader-crash", "--set", bound),
             "produce.ack.latency max <= 1 s",
-            "* needed",
-            "nobody led orders-0",
+            "* necessary",
+            "there was no leader for orders-0",
         )
 
     def test_work_done_twice_is_told_from_the_last_commit_on(self):
         self.in_order(
             self.explains("repeated-work.json", "--set", "/expect/metrics=[]"),
-            "Nothing went wrong",
-            "again; how it came to the first:",
+            "No violations: all invariants",
+            "records; these events led to the first one:",
             "is committed",
             "is killed",
-            "again, as no offset behind them was committed",
+            "again, because no later offset was committed",
         )
 
     def test_a_full_disk_is_told_with_what_came_of_it(self):
@@ -285,7 +289,7 @@ class Forms(Explanation):
             self.explains("disk-full"),
             'the disk is full: "no space left"',
             "the disk of broker-1 is full, for 30 s",
-            "broker-1: halts: the last of its log directories has failed",
+            "broker-1: halts: its last log directory has failed",
             "is elected leader of orders-0",
         )
 

@@ -78,7 +78,7 @@ class Folders(Case):
         with open(self.path("quiet", "-", "7", "thesis.txt"), "w", encoding="utf-8") as file:
             file.write("mine")
         done = self.exits(74, "run", "quiet.json", "--out", self.folder)
-        self.assertIn("holds no run of ours", done.stderr)
+        self.assertIn("is not a run folder", done.stderr)
         self.assertEqual(os.listdir(self.path("quiet", "-", "7")), ["thesis.txt"])
 
     def test_what_cannot_be_written_is_named_with_the_reason(self):
@@ -92,7 +92,7 @@ class Folders(Case):
 
     def test_a_scenario_that_cannot_be_read_is_named_with_the_reason(self):
         self.assertIn("No such file", self.exits(74, "run", self.path("x.json")).stderr)
-        self.assertIn("it is a folder", self.exits(74, "run", self.folder).stderr)
+        self.assertIn("it is a directory", self.exits(74, "run", self.folder).stderr)
 
 
 class Repeating(Case):
@@ -114,7 +114,7 @@ class Repeating(Case):
             with open(os.path.join(run, name), "w", encoding="utf-8") as file:
                 file.write(text)
         done = self.exits(3, "kafka-topics", "--describe", "--run", run)
-        self.assertIn("the run does not repeat", done.stderr)
+        self.assertIn("the replay differs from the saved run", done.stderr)
 
     def test_a_folder_that_is_no_run_is_refused(self):
         done = self.exits(74, "kafka-topics", "--describe", "--run", self.temporary.name)

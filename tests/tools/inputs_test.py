@@ -98,11 +98,11 @@ class Commands(Case):
     def test_explain_names_the_marks_that_its_budget_leaves_out(self):
         short = self.exits(0, "explain", "first-failure", "--budget", "0s")
         self.assertIn("lost-write", short.stdout)
-        self.assertNotIn("* needed", short.stdout)
-        self.assertIn("left out: the needed steps", short.stderr)
+        self.assertNotIn("* necessary", short.stdout)
+        self.assertIn("without determining the necessary steps", short.stderr)
         ample = self.exits(0, "explain", "first-failure", "--budget", "1h")
-        self.assertIn("* needed", ample.stdout)
-        self.assertNotIn("left out", ample.stderr)
+        self.assertIn("* necessary", ample.stdout)
+        self.assertNotIn("without determining", ample.stderr)
 
 
 if __name__ == "__main__":

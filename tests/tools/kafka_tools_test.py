@@ -844,19 +844,19 @@ class AsInACourse(Tools):
                  "localhost:9092")
         os.makedirs(here, exist_ok=True)
         done = self.exits(64, *asked, cwd=here)
-        self.assertIn("there is none under ./out; `odradek run leader-crash --out out` leaves one",
+        self.assertIn("none was found in ./out; save one with `odradek run leader-crash --out out`",
                       done.stderr)
         for name in ("group", "quiet"):
             self.exits(0, "run", os.path.join(cli_test.HERE, f"{name}.json"), "--out", "out",
                        cwd=here)
         done = self.exits(0, *asked, cwd=here)
         self.assertTrue(done.stdout.startswith("Topic: orders\t"))
-        self.assertTrue(done.stderr.startswith("odradek: out/quiet/-/"), done.stderr)
+        self.assertTrue(done.stderr.startswith("odradek: using out/quiet/-/"), done.stderr)
         files = self.exits(0, "kafka-dump-log.sh", cwd=here).stdout.splitlines()
         log = next(name for name in files if name.endswith("orders-0/00000000000000000000.log"))
         self.assertIn("baseOffset: 0 ", self.exits(0, "kafka-dump-log", "--files", log,
                                                    cwd=here).stdout)
-        self.assertIn("the newest run under ./out; --run DIR names another", done.stderr)
+        self.assertIn("the newest run in ./out (select another with --run DIR)", done.stderr)
 
     def test_a_link_with_a_tools_name_is_that_tool(self):
         link = os.path.join(self.temporary.name, "kafka-topics.sh")
@@ -871,13 +871,13 @@ class AsInACourse(Tools):
                 (("kafka-storage.sh", "format", "-t", "x"), "`odradek storage verify DIR`"),
                 (("kafka-metadata-shell", "--snapshot", "x"), "--cluster-metadata-decoder"),
                 (("bin/kafka-server-start.sh", "config/server.properties"), "`odradek run FILE`"),
-                (("kafka-topics", "--create", "--topic", "x"), 'under "topics" of its scenario')):
+                (("kafka-topics", "--create", "--topic", "x"), 'under "topics" in the scenario')):
             self.assertIn(said, self.exits(64, *arguments).stderr)
 
     def test_a_change_that_is_only_told_says_so(self):
         audit = ("--group", "audit", "--reset-offsets", "--to-earliest", "--all-topics")
         done = self.tool("kafka-consumer-groups", "group", *audit, "--execute")
-        self.assertIn("the run is over and stays as it is", done.stderr)
+        self.assertIn("the saved run is unchanged", done.stderr)
         self.assertEqual(self.tool("kafka-consumer-groups", "group", *audit).stderr, "")
 
     def test_offsets_are_read_as_kafka_and_spreadsheets_save_them(self):
@@ -903,7 +903,7 @@ class AsInACourse(Tools):
         done = self.exits(65, "kafka-producer-perf-test", "--topic", "orders", "--num-records",
                           "10", "--record-size", "10", "--throughput", "-1", "--producer.config",
                           path)
-        self.assertIn("producer.properties:1: \\u wants four hexadecimal digits", done.stderr)
+        self.assertIn("producer.properties:1: \\u must be followed by four hex", done.stderr)
 
     def test_a_run_of_another_build_is_told_with_a_warning(self):
         folder = os.path.join(self.temporary.name, "of-another-build")
@@ -918,7 +918,7 @@ class AsInACourse(Tools):
                           ("kafka-get-offsets", "--run", folder),
                           ("kafka-topics", "--describe", "--at", "4s", "--run", folder),
                           ("explain", folder)):
-            self.assertIn("build 0000000 wrote it", self.exits(0, *arguments).stderr)
+            self.assertIn("saved by build 0000000", self.exits(0, *arguments).stderr)
 
 
 class PerfTests(Case):

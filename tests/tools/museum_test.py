@@ -89,7 +89,7 @@ class Collection(Case):
         self.assertEqual(mended["static-rejoin-heeds-subscription"], "open")
         self.assertEqual(mended["duplicate-is-success"], "before 3.9")
         text = self.exits(0, "museum", "show", "marker-epoch-strictly-newer").stdout
-        self.assertIn("mended in  4.2\n", text)
+        self.assertRegex(text, r"fixed in +4\.2\n")
 
     def test_show_tells_flaw_fix_and_story_in_eighty_columns(self):
         text = self.exits(0, "museum", "show", "truncation-high-watermark").stdout
@@ -102,7 +102,7 @@ class Visit(Case):
     def test_a_visit_says_who_caught_the_flaw_and_that_the_fix_holds(self):
         done = self.exits(0, "museum", "run", "truncation-kip-101", "--seeds", "2", cwd="/")
         self.assertIn("2 of 2 seeds caught (1..2)", done.stdout)
-        self.assertIn("2 of 2 seeds hold", done.stdout)
+        self.assertIn("2 of 2 seeds pass", done.stdout)
         self.assertIn("by isr-has-committed 2", done.stdout)
         repeat = re.search(r"repeat: odradek (.*)", done.stdout)[1].split()
         again = self.exits(1, *repeat, "--format", "json", cwd="/")
@@ -142,7 +142,7 @@ class Visit(Case):
                     "exhibit": {"switch": "truncation", "value": "high-watermark", "seeds": 2,
                                 "judge": "lost-write", "ticket": "KIP-101"}}, file)
             done = self.exits(1, "museum", "run", path, "--until-caught")
-            self.assertIn("2 seeds tried (4..5), and lost-write", done.stdout)
+            self.assertIn("not caught in 2 seeds (4..5): no violation of lost-write", done.stdout)
             self.assertIn("FAIL  1 exhibit: 0 caught", done.stdout)
 
     def test_the_flaw_can_be_run_by_the_name_of_its_exhibit(self):
@@ -155,15 +155,15 @@ class Visit(Case):
 
     def test_what_is_typed_wrong_gets_a_suggestion(self):
         for arguments, said in (
-            (("museum",), "museum needs to know what to do; list, show NAME, run NAME or "
+            (("museum",), "museum needs an action; use list, show NAME, run NAME or "
              "tournament NAME"),
             (("museum", "run"), "museum run needs the name of an exhibit"),
-            (("museum", "shw", "x"), 'museum: there is no "shw"; did you mean "show"?'),
+            (("museum", "shw", "x"), 'museum: invalid value "shw"; did you mean "show"?'),
             (("museum", "run", "trunkation-high-watermark"),
-             'there is no exhibit "trunkation-high-watermark"; did you mean'),
+             'unknown exhibit "trunkation-high-watermark"; did you mean'),
             (("run", "--with-fix", "x.json"), "--with-fix needs --exhibit"),
             (("examples", "show", "leader-crush"),
-             'there is no scenario "leader-crush"; did you mean "leader-crash"?'),
+             'unknown example "leader-crush"; did you mean "leader-crash"?'),
         ):
             self.assertIn(said, self.exits(64, *arguments).stderr)
 
@@ -199,12 +199,12 @@ class FoundInKafka(Case):
 
     def test_what_real_brokers_cannot_show_is_refused_with_the_reason(self):
         for exhibit, reason in (
-            ("marker-epoch-strictly-newer", "Kafka has it right"),
-            ("stale-epoch-registers-again", "one of a thousand runs"),
+            ("marker-epoch-strictly-newer", "Kafka has fixed it"),
+            ("stale-epoch-registers-again", "it occurs in only about one run in a thousand"),
         ):
             said = self.exits(65, "museum", "run", exhibit, "--real", "4.4.0").stderr
-            self.assertIn(f"{exhibit}: real clusters cannot show it: {reason}", said)
-        self.assertIn("--real is for museum run", self.exits(
+            self.assertIn(f"{exhibit}: cannot be reproduced on real brokers: {reason}", said)
+        self.assertIn("--real only works with `museum run`", self.exits(
             64, "museum", "run", "--all", "--real", "4.4.0").stderr)
 
 
@@ -245,7 +245,7 @@ class Examples(Case):
             shown = self.exits(0, "examples", "show", "replication/leader-crash").stdout
             with open(os.path.join(folder, copied), encoding="utf-8") as file:
                 self.assertEqual(file.read(), shown)
-            self.assertIn("is there already", self.exits(
+            self.assertIn("already exists", self.exits(
                 74, "examples", "copy", "leader-crash", cwd=folder).stderr)
             self.exits(2, "run", "leader-crash", "--until", "1s", cwd=folder)
 

@@ -58,7 +58,7 @@ class New(Case):
         self.assertEqual(topics["orders"]["config"]["cleanup.policy"], "compact,delete")
         # Brokers are 1, 2, 3, 5 and 6 there, and in a row here.
         self.assertEqual(topics["orders"]["assignment"]["2"], [3, 4, 5])
-        self.assertIn("5 is 4, 6 is 5", text)
+        self.assertIn("5 becomes 4, 6 becomes 5", text.replace("\n// ", " "))
         self.assertEqual(made["cluster"]["config"]["offsets.topic.num.partitions"], "10")
 
     def test_files_are_read_however_they_were_saved(self):
@@ -113,8 +113,9 @@ class New(Case):
         for content, code, said in (
             (b"hello\n", 65, "kafka-topics --describe"),
             (b"", 65, "kafka-topics --describe"),
-            (b"Topic: a\tPartitionCount: many\tReplicationFactor: 3\n", 65, 'x.txt:1: "Partiti'),
-            (b"\tTopic: a\tPartition: 0\tReplicas: one,two\n", 65, '"one" is no broker'),
+            (b"Topic: a\tPartitionCount: many\tReplicationFactor: 3\n", 65,
+             'x.txt:1: expected a number after "PartitionCount:"'),
+            (b"\tTopic: a\tPartition: 0\tReplicas: one,two\n", 65, 'invalid broker ID "one"'),
         ):
             with self.subTest(content):
                 done = self.exits(code, "new", "--from", self.file("x.txt", content))
@@ -122,12 +123,12 @@ class New(Case):
                 self.assertEqual(done.stdout, "")
         for arguments, said in (
             (("--topics", "40"), "40x12"),
-            (("--rf", "5"), "a replica needs a broker of its own"),
-            (("--min-isr", "4"), "a partition has 3 replicas"),
-            (("--racks", "4"), "4 racks for 3 brokers"),
-            (("--racks", "a,,b"), "a rack needs a name"),
+            (("--rf", "5"), "lower --rf or raise --brokers"),
+            (("--min-isr", "4"), "each partition has only 3 replicas"),
+            (("--racks", "4"), "4 racks but only 3 brokers"),
+            (("--racks", "a,,b"), "a rack name must not be empty"),
             (("--kafka", "2.8"), "is not simulated"),
-            (("--from", TOPICS, "--brokers", "3"), "5 brokers are described"),
+            (("--from", TOPICS, "--brokers", "3"), "already describes 5 brokers"),
         ):
             with self.subTest(arguments):
                 self.assertIn(said, self.exits(64, "new", *arguments).stderr)

@@ -18,7 +18,7 @@ from cli_test import Case
 
 RELEASED = os.path.join(os.path.dirname(cli_test.HERE), "released")
 RUNS = os.path.join(RELEASED, "runs")
-TODAY = "this answer is worked out anew, by the rules of build"
+TODAY = "this output comes from a new simulation with build"
 
 
 def load(*path):
@@ -68,7 +68,7 @@ class Folders(Case):
             done = cli_test.odradek("replay", run)
             self.assertIn(done.returncode, (0, 1, 3))
             if done.returncode == 3:
-                self.assertIn(f"build {load(run, 'run.json')['build']} wrote it", done.stderr)
+                self.assertIn(f"build {load(run, 'run.json')['build']} saved the run", done.stderr)
                 self.assertIn("result.json, history.ndjson and story.txt", done.stderr)
 
     def test_a_field_or_switch_that_is_gone_is_left_out_and_named(self):
@@ -86,8 +86,8 @@ class Folders(Case):
                 ("run", os.path.join(run, "scenario.json")),
             ):
                 said = self.exits(0, *command).stderr
-                self.assertIn("warning: /cluster/colour: left out: unknown field", said)
-                self.assertIn("warning: /protocol/switch-of-old: left out: ", said)
+                self.assertIn("warning: /cluster/colour: ignored: unknown field", said)
+                self.assertIn("warning: /protocol/switch-of-old: ignored: ", said)
 
 
 class Scenarios(Case):

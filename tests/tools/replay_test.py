@@ -51,8 +51,8 @@ class Saved(Case):
 
 class Replay(Saved):
     def test_a_saved_run_repeats_and_gets_its_verdict(self):
-        done = self.exits(0, "replay", self.saved)
-        first = self.exits(0, "run", "quiet.json").stdout
+        done = self.exits(0, "replay", self.saved, "-v")
+        first = self.exits(0, "run", "quiet.json", "-v").stdout
         self.assertTrue(done.stdout.startswith(first))
         self.assertRegex(done.stdout.splitlines()[-1], r"^SAME  digest [0-9a-f]{32}, as saved by")
 
@@ -65,8 +65,8 @@ class Replay(Saved):
 
     def test_another_digest_is_noticed_and_the_build_that_wrote_it_named(self):
         done = self.exits(3, "replay", self.changed(digest="0" * 32, build="an-old-one"))
-        self.assertIn("does not repeat", done.stderr)
-        self.assertIn("build an-old-one wrote it", done.stderr)
+        self.assertIn("differs from the saved run", done.stderr)
+        self.assertIn("build an-old-one saved the run", done.stderr)
 
     def test_a_run_that_was_stopped_is_repeated_as_far_as_it_went(self):
         out = tempfile.mkdtemp(dir=self.temporary.name)
@@ -80,7 +80,7 @@ class Replay(Saved):
         with open(run, "r+", encoding="utf-8") as file:
             file.truncate(40)
         said = self.exits(74, "replay", folder).stderr
-        self.assertIn("run.json: is cut off after 40 bytes", said)
+        self.assertIn("run.json: is truncated after 40 bytes", said)
         os.remove(run)
         self.assertIn("has no run.json", self.exits(74, "replay", folder).stderr)
         folder = self.copy()
@@ -89,11 +89,11 @@ class Replay(Saved):
 
     def test_who_names_another_folder_is_told_which_one_or_which_build_is_right(self):
         said = self.exits(74, "replay", self.temporary.name).stderr
-        self.assertIn(f"runs are below it, such as {self.saved}", said)
+        self.assertIn(f"run folders inside it, such as {self.saved}", said)
         later = self.changed(schema="odradek/run/2", version="9.1.0", build="a-later-one")
         said = self.exits(74, "replay", later).stderr
-        self.assertIn("is written as odradek/run/2, and this build reads odradek/run/1", said)
-        self.assertIn("odradek 9.1.0 (build a-later-one) wrote it", said)
+        self.assertIn("has the format odradek/run/2, but this build reads odradek/run/1", said)
+        self.assertIn("odradek 9.1.0 (build a-later-one), which wrote it", said)
 
     def test_it_stops_at_a_moment_or_behind_an_event(self):
         stopped = self.exits(2, "replay", self.saved, "--until", "2s").stdout
@@ -133,7 +133,7 @@ class Replay(Saved):
         done = self.exits(65, "replay", self.saved, "--until", "2s", "--then", wrong)
         self.assertIn('/targte: unknown field; did you mean "target"?', done.stderr)
         done = self.exits(65, "replay", self.saved, "--until", "7s", "--then", CRASH)
-        self.assertIn("after its duration, 6 s", done.stderr)
+        self.assertIn("after the run's duration of 6 s", done.stderr)
 
     def test_another_setting_is_compared_with_the_run_as_it_was(self):
         result = self.loads(
@@ -152,7 +152,7 @@ class Diff(Saved):
 
     def test_a_run_does_not_differ_from_itself(self):
         done = self.exits(0, "diff", self.saved, self.line)
-        self.assertTrue(done.stdout.startswith("the same run: "))
+        self.assertTrue(done.stdout.startswith("identical runs: "))
 
     def test_the_first_event_that_differs_is_where_something_else_was_done(self):
         result = self.loads(1, "diff", "quiet.json", *self.OTHER_CRASHES, "--format", "json")
@@ -172,30 +172,30 @@ class Diff(Saved):
     def test_two_seeds_show_both_sides_and_what_came_of_them(self):
         done = self.exits(1, "diff", "quiet.json", "--seed", "7", "--seed", "8")
         self.assertTrue(done.stdout.startswith("left   quiet, seed 7\nright  quiet, seed 8\n"))
-        for part in ("the first event that differs\nleft\n", "\n  verdict "):
+        for part in ("first event that differs:\nleft\n", "\n  verdict "):
             self.assertIn(part, done.stdout)
 
 
 class Determinism(Case):
     def test_every_run_or_a_share_of_them_is_run_twice(self):
         done = self.exits(0, "run", "--check-determinism", "quiet.json")
-        self.assertIn("1 run twice, event by event", done.stdout)
+        self.assertIn("1 checked for determinism", done.stdout)
         done = self.exits(
             2, "run", "quiet.json", "--seeds", "4", "--until", "1s", "--check-determinism", "50%"
         )
-        self.assertIn("2 run twice, event by event", done.stdout)
+        self.assertIn("2 checked for determinism", done.stdout)
         self.exits(64, "run", "quiet.json", "--check-determinism", "150%")
 
     def test_a_run_comes_to_the_same_when_nothing_of_it_is_reckoned(self):
         idle = "run", "quiet.json", "--set", "/workloads/payments/records=5", "--check-reckoning"
         run = self.loads(0, *idle, "--format", "json")["variants"][0]["runs"][0]
         self.assertGreater(run["eventsUnreckoned"], run["counts"]["events"])
-        self.assertIn(f"outcome digest {run['outcomeDigest']}, the same in ",
+        self.assertIn(f"outcome digest {run['outcomeDigest']}, identical without fast-forwarding",
                       self.exits(0, *idle).stdout)
 
     def test_of_a_sweep_a_share_can_be_run_twice(self):
         sweep = "sweep", "quiet.json", "--seeds", "4", "--check-determinism"
-        self.assertIn("2 run twice, event by event", self.exits(0, *sweep, "50%").stdout)
+        self.assertIn("2 checked for determinism", self.exits(0, *sweep, "50%").stdout)
         self.exits(64, *sweep, "none")
 
     def test_a_machine_that_miscounts_is_found_out_and_the_event_is_named(self):
@@ -205,10 +205,10 @@ class Determinism(Case):
             self.skipTest("libmiscount.so is for Linux, and is built with the tests")
         done = self.exits(3, "run", "--check-determinism", "quiet.json",
                           env={"LD_PRELOAD": library})
-        self.assertRegex(done.stdout, "not deterministic: (after )?event [0-9]+ of the run")
+        self.assertRegex(done.stdout, "not deterministic: (after )?event [0-9]+[, ]")
         self.assertIn("NOT DETERMINISTIC", done.stdout)
         done = self.exits(3, "run", "--check-reckoning", "quiet.json", env={"LD_PRELOAD": library})
-        self.assertIn("event by event the run comes to something else", done.stdout)
+        self.assertIn("fast-forwarding changes the outcome", done.stdout)
 
 
 class Typed:
@@ -275,7 +275,7 @@ class Debug(Case):
         once = self.session("run 20ms", "show", "step 4", "why", "step")
         again = self.session("run", "run 20ms", "show", "step 5", "back", "why", "step")
         end, again = again.split("\n", 2)[::2]
-        self.assertEqual(end, "the run is over at 10.000000 s: held")
+        self.assertEqual(end, "the run ended at 10.000000 s: held")
         before, fifth = self.session("run 20ms", "show"), self.session("run 20ms", "step 5")
         fifth = fifth[len(self.session("run 20ms")):]
         self.assertEqual(again, before + fifth + once[len(before):])
@@ -286,14 +286,14 @@ class Debug(Case):
         why = self.session("run 2s", shutdown, "run LeaderElected", "why 30")[len(before):]
         self.assertRegex(why, r"^ +2\.000000 s  world +shutdown leader:orders-0 =\s+broker-\d  #")
         reason, elected = before[len(self.session("run 2s", shutdown)):].split("\n", 1)
-        self.assertEqual(reason, "stopped, as this has happened: LeaderElected")
+        self.assertEqual(reason, "stopped, condition reached: LeaderElected")
         self.assertIn("\n" + elected, why)
         later = self.session("run 2s", shutdown, "run 1s", "run 5s", "show orders-0")
         self.assertRegex(later, r"\n  broker-\d  down ")
 
     def test_an_event_and_a_condition_can_be_run_to(self):
         text = self.session("run #1000", "run 1s", "run #1000")
-        first, _, second = text.partition("1.000000 s; what happened last\n")
+        first, _, second = text.partition("1.000000 s; last event:\n")
         self.assertTrue(second.endswith("\n" + first))
         full = '{"metric":"partition.isr","labels":{"topic":"orders"},"op":"==","value":3}'
         text = self.session("run " + full)
@@ -302,7 +302,7 @@ class Debug(Case):
     def test_it_goes_to_what_is_next_about_a_partition_or_a_process(self):
         self.assertIn("orders-1: ", self.session("run 139.7ms", "next orders-1"))
         said = self.session("run 1s", "next orders-7", code=64)
-        self.assertIn('there is no "orders-7" now; did you mean "orders-0"', said)
+        self.assertIn('"orders-7" does not exist at this time; did you mean "orders-0"', said)
 
     def test_it_shows_the_segments_of_each_replica_and_what_would_be_lost_of_them(self):
         shown = self.session("run 5s", "show segments orders-0")
@@ -325,11 +325,11 @@ class Debug(Case):
 
     def test_a_mistake_ends_a_script_and_names_its_line(self):
         said = self.session("step", "setp", code=64)
-        self.assertRegex(said, r':2: there is no command "setp"; did you mean "step"')
+        self.assertRegex(said, r':2: unknown command "setp"; did you mean "step"')
 
     def test_at_a_terminal_a_mistake_or_ctrl_c_ends_nothing(self):
         user = Typed("debug", "quiet.json")
-        self.assertIn("`help` lists the commands", user.said)
+        self.assertIn("`help` to list the commands", user.said)
         self.assertIn('did you mean "step"', user.types("setp\n"))
         self.assertIn("controller-0", user.types("step\n"))
         self.assertIn("broker-1", user.types("\n"))  # The same again.
@@ -341,7 +341,7 @@ class Debug(Case):
 
     def test_what_cannot_be_shown_is_named_with_what_is_near(self):
         said = self.session("run 2s", "show broker-11", code=64)
-        self.assertIn(':2: there is no "broker-11" to show; did you mean "broker-1"', said)
+        self.assertIn(':2: cannot show "broker-11"; did you mean "broker-1"', said)
 
     def test_without_a_debugger_it_says_how_to_start_one(self):
         done = self.exits(0, "debug", "quiet.json", "--break-at-event", "1000")

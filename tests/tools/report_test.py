@@ -139,7 +139,7 @@ class OfOneRun(Reports):
         shown = self.exits(0, "debug", scenario, "--script", self.path("script")).stdout
         moments = re.split(r"(?m)^.*log start +log end.*$", shown)[1:]
         self.assertEqual(len(moments), len(looks))
-        row = re.compile(r"^ *broker-(\d+) +(?:leads|follows).*? {2,}(\d+) +(\d+) +(\d+) +\S+$",
+        row = re.compile(r"^ *broker-(\d+) +(?:leader|follower).*? {2,}(\d+) +(\d+) +(\d+) +\S+$",
                          re.MULTILINE)
         return [{int(broker): [int(one) for one in offsets]
                  for broker, *offsets in row.findall(moment)} for moment in moments]
@@ -149,7 +149,7 @@ class OfOneRun(Reports):
                           "--set", "/run/duration=20s")["runs"][0]
         self.check_run(run)
         self.assertEqual(len(run["partitions"]), 500)
-        self.assertIn("Of 701 partitions 500 are shown", run["summary"][-1])
+        self.assertIn("701 partitions; the report shows the 500", run["summary"][-1])
 
     def test_names_stay_texts(self):
         with open(os.path.join(cli_test.HERE, "odd-names.json"), encoding="utf-8") as file:
@@ -281,11 +281,12 @@ def fields(message):
 class Usage(Reports):
     def test_a_bad_report_gets_an_exact_error_before_anything_is_run(self):
         for code, verb, report, said in (
-            (64, ("run", "quiet.json"), "html", '"html" names no file; write it as --report html='),
-            (64, ("run", "quiet.json"), "html=", '"html=" names no file'),
+            (64, ("run", "quiet.json"), "html",
+             '"html" has no file name; use the form --report html='),
+            (64, ("run", "quiet.json"), "html=", '"html=" has no file name'),
             (64, ("run", "quiet.json"), "htm=x", 'did you mean "html"?'),
             (64, ("explain", "quiet.json"), "junit=x", "--report"),
-            (64, ("museum", "list"), "html=x", "--report is for museum run"),
+            (64, ("museum", "list"), "html=x", "--report only works with `museum run`"),
             (64, ("run", "quiet.json", "--real", "4.4.0"), "html=x", "simulated"),
             (74, ("run", "quiet.json"), "html=no/such/folder/x.html", "no/such/folder/x.html"),
             (74, ("diff", "quiet.json"), "html=no/such/folder/x.html", "no/such/folder/x.html"),

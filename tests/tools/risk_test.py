@@ -37,7 +37,7 @@ class Risk(Case):
     def test_the_answer_comes_first_and_fits_a_screen(self):
         text = self.exits(0, *LOSSY, "--seeds", "3").stdout
         lines = text.splitlines()
-        self.assertIn("as it is", lines[0])
+        self.assertIn("baseline", lines[0])
         self.assertIn("3 runs", lines[2])
         self.assertLessEqual(len(lines), 40)
         for line in lines:

@@ -111,7 +111,7 @@ class Reasons(Case):
         scenario, violation = self.keeps("slow-failover.json", "crash")
         # Somebody has to take over, and that takes the time; it is not one broker that is away.
         self.assertEqual(scenario["cluster"]["brokers"]["count"], 3)
-        seconds = float(re.search(r"it was ([0-9.]+) s", violation["what"])[1])
+        seconds = float(re.search(r"measured ([0-9.]+) s", violation["what"])[1])
         self.assertGreater(seconds, 4)
 
     def test_work_is_repeated_because_of_who_was_killed(self):
@@ -120,7 +120,7 @@ class Reasons(Case):
 
 class Asked(Case):
     def test_what_the_scenario_expects_is_shrunk_when_it_is_named(self):
-        self.assertIn("nothing fails", self.exits(2, "shrink", *LOSSY).stderr)
+        self.assertIn("no failure", self.exits(2, "shrink", *LOSSY).stderr)
         told = self.loads(0, "shrink", *LOSSY, "--violation", "lost-write", "--format", "json")
         self.assertEqual(told["after"]["steps"], 1)
 
@@ -131,16 +131,16 @@ class Asked(Case):
 
     def test_a_budget_that_is_too_short_is_told_and_what_was_found_until_then_is_kept(self):
         done = self.exits(0, "shrink", FLAWED, "--budget", "1ms", "--format", "json")
-        self.assertIn("the budget of 1ms is used up", done.stderr)
+        self.assertIn("the time budget of 1ms expired", done.stderr)
         self.assertNotIn("chaos", json.loads(done.stdout)["scenario"])
 
     def test_what_cannot_be_shrunk_is_refused_with_what_would_be_right(self):
         for code, arguments, said in (
-            (2, ("quiet.json",), "nothing fails in seed 7 of quiet.json"),
-            (2, ("quiet.json",), "`odradek sweep` looks for a seed that fails"),
+            (2, ("quiet.json",), "no failure in seed 7 of quiet.json"),
+            (2, ("quiet.json",), "`odradek sweep` to find a failing seed"),
             (2, (*LOSSY, "--violation", "lost-wirte"), "no lost-wirte in seed 5 of lossy.json"),
             (2, (*LOSSY, "--violation", "lost-wirte"), '"lost-write"'),
-            (64, (), "shrink needs what fails"),
+            (64, (), "shrink needs a failing scenario"),
             (64, ("quiet.json", "lossy.json"), 'unexpected argument "lossy.json"'),
             (64, ("variants.json",), "choose one, as in --variant"),
             (64, ("quiet.json", "--budget", "soon"), "--budget"),

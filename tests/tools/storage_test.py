@@ -133,7 +133,7 @@ class Posix(Case):
                               f'/cluster/config/log.dirs="{directory}"', "--backend", "posix",
                               "--data", self.path("d"))
             self.assertIn("log.dirs of broker 1", done.stderr_text)
-            self.assertIn("cannot be kept below --data", done.stderr_text)
+            self.assertIn("cannot be stored under --data", done.stderr_text)
             self.assertFalse(os.path.exists(self.path("d")))
 
     def test_the_metadata_log_lies_among_the_files_that_kafka_has(self):
@@ -163,18 +163,18 @@ class Posix(Case):
     def test_the_scenario_may_ask_for_it_and_then_needs_a_directory(self):
         arguments = ("run", "quiet.json", "--set", '/storage/backend="file"')
         done = self.exits(64, *arguments)
-        self.assertIn("the storage backend posix needs a directory, and the scenario asks for it",
-                      done.stderr_text)
+        self.assertIn("the storage backend posix needs a directory "
+                      "(the scenario selects this backend)", done.stderr_text)
         done = self.exits(0, *arguments, "--data", self.path("d"))
         self.assertTrue(done.stderr_text.rstrip().endswith("--backend memory"), done.stderr_text)
         self.verifies(0, "d")
 
     def test_options_that_make_no_sense_are_refused(self):
         for more, said in (
-            (("--data", self.path("d")), "--data: the backend memory keeps no files"),
-            (("--no-fsync",), "--no-fsync: the backend memory keeps no files"),
+            (("--data", self.path("d")), "--data: the memory backend writes no files"),
+            (("--no-fsync",), "--no-fsync: the memory backend writes no files"),
             (("--backend", "posix"), "the storage backend posix needs a directory"),
-            (("--backend", "oracle"), '--backend: "oracle" is no storage backend'),
+            (("--backend", "oracle"), '--backend: unknown storage backend "oracle"'),
         ):
             self.assertIn(said, self.exits(64, "run", "quiet.json", *more).stderr_text)
         done = self.exits(74, "run", "quiet.json", "--data", self.path("d"), "--backend",
@@ -188,13 +188,13 @@ class Posix(Case):
         with open(self.path("d", "thesis.txt"), "w", encoding="utf-8") as file:
             file.write("years")
         done = self.exits(74, *arguments)
-        self.assertIn("is not empty and holds no data of ours, so it is left alone",
+        self.assertIn("is not empty and is not an Odradek data directory, so it was not modified",
                       done.stderr_text)
         self.assertEqual(os.listdir(self.path("d")), ["thesis.txt"])
         os.remove(self.path("d", "thesis.txt"))
         self.exits(0, *arguments)
         done = self.exits(74, *arguments)
-        self.assertIn("holds the files of an earlier run (scenario quiet, ", done.stderr_text)
+        self.assertIn("contains the files of an earlier run (scenario quiet, ", done.stderr_text)
 
     def test_of_several_runs_each_has_a_directory(self):
         self.exits(0, "run", "quiet.json", "--seeds", "3..5", "--backend", "posix", "--no-fsync",
@@ -204,7 +204,7 @@ class Posix(Case):
             self.assertEqual(self.verifies(0, "d", "-", seed)["run"]["seed"], seed)
         done = self.exits(74, "run", "quiet.json", "--seeds", "1..2", "--backend", "posix",
                           "--data", self.path("d", "-", "3"))
-        self.assertIn("holds the files of one run", done.stderr_text)
+        self.assertIn("contains the files of a single run", done.stderr_text)
 
     def test_what_goes_wrong_on_this_machine_is_reported_and_no_part_of_the_run(self):
         memory = self.digests("quiet.json")
@@ -218,7 +218,7 @@ class Posix(Case):
         (run,) = runs_of(done.stdout_text)
         self.assertEqual([run["digest"]], memory)
         self.assertIn("File too large", run["storageFailure"])
-        self.assertIn("the run went on and its result holds, but its files are not complete",
+        self.assertIn("the result is valid, but the files of the run are incomplete",
                       done.stderr_text)
         self.assertFalse(self.verifies(0, "d")["closed"])
 
@@ -252,7 +252,7 @@ class Posix(Case):
 
     def test_verify_says_what_it_cannot_read(self):
         self.assertIn("does not exist", self.exits(74, "storage", "verify", "/nowhere").stderr_text)
-        self.assertIn("holds no odradek.meta",
+        self.assertIn("contains no odradek.meta",
                       self.exits(74, "storage", "verify", self.folder).stderr_text)
         self.exits(64, "storage")
         self.exits(64, "storage", "mend", self.folder)

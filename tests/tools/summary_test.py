@@ -12,13 +12,9 @@ import unittest
 
 import cli_test
 from causes_test import DELETED_TOPIC, scenario
-from cli_test import Case
+from cli_test import Case, unwrapped
 
 MIN_ISR = "/topics/orders/config/min.insync.replicas"
-
-
-def unwrapped(text: str) -> str:
-    return " ".join(text.split())
 
 
 class Summary(Case):
@@ -62,6 +58,29 @@ class Summary(Case):
     def test_loss_is_reported_even_if_its_invariant_is_disabled(self) -> None:
         arguments = "first-failure", "--seeds=2", '--set=/expect={"invariants":["hw-monotonic"]}'
         self.assertRegex(self.summary(0, *arguments), r"[1-9]\d+ acknowledged records lost")
+
+    def test_unreadable_records_are_reported_even_if_their_invariant_is_disabled(self) -> None:
+        for expect, code in ({}, 1), ({"invariants": ["duplicate"]}, 0):
+            arguments = scenario({"storage": {"default": {"capacity": "1MB"}}, "expect": expect,
+                                  "workloads/p/value": {"size": 20000}})
+            result = self.loads(code, "run", *arguments, "--seeds=1..2", "--format", "json")
+            first, second = (run["records"]["unreadable"] for run in result["variants"][0]["runs"])
+            self.assertRegex(unwrapped(self.summary(code, *arguments, "--seed=1")),
+                             rf" {first} acknowledged records [a-z ]*cannot be read")
+            self.assertIn(f" {first + second} unreadable in 2 of 2 runs",
+                          self.summary(code, *arguments, "--seeds=1..2"))
+
+    def test_an_unfinished_step_is_named_with_its_reason(self) -> None:
+        arguments = scenario({
+            "run": {"kafka": "3.9", "duration": "150s"},
+            "cluster/controllers": {"mode": "zookeeper"},
+            "timeline": [{"at": "10s", "do": "isolate", "target": "broker:3"},
+                         {"at": "40s", "do": "migrate"}]})
+        (run,) = self.loads(2, "run", *arguments, "--format", "json")["variants"][0]["runs"]
+        (reason,) = (each["what"] for each in run["notices"] if each["name"] == "step-unfinished")
+        text = self.summary(2, *arguments)
+        self.assertRegex(text.splitlines()[2], "inconclusive .*step-unfinished")
+        self.assertIn(reason, unwrapped(text))
 
     def test_a_missing_required_violation_is_not_reported_as_one_that_occurred(self) -> None:
         for name in "required-in-vain.json", "some-seed.json":

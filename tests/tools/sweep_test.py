@@ -142,10 +142,10 @@ class Equal(Case):
             text = file.read()
         with open(plan, "w", encoding="utf-8") as file:
             file.write(text.replace('  "dealt": "evenly",\n', ""))
-        self.assertIn("is no shard of the sweep in",
+        self.assertIn("is not a shard of the sweep in",
                       self.exits(74, "merge", self.path("1"), self.path("2")).err)
         done = self.exits(74, *arguments, self.path("1"), "--shard", "1/2")
-        self.assertIn("dealt out the shards there in another way", done.err)
+        self.assertIn("assigned runs to shards differently", done.err)
 
     def test_results_of_an_older_sweep_are_never_taken_for_new_ones(self):
         old, new = (("sweep", "quiet.json", "--seeds", seeds) for seeds in ("1..4", "5..8"))
@@ -155,8 +155,8 @@ class Equal(Case):
         self.exits(0, "merge", *shards)
         # A nightly job that does not look at the exit codes of its shards.
         refused = self.exits(74, *new, "--shard", "1/2", "--out", shards[0])
-        self.assertIn("--replace puts this one in its place", refused.err)
-        self.assertIn("in whose place another was refused: odradek sweep quiet.json --seeds 5..8",
+        self.assertIn("overwrite it with --replace", refused.err)
+        self.assertIn("was not allowed to overwrite them: odradek sweep quiet.json --seeds 5..8",
                       self.exits(74, "merge", *shards).err)
         # Nor where the new one makes no sense.
         self.exits(0, *old, "--shard", "1/2", "--out", shards[0])
@@ -167,7 +167,7 @@ class Equal(Case):
         # Nor where no shard was ever begun: what is to be run was written down before.
         self.exits(0, *old, "--shard", "1/2", "--out", shards[0])
         self.exits(0, *new, "--plan", "--out", self.path("all"))
-        self.assertIn("the sweep there is another one",
+        self.assertIn("contains a different sweep",
                       self.exits(74, "merge", *shards, "--out", self.path("all")).err)
         for number, shard in enumerate(shards, 1):
             self.exits(0, *new, "--replace", "--shard", f"{number}/2", "--out", shard)
@@ -203,7 +203,7 @@ class Equal(Case):
             # The first time as it was begun, the second time by what the folder says.
             again = arguments if how == signal.SIGKILL else ("sweep",)
             resumed = self.exits(1, *again, "--out", folder)
-            self.assertRegex(resumed.err, r"\d+ runs had been done before")
+            self.assertRegex(resumed.err, r"\d+ runs were already complete")
             self.assertEqual(resumed.out, whole.out)
             self.assertEqual(differences(self.path("whole"), folder), [])
 
@@ -215,7 +215,7 @@ class Equal(Case):
         runs = self.path("one", "runs.ndjson")
         while process.poll() is None and not (os.path.exists(runs) and os.path.getsize(runs)):
             pass
-        self.assertIn("another sweep is writing into it", self.exits(74, *arguments).err)
+        self.assertIn("is in use by another sweep", self.exits(74, *arguments).err)
 
     def test_a_shard_that_is_missing_or_not_complete_is_named(self):
         arguments = ("sweep", "quiet.json", "--seeds", "1..12", "--out")
@@ -225,8 +225,8 @@ class Equal(Case):
             file.truncate(file.read().index("\n") + 10)
         # A machine that was lost has no folder.
         done = self.exits(2, "merge", *map(self.path, "123"), "--out", self.path("all"))
-        self.assertIn("shard 2 of 3 is missing, and with it 4 runs", done.err)
-        self.assertIn("shard 3 of 3 is not complete: 3 runs are missing", done.err)
+        self.assertIn("shard 2 of 3 is missing (4 runs)", done.err)
+        self.assertIn("shard 3 of 3 is incomplete: 3 runs are missing", done.err)
         # What is there is whole enough to go on with.
         self.exits(0, "sweep", "--out", self.path("all"))
         self.exits(0, *arguments, self.path("one"))
@@ -234,7 +234,7 @@ class Equal(Case):
         self.exits(0, "sweep", "quiet.json", "--seeds", "2..13", "--shard", "2/3", "--out",
                    self.path("2"))
         done = self.exits(74, "merge", self.path("1"), self.path("2"))
-        self.assertIn("is no shard of the sweep in", done.err)
+        self.assertIn("is not a shard of the sweep in", done.err)
 
 
 class Findings(Case):
@@ -251,14 +251,15 @@ class Findings(Case):
         os.kill(int(child[0]), signal.SIGSEGV)
         out, err = process.communicate()
         self.assertEqual(process.returncode, 70, out + err)
-        self.assertIn("quiet, seed 7: internal error: its process was ended by SIGSEGV", out)
+        self.assertIn("quiet, seed 7: internal error: the worker process was killed by SIGSEGV",
+                      out)
         self.assertTrue(err.endswith("repeat: odradek run quiet.json --seed 7 "
                                      "--set /run/duration=90000s\n"), err)
 
     def test_a_run_that_takes_too_long_is_ended(self):
         done = self.exits(70, "sweep", "quiet.json", "--set", "/run/duration=90000s",
                           "--run-limit", "1s")
-        self.assertIn("it needed more than 1 s of CPU time", done.out)
+        self.assertIn("exceeded the limit of 1 s of CPU time", done.out)
 
     def test_a_failure_is_repeated_by_the_line_that_is_printed(self):
         done = self.exits(1, "sweep", "lossy.json", "--seeds", "1..40", "--format", "json",
@@ -274,9 +275,9 @@ class Findings(Case):
 
     def test_a_time_budget_ends_a_sweep_and_what_was_not_tried_has_not_passed(self):
         done = self.exits(2, "sweep", "quiet.json", "--seeds", "1000000", "--time-budget", "300ms")
-        self.assertRegex(done.out, r"\d+ of 1000000 runs not tried, so this is no pass")
+        self.assertRegex(done.out, r"\d+ of 1000000 runs did not run, so the sweep cannot pass")
         self.assertRegex(done.out, r"INCONCLUSIVE  \d+ runs? of 1000000  0 violated")
-        self.assertRegex(done.err, r"the time budget of 300ms was over after \d+ of 1000000 runs")
+        self.assertRegex(done.err, r"the time budget of 300ms expired after \d+ of 1000000 runs")
         # What it was enough for has passed.
         self.exits(0, "sweep", "quiet.json", "--seeds", "2", "--time-budget", "1h")
 
@@ -298,7 +299,7 @@ class ThisMachine(Case):
         done = self.exits_within(1, resource.RLIMIT_FSIZE, 20_000, "run", "lossy.json", "--seed",
                                  "5", "--out", self.path("run"))
         self.assertIn("VIOLATED", done.stdout)
-        self.assertIn("its files are not complete", done.stderr)
+        self.assertIn("the files of the run are incomplete", done.stderr)
         many = ("sweep", "quiet.json", "--seeds", "60", "--out")
         self.exits(0, *many, self.path("plan"), "--plan")
         room = os.path.getsize(self.path("plan", "sweep.json")) + 1000
@@ -319,7 +320,7 @@ class ThisMachine(Case):
         for verb in ("run", "sweep"):
             done = self.exits_within(71, resource.RLIMIT_AS, 150 << 20, verb, "quiet.json", "--set",
                                      "/topics/orders/partitions=9999", "--jobs", "1")
-            self.assertIn("too little memory", done.stdout + done.stderr)
+            self.assertIn("out of memory", done.stdout + done.stderr)
             self.assertNotIn("bug", done.stdout + done.stderr)
 
 
@@ -336,7 +337,7 @@ class Tables(Case):
                        for latency in ("1ms", "200ms"))
         self.assertRegex(quick, r"\d\+")
         self.assertRegex(slow, r"\d-")
-        self.assertIn("the same in all", text)
+        self.assertIn("same in all rows", text)
         for line in table:
             self.assertLessEqual(len(line), 80, line)
 
@@ -472,16 +473,16 @@ class Forms(Case):
             pass
         for code, arguments, said in (
             (64, ("sweep",), "sweep needs a scenario file"),
-            (64, ("sweep", "quiet.json", "--shard", "5/4"), "there is no part 5 of 4"),
-            (64, ("sweep", "quiet.json", "--shard", "5"), "the third of eight is 3/8"),
+            (64, ("sweep", "quiet.json", "--shard", "5/4"), "shard 5 of 4 is out of range"),
+            (64, ("sweep", "quiet.json", "--shard", "5"), "3/8 is the third of eight"),
             (64, ("sweep", "quiet.json", "--report", "junit"), "--report junit=sweep.xml"),
             (64, ("sweep", "quiet.json", "--format", "junits"), 'did you mean "junit"?'),
-            (64, ("sweep", "quiet.json", "quiet.json"), 'quiet.json has "quiet" twice'),
-            (64, ("merge",), "merge needs the folders of the shards"),
+            (64, ("sweep", "quiet.json", "quiet.json"), 'quiet.json contains "quiet" twice'),
+            (64, ("merge",), "merge needs the shard folders"),
             (65, ("sweep", "quiet.json", "misspelt.json"), '"duration"'),
-            (74, ("sweep", "quiet.json", "--out", self.path("other")), "holds no sweep"),
-            (74, ("merge", self.path("other")), "holds no sweep"),
-            (74, ("merge", self.path("nowhere")), "holds no sweep"),
+            (74, ("sweep", "quiet.json", "--out", self.path("other")), "not contain a sweep"),
+            (74, ("merge", self.path("other")), "not contain a sweep"),
+            (74, ("merge", self.path("nowhere")), "not contain a sweep"),
         ):
             with self.subTest(arguments=arguments):
                 done = self.exits(code, *arguments)

@@ -72,9 +72,9 @@ class Texts(Case):
     def test_a_scenario_comes_through_stdin_as_a_history_does(self):
         with open(os.path.join(cli_test.HERE, "quiet.json"), "rb") as file:
             text = file.read()
-        done = self.given(text, "run", "-")
+        done = self.given(text, "run", "-", "-v")
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertEqual(done.stdout.decode(), self.exits(0, "run", "quiet.json").stdout)
+        self.assertEqual(done.stdout.decode(), self.exits(0, "run", "quiet.json", "-v").stdout)
         self.assertEqual(done.stderr.decode().splitlines()[-1], "repeat: odradek run - --seed 7")
         wrong = self.given(b"{", "run", "-")
         self.assertEqual(wrong.returncode, 65)
@@ -84,7 +84,9 @@ class Texts(Case):
         text = json.dumps(SCENARIO).encode()
         for arguments in (
             ("run", "-", "--story", "-v"),
+            ("run", "-"),
             ("run", "-", "--seeds", "2"),
+            ("run", "-", "--seeds", "2", "-v"),
             ("validate", "-"),
             ("explain", "-"),
             ("replay", "-", "--until", "5s", "--story"),

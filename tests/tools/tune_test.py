@@ -21,7 +21,7 @@ class Tables(Case):
         self.assertEqual(lines[0].split()[:6], ["acks", "linger.ms", "MB/s", "p50", "p99", "p99.9"])
         rows = [line.split()[:2] for line in lines[1:] if line.startswith(("1 ", "all "))]
         self.assertEqual(rows, [["1", "0"], ["1", "50"], ["all", "0"], ["all", "50"]])
-        self.assertEqual(text.count("nothing: it gets what it sends"), 4)
+        self.assertEqual(text.count("no bottleneck at this rate"), 4)
         for line in lines:
             self.assertLessEqual(len(line), 80, line)
 
@@ -58,8 +58,8 @@ class Tables(Case):
         quota = '/quotas=[{"clientId": "payments", "config": {"producer_byte_rate": 100}}]'
         told = self.loads(0, *LIGHT, "--set", quota, "--try", "acks=1", "--format", "json")
         self.assertEqual(told["rows"][0]["bottleneck"],
-                         "producer_byte_rate of client-id payments, for which payments[0] waits: "
-                         "a higher quota")
+                         "producer_byte_rate of client-id payments throttles payments[0]: "
+                         "raise the quota")
 
     def test_jobs_change_nothing(self):
         one, two = (self.exits(0, *LIGHT, "--try", "acks=1,all", "--jobs", jobs).stdout
@@ -72,8 +72,8 @@ class Mistakes(Case):
         for code, arguments, said in (
                 (64, (), "tune needs a scenario file"),
                 (64, ("quiet.json", "--try", "lingerms=5"), "did you mean linger.ms?"),
-                (64, ("quiet.json", "--try", "linger.ms"), "there is no value to try"),
-                (64, ("quiet.json", "--try", "transaction.timeout.ms="), "no value to try"),
+                (64, ("quiet.json", "--try", "linger.ms"), "no values given"),
+                (64, ("quiet.json", "--try", "transaction.timeout.ms="), "no values given"),
                 (65, ("quiet.json", "--try", "acks=2"), "acks"),
                 (65, ("quiet.json", "--try", "acks=2", "--quiet"), "acks"),
                 (65, ("quiet.json", "--set", "/run/settle=soon", "--quiet"), "/run/settle"),

@@ -108,7 +108,7 @@ class Account(unittest.TestCase):
         for command in ("run", "explain"):
             text = call(command, given)
             self.assertIn("400 acknowledged records are lost", text)
-            self.assertNotIn("Nothing w", text)
+            self.assertNotRegex(text, "No records were lost|No violations")
         risk = call("risk", given, "--seeds", "3", "--try", "acks=all", "--format", "json")
         self.assertEqual(risk["configurations"][0]["loss"]["runs"], 3)
 
