@@ -208,7 +208,7 @@ class Determinism(Case):
         self.assertRegex(done.stdout, "not deterministic: (after )?event [0-9]+[, ]")
         self.assertIn("NOT DETERMINISTIC", done.stdout)
         done = self.exits(3, "run", "--check-reckoning", "quiet.json", env={"LD_PRELOAD": library})
-        self.assertIn("fast-forwarding changes the outcome", done.stdout)
+        self.assertRegex(done.stdout, "fast-forwarding (changes the outcome|the outcome differed)")
 
 
 class Typed:
