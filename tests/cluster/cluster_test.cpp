@@ -273,8 +273,8 @@ TEST_CASE("a run that uses up its events is inconclusive and says where it stood
     RunResult const result = ModelCluster({"/run/maxEvents=3000"}).finish();
     CHECK(result.verdict == RunResult::Verdict::inconclusive);
     CHECK(result.events == 3000);
-    CHECK(result.inconclusive_because.find("budget of 3000 events") != std::string::npos);
-    CHECK(result.inconclusive_because.find("waiting for") != std::string::npos);
+    CHECK(result.inconclusive_because.find("limit of 3000 events at ") != std::string::npos);
+    CHECK(result.inconclusive_because.find("raise run.maxEvents") != std::string::npos);
     // What must be so in the end is not asked of a run that had no end.
     RunResult const unasked =
         ModelCluster(

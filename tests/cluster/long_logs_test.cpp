@@ -54,7 +54,7 @@ TEST_CASE("a bit that has rotted in a batch that is put away is found in the end
         "/run/duration=50s", "/workloads/payments/rate=20/s",
         R"(/timeline=[{"at":"45s","do":"disk-corrupt","target":"broker:2","with":{"bits":5}}])"};
     std::string const at_hand = told(set, false);
-    CHECK(at_hand.find("have rotted on broker-2") != std::string::npos);
+    CHECK(at_hand.find("is corrupt on broker-2") != std::string::npos);
     test::ShortPacks const short_packs;
     CHECK(told(set, true) == at_hand);
 }

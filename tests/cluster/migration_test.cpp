@@ -175,7 +175,7 @@ TEST_CASE("once the migration is finalized there is no way back, and whoever ask
     CHECK(cluster.is.image().zk_migration() == ZkMigrationState::post_migration);
     REQUIRE(result.notices.size() == 1);
     CHECK(result.notices.front().name == "step-refused");
-    CHECK(result.notices.front().what.find("there is no way back") != std::string::npos);
+    CHECK(result.notices.front().what.find("cannot be rolled back") != std::string::npos);
 }
 
 }  // namespace odradek::kafka::test

@@ -91,9 +91,9 @@ TEST_CASE(
         if (notice.name == "step-refused")
             refused.push_back(notice.what);
     REQUIRE(refused.size() == 2);
-    says(refused[0], "the step add-partitions at 30.000000 s was refused: INVALID_PARTITIONS (");
-    says(refused[1], "the step delete-group at 35.000000 s was refused: GROUP_ID_NOT_FOUND");
-    says(cluster.story(), "asked for");
+    says(refused[0], "the add-partitions step at 30.000000 s was rejected: INVALID_PARTITIONS (");
+    says(refused[1], "the delete-group step at 35.000000 s was rejected: GROUP_ID_NOT_FOUND");
+    says(cluster.story(), "requested");
 }
 
 TEST_CASE("a step about somebody who is not there has not happened")
@@ -106,7 +106,8 @@ TEST_CASE("a step about somebody who is not there has not happened")
     CHECK(result.verdict == Verdict::inconclusive);
     Notice const notice = find_notice(result, "step-met-nobody");
     CHECK(notice.about == "again");
-    says(notice.what, "\"again\" at 25.000000 s met nobody: there was no leader:orders-0");
+    says(notice.what,
+         "\"again\" at 25.000000 s found no target: no process matched leader:orders-0");
 }
 
 TEST_CASE("a group that cannot have a coordinator has received nothing, and nobody calls that ok")
@@ -122,7 +123,7 @@ TEST_CASE("a group that cannot have a coordinator has received nothing, and nobo
     Notice const notice = find_notice(result, "nothing-received");
     CHECK(notice.about == "billing");
     says(notice.what, "group billing received none of ");
-    says(notice.what, "no coordinator, as there is no topic __consumer_offsets");
+    says(notice.what, "no coordinator because topic __consumer_offsets does not exist");
     CHECK(receipt(result, "billing").received == 0);
     CHECK_FALSE(find_expectation(result, "lag-zero")->held);
     for (ExpectationResult const& one : result.expectations)
@@ -213,7 +214,8 @@ TEST_CASE("what was sent and has no outcome when the run ends is a sum of its ow
         CHECK(client.records_sent == client.records_acknowledged + client.records_failed +
                                          client.records_unknown + client.records_unsettled);
     }
-    says(find_notice(result, "no-outcome").what, "had no outcome when the run ended");
+    says(find_notice(result, "no-outcome").what,
+         "had neither succeeded nor failed when the run ended");
 }
 
 TEST_CASE("a producer without a single acknowledged record has tried nothing, and says why")

@@ -153,7 +153,7 @@ TEST_CASE("a power loss of all replicas at once loses what nobody had flushed")
     REQUIRE(lost != nullptr);
     bool by_disk = false;
     for (std::string const& fact : lost->because)
-        by_disk = by_disk || fact.find("comes back from its disk without") != std::string::npos;
+        by_disk = by_disk || fact.find("recovers its log from disk without") != std::string::npos;
     CHECK(by_disk);
 }
 
@@ -337,8 +337,8 @@ TEST_CASE("a broker tells in which log directories its replicas are, and is answ
     cluster.listen();
     cluster.run_until(50);
     std::string const story = cluster.story();
-    CHECK(story.find("tell the controller the log directories of") != std::string::npos);
-    CHECK(story.find("the controller has not taken the directory assignments") ==
+    CHECK(story.find("reports the log directories of") != std::string::npos);
+    CHECK(story.find("the controller did not accept the directory assignments") ==
           std::string::npos);
 }
 

@@ -129,7 +129,7 @@ TEST_CASE("restart: a server that runs is killed, and the result counts it")
     cluster.listen();
     cluster.run_until(21);
     CHECK(cluster.leader() == 1);  // Nobody was told.
-    CHECK(cluster.story().find("broker-1 is killed, and starts again") != std::string::npos);
+    CHECK(cluster.story().find("broker-1 is killed and restarted") != std::string::npos);
     CHECK(cluster.finish().process_crashes == 1);
 }
 

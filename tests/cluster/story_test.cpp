@@ -17,9 +17,9 @@ TEST_CASE("the end of a fault says who is back, and after what")
     cluster.listen();
     cluster.run_until(30);
 
-    CHECK(cluster.story().find("broker-2 starts again after its crash") != std::string::npos);
-    CHECK(cluster.story().find("broker-1 and broker-3 go on") != std::string::npos);
-    CHECK(cluster.story().find("the network of broker-1 is as it was") != std::string::npos);
+    CHECK(cluster.story().find("broker-2 restarts after its crash") != std::string::npos);
+    CHECK(cluster.story().find("broker-1 and broker-3 resume") != std::string::npos);
+    CHECK(cluster.story().find("the network of broker-1 is restored") != std::string::npos);
 }
 
 TEST_CASE("what came of a deed is known, and marked where only the story needs it")

@@ -71,8 +71,8 @@ TEST_CASE("a new leader is explained by the crash of the old one, through fencin
     std::vector<ToldStep> const told = explain(chronicle);
 
     ToldStep const* const crash = find(chronicle, told, "broker-1 crashes");
-    ToldStep const* const election =
-        find(chronicle, told, "broker-2 is elected leader of orders-0 in epoch 1, after broker-1");
+    ToldStep const* const election = find(
+        chronicle, told, "broker-2 is elected leader of orders-0 in epoch 1, replacing broker-1");
     REQUIRE(crash != nullptr);
     REQUIRE(election != nullptr);
     CHECK(crash->step < election->step);
@@ -88,7 +88,7 @@ TEST_CASE("of a group it is told who joins, which epoch that begins, and who is 
 
     CHECK(has(notes, "billing: billing[0] joins, and epoch "));
     CHECK(has(notes, "billing: billing[1] joins, and epoch "));
-    CHECK(has(notes, "is given orders-0 in epoch "));
+    CHECK(has(notes, "is assigned orders-0 in epoch "));
     for (GroupState const state : {GroupState::assigning, GroupState::reconciling})
         CHECK_FALSE(has(notes, name_of(state)));
 }
@@ -101,8 +101,8 @@ TEST_CASE("who is put out of a group is told with why, and what it had is anothe
                         "for":"50s"}])"});
     std::string const notes = notes_of(Chronicle(cluster.is, about(Kind::group, "billing")));
 
-    CHECK(has(notes, "billing[0] is no member any more: it was not heard of for its session"));
-    CHECK(has(notes, "billing[1] is given orders-"));
+    CHECK(has(notes, "billing[0] is removed from the group: its session expired"));
+    CHECK(has(notes, "billing[1] is assigned orders-"));
     CHECK(has(notes, ", and keeps orders-"));
 }
 
@@ -111,9 +111,9 @@ TEST_CASE("a classic group is told as rebalances and the generations that they e
     test::ModelCluster cluster({billing, "/workloads/billing/config={}"});
     std::string const notes = notes_of(Chronicle(cluster.is, about(Kind::group, "billing")));
 
-    CHECK(has(notes, " joins, and a rebalance begins: others may join, too"));
-    CHECK(has(notes, "billing: generation 1 begins with 2 members: everybody has come"));
-    CHECK(has(notes, "is given orders-0 in generation 1 of billing"));
+    CHECK(has(notes, " joins, and a rebalance begins: other members can still join"));
+    CHECK(has(notes, "billing: generation 1 begins with 2 members: all members have joined"));
+    CHECK(has(notes, "is assigned orders-0 in generation 1 of billing"));
     CHECK_FALSE(has(notes, name_of(GroupState::preparing_rebalance)));
     CHECK_FALSE(has(notes, name_of(GroupState::completing_rebalance)));
 }
@@ -164,8 +164,8 @@ TEST_CASE("who is down and who stands still is there again in plain words when i
                            [&](Step const& step) { return step.what == what; });
     };
 
-    CHECK(has_step("broker-2 starts again"));
-    CHECK(has_step("broker-3 goes on"));
+    CHECK(has_step("broker-2 restarts"));
+    CHECK(has_step("broker-3 resumes"));
 }
 
 TEST_CASE("to write a run down does not change it")
@@ -190,11 +190,11 @@ TEST_CASE("the life of a record goes from its producer over every replica to its
     };
     CHECK(life.name == "payments[0]#100");
     CHECK(says("payments[0]", "sends it to orders-0"));
-    CHECK(says("broker-1", "writes it at offset 100"));
-    CHECK(says("broker-2", "copies it"));
-    CHECK(says("broker-3", "copies it"));
-    CHECK(says("broker-1", "moves the high watermark"));
-    CHECK(says("payments[0]", "is told that it is written"));
+    CHECK(says("broker-1", "appends it at offset 100"));
+    CHECK(says("broker-2", "replicates it"));
+    CHECK(says("broker-3", "replicates it"));
+    CHECK(says("broker-1", "advances the high watermark"));
+    CHECK(says("payments[0]", "receives the acknowledgement"));
     CHECK(says("audit[0]", "reads it at offset 100"));
     CHECK(life.end == "it is in orders-0 at offset 100, on broker-1, broker-2, broker-3");
 }
@@ -211,7 +211,8 @@ TEST_CASE("a partition without a leader waits for who may lead it")
     }));
     CHECK(std::any_of(waits.begin(), waits.end(), [](Wait const& wait) {
         return wait.who == "orders-0" && wait.whom.starts_with("broker-") &&
-               wait.why.starts_with("it has no leader") && wait.why.ends_with(" is down");
+               wait.why.starts_with("the partition has no leader") &&
+               wait.why.ends_with(" is down");
     }));
     cluster.finish();
     CHECK(waits_in(cluster.is).empty());
@@ -227,7 +228,7 @@ TEST_CASE("a message that was long under way says when it was sent, and leads ba
 
     ToldStep const* const late =
         find(chronicle, told, "ProduceRequest from payments[0] arrives, sent at 20.0");
-    ToldStep const* const link = find(chronicle, told, "the network is bad from payments[0]");
+    ToldStep const* const link = find(chronicle, told, "the network is degraded from payments[0]");
     REQUIRE(late != nullptr);
     REQUIRE(link != nullptr);
     CHECK(chronicle.graph().distances_to(late->step)[link->step] == 1);

@@ -24,9 +24,9 @@ TEST_CASE("work done twice: the last commit, the kill and who began again where 
     CAPTURE(words);
     std::size_t at = 0;
     for (char const* part : {"of orders-0 is committed\n", "billing[0] is killed",
-                             "billing[0] gets orders-0 in generation",
-                             "goes on in orders-0 where the group has committed, at offset ",
-                             ": again, as no offset behind them was committed\n"}) {
+                             "billing[0] is assigned orders-0 in generation",
+                             "resumes orders-0 at the group's committed offset, ",
+                             " again, because no later offset was committed\n"}) {
         CAPTURE(part);
         at = words.find(part, at);
         REQUIRE(at != std::string::npos);

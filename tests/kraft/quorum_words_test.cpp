@@ -45,13 +45,13 @@ TEST_CASE("quorum's words: who is elected names those who voted for it")
     std::vector<BrokerId> const granting{first, third};
     sim::Note const note =
         said(words::QuorumLeaderChosen{first, Epoch{4}, granting, 3, Offset{120}});
-    CHECK(note.line == "elected leader of epoch 4 with 2 of 3 votes, its log ends at 120");
+    CHECK(note.line == "elected leader of epoch 4 with 2 of 3 votes; log end offset 120");
     CHECK(note.plain == "is elected leader of the metadata quorum in epoch 4 with 2 of 3 votes, "
-                        "its own and that of controller-2; its log ends at 120");
+                        "its own and that of controller-2; its log end offset is 120");
     std::vector<BrokerId> const alone{first};
     CHECK(said(words::QuorumLeaderChosen{first, Epoch{1}, alone, 1, Offset{0}}).plain ==
-          "is elected leader of the metadata quorum in epoch 1 with its own vote; its log ends at "
-          "0");
+          "is elected leader of the metadata quorum in epoch 1 with its own vote; its log end "
+          "offset is 0");
 }
 
 TEST_CASE("quorum's words: who resigns says why, and who lost its leader says whom")
@@ -59,10 +59,10 @@ TEST_CASE("quorum's words: who resigns says why, and who lost its leader says wh
     CHECK(said(words::QuorumLeaderResigns{Epoch{4}, "shutting down"}).plain ==
           "resigns as leader of the metadata quorum in epoch 4: shutting down");
     CHECK(said(words::LeaderOutOfSight{second, Epoch{4}}).plain ==
-          "has had no answer within the fetch timeout from controller-1, which leads the metadata "
-          "quorum in epoch 4");
+          "has received no response within the fetch timeout from controller-1, the metadata "
+          "quorum leader in epoch 4");
     CHECK(said(words::LeaderOutOfSight{no_broker, Epoch{4}}).plain ==
-          "has heard of no leader of the metadata quorum within the election timeout");
+          "has found no metadata quorum leader within the election timeout");
 }
 
 TEST_CASE("quorum's words: a vote that is refused comes with its reason")
@@ -76,10 +76,12 @@ TEST_CASE("quorum's words: a vote that is refused comes with its reason")
     CHECK(said(vote).plain == "votes for controller-1 as leader of the metadata quorum in epoch 5");
     vote.why = words::VoteAnswered::Why::log_is_behind;
     CHECK(said(vote).plain == "does not vote for controller-1 as leader of the metadata quorum in "
-                              "epoch 5: its log ends at 80 of epoch 3, this one at 90 of epoch 4");
+                              "epoch 5: the candidate's log ends at offset 80 in epoch 3, the "
+                              "local log at offset 90 in epoch 4");
     vote.pre_vote = true;
     vote.why = words::VoteAnswered::Why::follows;
-    CHECK(said(vote).plain == "would not vote for controller-1: this one follows a leader");
+    CHECK(said(vote).plain ==
+          "would not vote for controller-1: this node already follows a leader");
 }
 
 TEST_CASE("quorum's words: decisions are alike whatever their numbers, and unlike if they differ")

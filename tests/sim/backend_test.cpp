@@ -472,12 +472,13 @@ TEST_CASE("a library that is no backend of this version is refused with the reas
     CHECK(why("/nowhere/lib.so") == "does not exist");
     CHECK(why(built("build.ninja")).starts_with("cannot be loaded: "));
     CHECK(of("map_backend_nameless") ==
-          "is no storage backend: it has no function odradek_backend_entry");
+          "is not a storage backend: it does not export odradek_backend_entry");
     CHECK(of("map_backend_of_old") ==
-          "does not offer version 1 of the interface, the only one that this build knows");
+          "does not support backend interface version 1, which this build requires");
     CHECK(of("map_backend_of_new") ==
-          "offers version 2 of the interface; this build knows version 1");
-    CHECK(of("map_backend_short") == "has a table of 24 bytes; version 1 has 120");
+          "implements backend interface version 2, but this build requires version 1");
+    CHECK(of("map_backend_short") ==
+          "has a function table of 24 bytes, but interface version 1 requires 120");
     CHECK(why(map_backend()) == "it was taken");
 }
 

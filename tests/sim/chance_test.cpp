@@ -324,7 +324,8 @@ TEST_CASE("an override that no question can have is refused when it is asked")
     chance.override({loss, 1, 0, 2});
     CHECK_THROWS_WITH_AS(
         chance.happens(loss, 1, {1, 2}),
-        "the tape answers 2 to network.loss of actor 1, ordinal 0; possible is 0 to 1", BadTape);
+        "the tape has value 2 for network.loss (actor 1, ordinal 0), but the valid range is 0 to 1",
+        BadTape);
     chance.override({latency, 1, 0, 4'000'000});
     CHECK_THROWS_AS(chance.sample(latency, 1, Distribution(Uniform{1_ms, 2_ms})), BadTape);
 }

@@ -372,11 +372,12 @@ TEST_CASE("a broken law says its seed, its moment, and what happened before")
         caught = true;
         CHECK(failure.seed() == 1);
         CHECK(failure.time() == at(20_ms));
-        CHECK(std::string(failure.law().law) == "a request is answered once");
+        CHECK(std::string(failure.law().law) == "a request must receive at most one response");
         CHECK(failure.recent().size() == 6);
         CHECK(failure.recent().back().time == at(8_ms));
         std::string const text = failure.what();
-        CHECK(text.find("broken law: a request is answered once") != std::string::npos);
+        CHECK(text.find("assertion failed: a request must receive at most one response") !=
+              std::string::npos);
         CHECK(text.find("seed 1, at 0.020000 s") != std::string::npos);
         CHECK(text.find("event 6") != std::string::npos);
     }

@@ -26,14 +26,14 @@ TEST_CASE("a broken law says which law, in which file and line")
         CHECK(file.substr(file.rfind('/') + 1) == "ensure_test.cpp");
         CHECK(file.substr(0, 2) != "..");
         CHECK(to_string(broken) ==
-              file + ":" + std::to_string(line) + ": broken law: two is three");
+              file + ":" + std::to_string(line) + ": assertion failed: two is three");
     }
 }
 
 TEST_CASE("a broken law names its file from the root of the repository, wherever it was built")
 {
     CHECK(to_string(BrokenLaw("../../sim/engine/queue.cpp", 40, "time goes on")) ==
-          "sim/engine/queue.cpp:40: broken law: time goes on");
+          "sim/engine/queue.cpp:40: assertion failed: time goes on");
 }
 
 TEST_CASE("a law is an expression, so it stands under an if without braces")

@@ -182,7 +182,7 @@ TEST_CASE("what goes wrong on this machine is said once and ends the writing")
     backend->append(name(1, {}), whole("abc"));
     backend->settled(Instant{1}, Backend::Why::flushed);
     std::string const why =
-        directory / "data/b/" + endless + ": cannot be made: File name too long";
+        directory / "data/b/" + endless + ": cannot be created: File name too long";
     CHECK(storage->failure() == why);
     backend->append(name(0, {}), whole("later"));
     backend->replace(name(1, {}), whole("later"));
@@ -197,12 +197,12 @@ TEST_CASE("a directory is taken only when it is new or empty")
 {
     TemporaryDirectory const directory;
     put(directory / "file", "mine");
-    CHECK(refusal(directory / "file") == "is no directory");
+    CHECK(refusal(directory / "file") == "is not a directory");
 
     fs::create_directory(directory / "foreign");
     put(directory / "foreign/thesis.txt", "years of work");
     CHECK(refusal(directory / "foreign") ==
-          "is not empty and holds no data of ours, so it is left alone");
+          "is not empty and is not an Odradek data directory, so it was not modified");
     CHECK(std::distance(fs::directory_iterator(directory / "foreign"), {}) == 1);
 
     CHECK(refusal(directory / "new/and/deep") == "it was taken");
@@ -219,7 +219,7 @@ TEST_CASE("files of an earlier run are never overwritten, and who made them is t
     TemporaryDirectory const directory;
     DataDirectory::create(directory / "data", {{"scenario", "quiet"}, {"seed", "7"}});
     CHECK(refusal(directory / "data") ==
-          "holds the files of an earlier run (scenario quiet, seed 7)");
+          "contains the files of an earlier run (scenario quiet, seed 7)");
 }
 
 TEST_CASE("one process at a time uses a directory")
@@ -246,13 +246,13 @@ TEST_CASE("a directory of another format, or of nobody, is not opened")
     };
     CHECK(why("nowhere") == "does not exist");
     fs::create_directory(directory / "plain");
-    CHECK(why("plain") == "holds no odradek.meta, so it is no data of ours");
+    CHECK(why("plain") == "contains no odradek.meta, so it is not an Odradek data directory");
     put(directory / "plain/odradek.meta", "odradek data\nformat=2\n");
-    CHECK(why("plain") == "is of format 2; this build reads format 1");
+    CHECK(why("plain") == "has format version 2, but this build reads version 1");
     put(directory / "plain/odradek.meta", "odradek data\nformat=\n");
-    CHECK(why("plain") == "does not say the format of its directory");
+    CHECK(why("plain") == "does not specify a format version");
     put(directory / "plain/odradek.meta", "something else");
-    CHECK(why("plain") == "is no marker of a data directory of ours");
+    CHECK(why("plain") == "is not the marker file of an Odradek data directory");
 }
 
 TEST_CASE("a disk over real files is the disk over memory, power losses included")

@@ -112,7 +112,8 @@ TEST_CASE("a log much larger than what is read at once is compared to its last b
     bytes.back() = '?';
     put(path + "/b/log", bytes);
     REQUIRE(report().damaged.size() == 1);
-    CHECK(report().damaged[0].what == "bytes 2800004 to 3500005 are not what was written");
+    CHECK(report().damaged[0].what ==
+          "bytes 2800004 to 3500005 do not match the journal's checksum");
 }
 
 TEST_CASE("a run that was killed between two steps is whole to the last")
@@ -172,20 +173,20 @@ TEST_CASE("what no killed process leaves is damage")
         return text;
     };
     CHECK(damage([](std::string const& path) { put(path + "/b/t/log", "abchijKlmn"); }) ==
-          "b/t/log: bytes 3 to 8 are not what was written\n");
+          "b/t/log: bytes 3 to 8 do not match the journal's checksum\n");
     CHECK(damage([](std::string const& path) { put(path + "/b/t/log", "abchijklm"); }) ==
           "b/t/log: ends at byte 9 of 10\n");
     CHECK(damage([](std::string const& path) { put(path + "/b/t/log", "abchijklmno"); }) ==
-          "b/t/log: has 11 bytes and must have 10\n");
+          "b/t/log: has 11 bytes, expected 10\n");
     CHECK(damage([](std::string const& path) { fs::remove(path + "/b/offsets"); }) ==
           "b/offsets: is missing\n");
     CHECK(damage([](std::string const& path) { put(path + "/b/old", ""); }) ==
-          "b/old: is there and must not be\n");
+          "b/old: exists but should not\n");
     CHECK(damage([](std::string const& path) { put(path + "/b/new", ""); }) ==
           "b/new: is not in the journal\n");
     CHECK(damage([](std::string const& path) {
               std::ofstream(path + "/odradek.journal", std::ios::app) << "more";
-          }).starts_with("odradek.journal: bytes "));
+          }).starts_with("odradek.journal: has invalid data from byte "));
 }
 
 TEST_CASE("one bit of the journal that is wrong ends what is believed of it")

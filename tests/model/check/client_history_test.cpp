@@ -74,7 +74,7 @@ TEST_CASE("inconsistent-offsets: two records were told for one offset (Jepsen 6)
     CHECK(court.said() == "");
     court.acknowledged(batch(645, 1, 1), 537);
     CHECK(court.said() == "inconsistent-offsets 1");
-    CHECK(has(court.first(), "orders-0 offset 537 held payments[0]#641"));
+    CHECK(has(court.first(), "orders-0 offset 537 contained both payments[0]#641"));
     CHECK(has(court.first(), "payments[1]#645"));
 }
 
@@ -127,7 +127,7 @@ TEST_CASE("duplicate: one record was told for two offsets (Jepsen 30)")
     court.failed(batch(1), false);  // Nobody knows.
     court.polled({stored(1, 2), stored(0, 3)});
     CHECK(court.said() == "duplicate 1");
-    CHECK(has(court.first(), "payments[0]#0 is in orders-0 twice, at offset 1 and at offset 3"));
+    CHECK(has(court.first(), "payments[0]#0 appears twice in orders-0, at offsets 1 and 3"));
 }
 
 TEST_CASE("phantom-read: nobody sent it")
@@ -135,7 +135,7 @@ TEST_CASE("phantom-read: nobody sent it")
     Court court;
     court.polled({stored(7, 0)});
     CHECK(court.said() == "phantom-read 1");
-    CHECK(has(court.first(), "nobody sent it"));
+    CHECK(has(court.first(), "no producer sent it"));
 }
 
 TEST_CASE(
@@ -148,7 +148,7 @@ TEST_CASE(
         court.failed(batch(2), true);
         court.polled({stored(2, 0)});
         CHECK(court.said() == "phantom-read 1");
-        CHECK(has(court.first(), "failed for certain"));
+        CHECK(has(court.first(), "definitely failed"));
     }
     SUBCASE("given up before it was ever sent")
     {
@@ -156,7 +156,7 @@ TEST_CASE(
         court.failed(batch(2), true);
         court.polled({stored(2, 0)});
         CHECK(court.said() == "phantom-read 1");
-        CHECK(has(court.first(), "failed for certain"));
+        CHECK(has(court.first(), "definitely failed"));
     }
     SUBCASE("a failure that leaves it open is none")
     {
@@ -310,9 +310,10 @@ TEST_CASE("a lost record's life is told: who had it, who was elected without it,
     REQUIRE(lost != nullptr);
     REQUIRE(lost->because.size() == 4);
     CHECK(has(lost->because[0], "broker-1 appends payments[0]#0 to orders-0 at offset 0"));
-    CHECK(has(lost->because[1], "is told that it is written (acks=1); it is on broker-1"));
     CHECK(
-        has(lost->because[2], "broker-2 becomes leader of orders-0 (epoch 1), its log ends at 0"));
+        has(lost->because[1], "receives the acknowledgement (acks=1); the record is on broker-1"));
+    CHECK(has(lost->because[2],
+              "broker-2 becomes leader of orders-0 (epoch 1) with log end offset 0"));
     CHECK(has(lost->because[3], "broker-1 truncates its log"));
 }
 
@@ -330,10 +331,10 @@ TEST_CASE("who had a lost record when it was acknowledged is who had it then")
           "broker-1 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
           "broker-2 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
           "broker-2 truncates its log to offset 0\n"
-          "payments[0] is told that it is written (acks=all); it is on broker-1\n"
+          "payments[0] receives the acknowledgement (acks=all); the record is on broker-1\n"
           "broker-3 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
-          "broker-2 becomes leader of orders-0 (epoch 1), its log ends at 0: it does not have the "
-          "record\n");
+          "broker-2 becomes leader of orders-0 (epoch 1) with log end offset 0, so it does not "
+          "have the record\n");
 }
 
 TEST_CASE("what a deposed leader still took is told with who had taken its place")
@@ -345,10 +346,11 @@ TEST_CASE("what a deposed leader still took is told with who had taken its place
     court.appended(1, stored(0, 0), true);
     court.acknowledged(batch(0), 0, 1);
     court.finish();
-    CHECK(court.proof("unseen") ==
-          "broker-2 becomes leader of orders-0 (epoch 1); broker-1 goes on in epoch 0\n"
-          "broker-1 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
-          "payments[0] is told that it is written (acks=1); it is on broker-1\n");
+    CHECK(
+        court.proof("unseen") ==
+        "broker-2 becomes leader of orders-0 (epoch 1); broker-1 still acts as leader in epoch 0\n"
+        "broker-1 appends payments[0]#0 to orders-0 at offset 0 (epoch 0)\n"
+        "payments[0] receives the acknowledgement (acks=1); the record is on broker-1\n");
 }
 
 TEST_CASE("what was acknowledged and never written is told so")
@@ -357,8 +359,9 @@ TEST_CASE("what was acknowledged and never written is told so")
     court.sent(batch(0));
     court.acknowledged(batch(0), 0);
     court.finish();
-    CHECK(court.proof("unseen") ==
-          "payments[0] is told that it is written (acks=all); no broker has appended it\n");
+    CHECK(
+        court.proof("unseen") ==
+        "payments[0] receives the acknowledgement (acks=all); no broker has appended the record\n");
 }
 
 TEST_CASE("what is in the log and kept from readers is not said to be gone")
@@ -368,8 +371,7 @@ TEST_CASE("what is in the log and kept from readers is not said to be gone")
     court.acknowledged(batch(0), 0);
     court.ends_with(1, {stored(0, 0)}, 0);
     court.finish();
-    CHECK(
-        has(court.first(), "orders-0 offset 0, and the high watermark has stayed below it, at 0"));
+    CHECK(has(court.first(), "orders-0 offset 0, but the high watermark is still below it, at 0"));
 }
 
 TEST_CASE("a law that is skipped says nothing, and one that is wanted alone is alone")

@@ -61,8 +61,8 @@ TEST_CASE("a key whose latest record compaction took is found")
     append(court, {record(0, 1), record(1, 2), record(2, 1), record(3, 9)});
     court.see(compacted(3, {record(2, 1)}, 4));
     CHECK(court.said() == "compaction-keeps-latest 1");
-    CHECK(court.first() == "orders-0: broker-1 has compacted offsets 0..2: payments[0]#1 at offset "
-                           "1 is gone, and no later record of its key is committed");
+    CHECK(court.first() == "orders-0: broker-1 compacted offsets 0..2: payments[0]#1 at offset "
+                           "1 was removed, but no later record with its key is committed");
 }
 
 TEST_CASE("a later record that is not committed is none (KAFKA-13194)")
@@ -92,9 +92,9 @@ TEST_CASE("a tombstone goes when its time is over, and what it deleted has gone 
     {
         court.see(compacted(2, {record(0, 1)}, 3));
         CHECK(court.said() == "compaction-keeps-latest 1");
-        CHECK(court.first() == "orders-0: broker-1 has compacted offsets 0..1: the tombstone "
-                               "payments[0]#1 at offset 1 is gone, and what it deleted is still "
-                               "there, at offset 0");
+        CHECK(court.first() == "orders-0: broker-1 compacted offsets 0..1: the tombstone "
+                               "payments[0]#1 at offset 1 was removed, but an older record with "
+                               "its key remains at offset 0");
     }
 }
 
@@ -178,9 +178,9 @@ TEST_CASE("a marker goes after the last record that it ends, and after its time"
     {
         court.see(compacted(3, {in_transaction(0, 1), record(2, 1)}, 4));
         CHECK(court.said() == "compaction-keeps-markers 1");
-        CHECK(court.first() == "orders-0: broker-1 has compacted offsets 0..2: the marker of "
-                               "producer 7 at offset 1 is gone, and of the transaction that it "
-                               "ends the record at offset 0 is still there");
+        CHECK(court.first() == "orders-0: broker-1 compacted offsets 0..2: the marker of "
+                               "producer 7 at offset 1 was removed, but a record of its "
+                               "transaction remains at offset 0");
         return;
     }
     SUBCASE("before its time")

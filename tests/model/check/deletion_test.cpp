@@ -72,8 +72,9 @@ TEST_CASE("nobody deletes what is not committed, whatever was asked for")
     court.see(DeletionAsked{9, orders, Offset{20}});
     court.see(raised(1, 0, 16));
     CHECK(court.said() == "log-start-asked 1");
-    CHECK(court.first() == "orders-0: the log of broker-1 starts at 16 (client record deletion), "
-                           "but its high watermark is 15");
+    CHECK(court.first() ==
+          "orders-0: broker-1 advanced its log start offset to 16 (client record deletion), "
+          "but its high watermark is 15");
 }
 
 TEST_CASE("what an operator was told is deleted does not come back")

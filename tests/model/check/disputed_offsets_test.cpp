@@ -64,10 +64,9 @@ TEST_CASE("an offset that holds two records is one violation however often it is
     CHECK(violation.name == "inconsistent-offsets");
     CHECK(violation.count == 3);  // Offsets 2, 3 and 4.
     CHECK(violation.unit == "offset");
-    CHECK(
-        violation.what ==
-        "orders-0 offset 2 held shop[0]#2 (acknowledged at 0.011000 s) and shop[0]#9 (acknowledged "
-        "at 0.020000 s)");
+    CHECK(violation.what == "orders-0 offset 2 contained both shop[0]#2 (acknowledged at 0.011000 "
+                            "s) and shop[0]#9 (acknowledged "
+                            "at 0.020000 s)");
 }
 
 TEST_CASE("a record that is read where it was acknowledged breaks no law")

@@ -199,12 +199,12 @@ TEST_CASE("committed-offset-monotonic: members are called by their clients, not 
     has(court, 0, 1, {orders});
     commits(court, 10);
     commits(court, 5);
-    CHECK(court.first() ==
-          "group billing: the committed offset of orders-0 goes back from 10 to 5, by payments[0] "
-          "of generation 1");
+    CHECK(court.first() == "group billing: the committed offset for orders-0 decreased from 10 to "
+                           "5 in a commit by payments[0] "
+                           "in generation 1");
     CHECK(court.proof("committed-offset-monotonic") ==
-          "offset 10 of orders-0 is committed, by payments[0] of generation 1\n"
-          "offset 5 of orders-0 is committed, by payments[0] of generation 1\n");
+          "offset 10 of orders-0 is committed by payments[0] in generation 1\n"
+          "offset 5 of orders-0 is committed by payments[0] in generation 1\n");
 }
 
 TEST_CASE("double-processing: by the pattern at most once nothing is worked on twice")

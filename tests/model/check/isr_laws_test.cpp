@@ -46,8 +46,8 @@ TEST_CASE("isr-has-committed: a leader's high watermark passes what a member has
     CHECK(court.exercised("isr-has-committed") == 2);
     court.high_watermark(1, 1, 2);
     CHECK(court.said() == "isr-has-committed 1");
-    CHECK(has(court.first(), "broker-3 is in the ISR [1, 2, 3] with a log that ends at 1, "
-                             "although broker-1 has had its high watermark at 2 since"));
+    CHECK(has(court.first(), "broker-3 is in the ISR [1, 2, 3] with log end offset 1, "
+                             "although broker-1 advanced the high watermark to 2 at"));
 }
 
 TEST_CASE("isr-has-committed: who joins lacks a record, or has another one in its place")
@@ -78,7 +78,7 @@ TEST_CASE("isr-has-committed: a member truncates what is committed; others may")
     CHECK(court.said() == "");
     court.truncated(2, 2, 1);
     CHECK(court.said() == "isr-has-committed 1");
-    CHECK(has(court.first(), "truncates its log from 2 to 1"));
+    CHECK(has(court.first(), "truncated its log from offset 2 to 1"));
 }
 
 TEST_CASE("isr-has-committed: what an unclean leader lacks is given up")
@@ -130,7 +130,7 @@ TEST_CASE("offset-epoch-unique: a leader gives an offset twice in its epoch")
     CHECK(court.said() == "");
     court.appended(1, stored(3, 1, 1), true);
     CHECK(court.said() == "offset-epoch-unique 1");
-    CHECK(has(court.first(), "gives offset 1 to payments[0]#3 in epoch 1"));
+    CHECK(has(court.first(), "assigned offset 1 to payments[0]#3 in epoch 1"));
 }
 
 TEST_CASE("log-offsets-ordered: a high watermark beyond the end of the log")
@@ -156,8 +156,7 @@ TEST_CASE("uncommitted-read: a client was given what a later leader does not hav
     court.elected(3, {1, 2, 3}, {3});
     court.leads(3, 2, 1);
     CHECK(court.said() == "uncommitted-read 1");
-    CHECK(
-        has(court.first(), "does not have payments[0]#1 at offset 1, which payments[1] was given"));
+    CHECK(has(court.first(), "lacks payments[0]#1 at offset 1, which payments[1] read"));
 }
 
 TEST_CASE("hw-regress: the leader tells an end before one that was seen; a deposed one may")
@@ -186,7 +185,8 @@ TEST_CASE("hw-regress: the leader tells an end before one that was seen; a depos
     elected(3, 2);
     told(3, 2, 6);
     CHECK(court.said() == "hw-regress 1");
-    CHECK(has(court.first(), "tells a client that the end is 6, but clients have seen it at 7"));
+    CHECK(has(court.first(),
+              "reported latest offset 6 to a client, but clients had already seen offset 7"));
 }
 
 }  // namespace odradek::kafka::check::test

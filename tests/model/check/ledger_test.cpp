@@ -35,10 +35,9 @@ TEST_CASE("the life of a lost record is told in the order of its moments")
     CHECK(violation.because[0] ==
           "0.100000 s  broker-1 appends shop[0]#7..8 to orders-0 at offset 10 (epoch 0)");
     CHECK(violation.because[1] ==
-          "0.200000 s  shop[0] is told that it is written (acks=1); it is on broker-1");
-    CHECK(violation.because[2] ==
-          "0.500000 s  broker-2 becomes leader of orders-0 (epoch 1), its log ends at 10: it does "
-          "not have the record");
+          "0.200000 s  shop[0] receives the acknowledgement (acks=1); the record is on broker-1");
+    CHECK(violation.because[2] == "0.500000 s  broker-2 becomes leader of orders-0 (epoch 1) with "
+                                  "log end offset 10, so it does not have the record");
     CHECK(violation.because[3] == "0.900000 s  broker-1 truncates its log to offset 10");
     CHECK(violation.events == std::vector<std::uint64_t>{1, 1, 3, 2});
 }

@@ -131,8 +131,8 @@ TEST_CASE("zookeeper-agrees-with-log: at rest both say the same")
     behind.court.elected(1, {1, 2}, {1, 2});
     behind.write_leader(Verb::create, 1);
     CHECK(behind.end_with_leader(2) ==
-          "of orders-0 ZooKeeper has leader 1, leader epoch 0, ISR [1, 2], and the metadata log "
-          "says leader 2, leader epoch 0, ISR [1, 2]");
+          "orders-0: ZooKeeper has leader 1, leader epoch 0, ISR [1, 2], but the metadata log has "
+          "leader 2, leader epoch 0, ISR [1, 2]");
 }
 
 TEST_CASE("deleted-topic-gone: a topic that was to be deleted is there in the end, or is not")

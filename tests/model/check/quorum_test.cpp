@@ -97,15 +97,15 @@ TEST_CASE("laws of the quorum call its nodes by the names of their processes")
     court.see(QuorumEpochChanged{node(1), Epoch{1}, BrokerId{0}});
     court.see(QuorumEpochChanged{node(2), Epoch{1}, BrokerId{1}});
     CHECK(court.first() ==
-          "controller-1 is taken for the leader of epoch 1, and so is controller-0");
+          "controller-1 is recognized as the quorum leader in epoch 1, but so is controller-0");
     Court loads = quorum();
     MetadataSnapshotLoaded loaded;
     loaded.node = node(0);
     loaded.snapshot.end_offset = Offset{7};
     loaded.as_leader = loaded.fetched = true;
     loads.see(loaded);
-    CHECK(loads.first() ==
-          "controller-0 leads the quorum, and loads a snapshot of another node that ends at 7");
+    CHECK(loads.first() == "controller-0 is the quorum leader, but loaded a snapshot with end "
+                           "offset 7 from another node");
 }
 
 TEST_CASE("vote-once-per-epoch: another vote in one epoch; the same one again is none")

@@ -43,7 +43,7 @@ TEST_CASE("client-quota-held: a client that is not held back is found out within
         court.see(used(allowed / 2, tenths * 100));
     CHECK(court.said() == "client-quota-held 1");
     CHECK(tenths < 50);
-    CHECK(court.first().starts_with("broker-1 lets a client go "));
+    CHECK(court.first().starts_with("broker-1 allowed a client "));
 }
 
 TEST_CASE("client-quota-held: another life of the broker, or another quota, begins anew")

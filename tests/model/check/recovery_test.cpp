@@ -37,7 +37,7 @@ TEST_CASE("a hole in a log is found, and told")
         court.appended(1, stored(static_cast<std::uint64_t>(i), i));
     court.recovered(1, {stored(0, 0), stored(2, 2)});
     CHECK(court.said() == "offsets-contiguous 1");
-    CHECK(court.first() == "orders-0: broker-1 has read back its log, and nothing is there between "
+    CHECK(court.first() == "orders-0: broker-1 recovered its log with a gap between "
                            "offsets 1 and 2");
 }
 

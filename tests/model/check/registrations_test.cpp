@@ -56,8 +56,8 @@ TEST_CASE("an eligible leader replica that lacks a committed record is found whe
     court.truncated(2, 3, 0);
     court.see(BrokerUnfenced{BrokerId{2}});
     CHECK(court.said() == "elr-holds-committed 1");
-    CHECK(court.first() == "orders-0: broker-2 is an eligible leader replica and lacks offset 0, "
-                           "which is committed");
+    CHECK(court.first() == "orders-0: broker-2 is an eligible leader replica, but lacks the "
+                           "committed record at offset 0");
     CHECK(court.exercised("elr-holds-committed") == 2);
 }
 

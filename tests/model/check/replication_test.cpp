@@ -49,7 +49,9 @@ TEST_CASE("leader-epoch-unique: two brokers lead in one epoch")
     CHECK(court.said() == "");
     court.leads(3, 5, 0);
     CHECK(court.said() == "leader-epoch-unique 1");
-    CHECK(has(court.first(), "broker-3 became leader in epoch 5, which broker-2 has led since"));
+    CHECK(
+        has(court.first(),
+            "broker-3 became leader in epoch 5, but broker-2 has been leader in that epoch since"));
 }
 
 TEST_CASE("isr-contains-leader: the leader outside its ISR, a member outside the replicas")
@@ -78,7 +80,7 @@ TEST_CASE("hw-monotonic: a leader's goes back; a follower's and a new leader's m
     CHECK(court.said() == "");
     court.high_watermark(2, 6, 4);
     CHECK(court.said() == "hw-monotonic 1");
-    CHECK(has(court.first(), "went back from 6 to 4"));
+    CHECK(has(court.first(), "decreased from 6 to 4"));
 }
 
 TEST_CASE("committed-prefix-agree: two replicas have different batches below their high watermarks")
@@ -154,9 +156,8 @@ TEST_CASE("leader-has-committed: a leader is elected without what was acknowledg
     CHECK(court.said() == "");
     court.leads(3, 2, 2);
     CHECK(court.said() == "leader-has-committed 3");
-    CHECK(has(court.first(),
-              "broker-3 was elected leader of orders-0 (epoch 2) with log end 2, but "
-              "offset 0 (payments[0]#0..2)"));
+    CHECK(has(court.first(), "broker-3 was elected leader of orders-0 (epoch 2) with log end "
+                             "offset 2, but lacks offset 0 (payments[0]#0..2)"));
     court.leads(1, 3, 0);
     CHECK(court.said() == "leader-has-committed 3");  // Said once.
 }
@@ -245,7 +246,7 @@ TEST_CASE(
         court.ends_with(2, {stored(0, 0), stored(1, 1, 4)}, 0);
         court.finish();
         CHECK(court.said() == "replicas-identical-after-settle 1");
-        CHECK(has(court.first(), "broker-1 has payments[0]#1 (epoch 0) at offset 1, and broker-2 "
+        CHECK(has(court.first(), "broker-1 has payments[0]#1 (epoch 0) at offset 1, but broker-2 "
                                  "has payments[0]#1 (epoch 4) at offset 1"));
     }
     SUBCASE("a shorter log")
@@ -255,7 +256,8 @@ TEST_CASE(
         court.ends_with(2, {stored(0, 0)}, 0);
         court.finish();
         CHECK(court.said() == "replicas-identical-after-settle 1");
-        CHECK(has(court.first(), "broker-1 ends at 2, that of broker-2 at 1"));
+        CHECK(
+            has(court.first(), "broker-1 has log end offset 2, but broker-2 has log end offset 1"));
     }
     SUBCASE("a shorter log, unless the rest is on its way")
     {
@@ -279,7 +281,7 @@ TEST_CASE(
         court.end.partitions.front().replicas.push_back(BrokerId{2});
         court.finish();
         CHECK(court.said() == "replicas-identical-after-settle 1");
-        CHECK(has(court.first(), "broker-2 is to have a replica, and has none"));
+        CHECK(has(court.first(), "broker-2 is an assigned replica but has no log"));
     }
     SUBCASE("a copy on a broker that is no replica any more does not count")
     {

@@ -33,8 +33,8 @@ TEST_CASE("reset-skips-nothing: who reads already is put behind records that it 
     CHECK(court.said().empty());
     court.see(OffsetReset{1, orders, Offset{9}, words::ResetReason::out_of_range});
     CHECK(court.said() == "reset-skips-nothing 5");
-    CHECK(court.first() == "payments[1] was never given offsets 4..8 of orders-0: "
-                           "auto.offset.reset has put it behind them, at offset 9 (position out "
+    CHECK(court.first() == "payments[1] never received offsets 4..8 of orders-0: "
+                           "auto.offset.reset skipped ahead to offset 9 (position out "
                            "of range)");
 }
 

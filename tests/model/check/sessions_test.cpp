@@ -29,8 +29,8 @@ TEST_CASE("fetch-session-agrees: in the end nothing is kept back from a consumer
     court.end.untold = {{BrokerId{1}, no_broker, orders, "its high watermark is 7"}};
     court.finish();
     CHECK(court.said() == "fetch-session-agrees 1");
-    CHECK(court.first() == "orders-0: broker-1 keeps back from a consumer, in their fetch session, "
-                           "what it has yet to tell: its high watermark is 7");
+    CHECK(court.first() == "orders-0: broker-1 has not sent a consumer a pending update in their "
+                           "fetch session: its high watermark is 7");
 }
 
 }  // namespace odradek::tests::sessions_test

@@ -37,8 +37,8 @@ TEST_CASE("a recovered log that lacks what was flushed is found")
     CHECK(court.said().empty());
     court.see(recovered(1, 9));
     CHECK(court.said() == "flushed-kept 1");
-    CHECK(court.first() == "orders-0: the log of broker-1 ends at 9 after its recovery, but "
-                           "everything before 10 had been flushed");
+    CHECK(court.first() == "orders-0: broker-1 has log end offset 9 after recovery, but all "
+                           "records below offset 10 had been flushed");
 }
 
 TEST_CASE("what was cut since it was flushed need not be there again")
@@ -93,8 +93,9 @@ TEST_CASE(
     back.epochs[1].start = Offset{2};
     court.see(back);
     CHECK(court.said() == "leader-epochs-recovered 1");
-    CHECK(court.first() == "orders-0: broker-1 has read back its log, with a batch of epoch 1 at "
-                           "offset 1, and does not know where that epoch began");
+    CHECK(court.first() ==
+          "orders-0: broker-1 recovered a batch of epoch 1 at "
+          "offset 1, but its leader epoch cache lacks the start offset of that epoch");
 }
 
 TEST_CASE("a log that takes more after its disk has refused something is found (KAFKA-10778)")
@@ -170,7 +171,7 @@ TEST_CASE("retention that takes what is too young, or not committed, is found")
     {
         court.see(deleted(DeletionReason::size, 1_s, 60_s, 11, 10));
         CHECK(court.said() == "retention-below-hw 1");
-        CHECK(court.first() == "orders-0: broker-1 deletes the segment of offsets 0..10 "
+        CHECK(court.first() == "orders-0: broker-1 deleted the segment with offsets 0..10 "
                                "(retention.bytes), but its high watermark was 10");
     }
 }

@@ -114,13 +114,13 @@ TEST_CASE("G1a: it is told who has read it, and what its application did and was
     court.ended(TransactionOutcome::aborted);
     court.read_committed(in_transaction(0, 0, 5));
     CHECK(court.first() ==
-          "payments[1] has read payments[0]#0, offset 5 of orders-0, but transaction 0 of "
+          "payments[1] read payments[0]#0 at offset 5 of orders-0, but transaction 0 of "
           "payments[0] was aborted");
     CHECK(court.proof("G1a") == "payments[0] begins transaction 0\n"
                                 "payments[0] sends payments[0]#0\n"
                                 "payments[0] calls abortTransaction()\n"
-                                "payments[0] is told that transaction 0 is aborted\n"
-                                "payments[1] is given payments[0]#0, read_committed\n");
+                                "payments[0] learns that transaction 0 is aborted\n"
+                                "payments[1] receives payments[0]#0 (read_committed)\n");
 }
 
 TEST_CASE("unseen: what is acknowledged and has no marker is there, and nobody is given it")
@@ -134,7 +134,7 @@ TEST_CASE("unseen: what is acknowledged and has no marker is there, and nobody i
     for (Violation const& violation : court.judges.violations())
         if (violation.name == "unseen")
             said = violation.what;
-    CHECK(said.find("the log has no end of its transaction") != std::string::npos);
+    CHECK(said.find("its transaction has no end marker") != std::string::npos);
 }
 
 TEST_CASE("txn-atomic: what was committed is there in whole")

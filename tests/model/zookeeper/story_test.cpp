@@ -28,16 +28,16 @@ TEST_CASE("story: an election, a lost leader and a session that is over are told
     world.create(0, "/controller", "", true);
     world.create(1, "/a");
     CHECK(has(world.plainly, "leads the ZooKeeper ensemble in epoch 1, followed by"));
-    CHECK(has(world.plainly, "begins a session with ZooKeeper, at"));
+    CHECK(has(world.plainly, "establishes a ZooKeeper session on"));
     world.plainly.clear();
     int const first = world.leader();
     world.engine.crash(world.server_node(first));
     world.engine.crash(world.client_node(0));
     world.run_for(60_s);
-    CHECK(has(world.plainly, "the leader of the ZooKeeper ensemble, and looks for another; its "
+    CHECK(has(world.plainly, "the ZooKeeper leader, and starts an election; its "
                              "clients have to wait"));
     CHECK(has(world.plainly, "in epoch 2"));
-    CHECK(has(world.plainly, "which is over, and deletes /controller"));
+    CHECK(has(world.plainly, "after the client's session timeout, and deletes /controller"));
 }
 
 }  // namespace odradek::tests::zookeeper_story_test

@@ -100,21 +100,21 @@ TEST_CASE("the same line twice is refused, with both its places")
 {
     std::string const again = sent(0, R"("index":0,"time":10)", "a", 0);
     CHECK(judged(sends + again).said ==
-          "3:1 this operation stands in line 1 already; leave one of the two out\n");
+          "3:1 this operation duplicates line 1; remove one of the two lines\n");
     std::string const timed = begun(0, R"("time":10)", "a") + sent(0, R"("time":11)", "a", 0);
     CHECK(judged(timed + timed).said ==
-          "3:1 this operation stands in line 1 already; leave one of the two out\n"
-          "4:1 this operation stands in line 2 already; leave one of the two out\n");
+          "3:1 this operation duplicates line 1; remove one of the two lines\n"
+          "4:1 this operation duplicates line 2; remove one of the two lines\n");
 }
 
 TEST_CASE("who says neither an order nor times for lines out of order is asked for them")
 {
     CHECK(judged(sent(0, R"("index":0)", "a", 0) + polled(1, R"("index":0)", "a", 0)).said ==
-          "2:1 index 0 is that of line 1 too, and without a time for each line nobody can tell "
-          "which came first; \"time\" in ns, by one clock\n");
+          "2:1 index 0 is also used on line 1, and the order cannot be determined unless every "
+          "line has a time; add \"time\" to every line, in nanoseconds from a single clock\n");
     CHECK(judged(sent(0, R"("index":5)", "a", 0) + sent(0, R"("x":0)", "c", 2) +
                  sent(0, R"("index":3)", "b", 1))
-              .said.find("2:1 the lines are not in the order in which things happened") == 0);
+              .said.find("2:1 the lines are not in chronological order") == 0);
 }
 
 TEST_CASE("an index for each operation, and not for each line, leaves lines where they are")
@@ -140,14 +140,14 @@ TEST_CASE("an index and a time that contradict each other are said")
 {
     std::string const text =
         sent(0, R"("index":0,"time":20)", "a", 0) + sent(1, R"("index":1,"time":10)", "b", 1);
-    CHECK(judged(text).said.find("2:1 by its index this happened later") == 0);
+    CHECK(judged(text).said.find("2:1 this operation has a higher index") == 0);
 }
 
 TEST_CASE("clients that share a process number are asked for one each")
 {
     std::string const text = begun(0, R"("time":10)", "a") + sent(0, R"("time":30)", "a", 0) +
                              begun(0, R"("time":20)", "b") + sent(0, R"("time":40)", "b", 1);
-    CHECK(judged(text).said.find("need processes of their own") != std::string::npos);
+    CHECK(judged(text).said.find("give each client its own process numbers") != std::string::npos);
 }
 
 }  // namespace odradek::kafka::history::test

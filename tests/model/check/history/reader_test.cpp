@@ -142,7 +142,7 @@ TEST_CASE("a file that breaks off in its last line is read without it")
         CAPTURE(size);
         Read const all = read(skips + last.substr(0, size));
         CHECK(all.said.find("6:") == 0);
-        CHECK(all.said.find("warning: the file breaks off here") != std::string::npos);
+        CHECK(all.said.find("warning: the file is truncated here") != std::string::npos);
         CHECK(all.history.size() == 3);
         // With more behind it, it is a mistake.
         CHECK(read(last.substr(0, size) + "\n" + skips).said.find(" error: ") != std::string::npos);
@@ -157,42 +157,41 @@ TEST_CASE("what is wrong is said with its place and what would be right")
     };
     for (Row const& row : {
              Row{R"({"process":0,"type":"invok","f":"send"})",
-                 R"(1:21 error: there is no type "invok"; did you mean "invoke")"},
+                 R"(1:21 error: unknown type "invok"; did you mean "invoke")"},
              Row{R"({"process":0,"type":"invoke","f":"sent"})",
-                 R"(1:34 error: there is no operation "sent"; did you mean "send"?)"},
+                 R"(1:34 error: unknown operation "sent"; did you mean "send"?)"},
              Row{R"({"process":0,"type":"ok","f":"txn","value":[["append","x",1]]})",
-                 R"(1:46 error: there is no step "append"; there is "send" and "poll")"},
-             Row{R"({"type":"ok","f":"txn"})", "1:1 error: the operation has no process; "},
-             Row{R"({"process":0,"f":"txn"})", "1:1 error: the operation has no type; "},
-             Row{R"({"process":0,"type":"ok"})",
-                 "1:1 error: the operation does not say what is done"},
-             Row{R"({"process":0,"process":1})", R"(1:14 error: "process" is given twice)"},
+                 R"(1:46 error: unknown step "append"; valid values are "send" and "poll")"},
+             Row{R"({"type":"ok","f":"txn"})",
+                 "1:1 error: the operation has no \"process\" field; "},
+             Row{R"({"process":0,"f":"txn"})", "1:1 error: the operation has no \"type\" field; "},
+             Row{R"({"process":0,"type":"ok"})", "1:1 error: the operation has no \"f\" field"},
+             Row{R"({"process":0,"process":1})", R"(1:14 error: duplicate field "process")"},
              Row{R"({"process":1.5})",
-                 "1:12 error: the process is 1.5, and has to be a whole number"},
+                 "1:12 error: the process is 1.5, but must be a 64-bit integer"},
              Row{R"({"process":0,"type":"ok","f":"send","value":[["send","x"]]})",
-                 R"(1:57 error: a ] where a , would have to come, as in ["send","x","a"])"},
+                 R"(1:57 error: found ']', but expected ',' as in ["send","x","a"])"},
              Row{R"({"process":0,"type":"ok","f":"send","value":[["send","x",["7","a"]]]})",
-                 "1:59 error: a text where the offset would have to come, a whole number"},
+                 "1:59 error: found a string, but expected the offset as an integer"},
              Row{R"({"process":0,"type":"ok","f":"send","value":[["send","x",[-2,"a"]]]})",
-                 "1:59 error: there is no offset -2; null where nobody was told"},
+                 "1:59 error: invalid offset -2; use null for an unknown offset"},
              Row{R"({"process":0,"type":"ok","f":"assign","value":{"x":1}})",
-                 "1:47 error: an object where a [ would have to come, which begins a list of keys"},
-             Row{R"({"process":"log"} {})", "1:19 error: the operation has no process; "},
-             Row{R"({"process":0} 7)",
-                 "1:15 error: a number behind the end of the object; one object a line"},
-             Row{R"([{"process":0}])",
-                 "1:1 error: a list, where each line has to be one object; `jq"},
+                 "1:47 error: found an object, but expected '[' at the start of the list of keys"},
+             Row{R"({"process":"log"} {})", "1:19 error: the operation has no \"process\" field; "},
+             Row{R"({"process":0} 7)", "1:15 error: found a number after the end of the object; "
+                                       "write one object per line"},
+             Row{R"([{"process":0}])", "1:1 error: found a list, but expected one object per line; "
+                                       "convert a JSON array with `jq"},
              Row{"{:process 0, :type :okay, :f :send}",
-                 R"(1:21 error: there is no type "okay"; did you mean)"},
+                 R"(1:21 error: unknown type "okay"; did you mean)"},
              Row{"{:process 0, :type :ok, :f ]}",
-                 "1:28 error: a ] where a value would have to come"},
+                 "1:28 error: found a ] where a value was expected"},
              Row{R"({"process":0,"error":timeout})",
-                 R"(1:22 error: "timeout" is no JSON; texts stand in double quotes)"},
+                 R"(1:22 error: "timeout" is not valid JSON; put strings in double quotes)"},
              Row{"{\"process\":0,\"error\":\"\xff\"}",
-                 "1:23 error: this byte is no UTF-8; save the file as UTF-8"},
+                 "1:23 error: this byte is not valid UTF-8; save the file as UTF-8"},
              Row{"\xff\xfe{", "1:1 error: the file is UTF-16; save it as UTF-8"},
-             Row{"{\"ö\":0,\"process\":x}",
-                 R"(1:18 error: "x" where the process would have to come)"},
+             Row{"{\"ö\":0,\"process\":x}", R"(1:18 error: found "x", but expected the process)"},
          }) {
         CAPTURE(row.line);
         std::string const said = read(std::string{row.line} + "\n").said;
@@ -271,20 +270,18 @@ TEST_CASE("a process does one thing at a time")
 {
     CHECK(read(R"({"index":70,"process":5,"type":"invoke","f":"poll","value":[["poll"]]}
 {"index":71,"process":5,"type":"invoke","f":"poll","value":[["poll"]]})")
-              .said ==
-          "2:23 error: process 5 begins an operation, and the one that it began at index "
-          "70 is not complete; a process does one at a time; one that crashed goes on "
-          "as another\n");
+              .said == "2:23 error: process 5 invokes an operation before its operation at index "
+                       "70 has completed; a process runs one operation at a time; use a new "
+                       "process number after a crash\n");
 }
 
 TEST_CASE("a process completes what it has begun")
 {
-    CHECK(
-        read(R"({"process":5,"type":"invoke","f":"send","value":[["send","x","a"]]}
+    CHECK(read(R"({"process":5,"type":"invoke","f":"send","value":[["send","x","a"]]}
 {"process":5,"type":"ok","f":"poll","value":[["poll",{}]]})")
-            .said ==
-        "2:30 error: process 5 completes a poll, and what it began at index 0 is a send; \"f\" is "
-        "the same when an operation begins and when it completes\n");
+              .said ==
+          "2:30 error: process 5 completes a poll operation, but its invocation at index 0 was a "
+          "send operation; use the same \"f\" for an invocation and its completion\n");
 }
 
 TEST_CASE("after ten mistakes nobody reads on")
