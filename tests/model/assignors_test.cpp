@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <sstream>
 
-namespace odradek::kafka {
+namespace odradek::kafka::assignors_test {
 
 namespace {
 
@@ -430,4 +430,4 @@ TEST_CASE("who has missed a generation gives up in order what nobody else claims
     CHECK(text_of(built, assign(AssignorName::cooperative_sticky, built.input))[1] != "");
 }
 
-}  // namespace odradek::kafka
+}  // namespace odradek::kafka::assignors_test

@@ -261,9 +261,9 @@ TEST_CASE(
     // Nothing answers any more: after 4.5 s it gives up, and begins a new one after the backoff.
     broker.disconnect();
     broker.run(4300_ms);
-    CHECK_FALSE(broker.noted("the controller has not answered"));
+    CHECK_FALSE(broker.noted("the controller has not responded to"));
     broker.run(300_ms);
-    CHECK(broker.noted("the controller has not answered a heartbeat within 4.5 s"));
+    CHECK(broker.noted("the controller has not responded to a heartbeat within 4.5 s"));
 }
 
 TEST_CASE("broker lifecycle: it stops when the controller lets it go, or at once before it ran")

@@ -28,7 +28,7 @@ TEST_CASE("broker's words: a state of its lifecycle is Kafka's in the story, and
 {
     sim::Note const note = words_of(words::BrokerStep::caught_up, names());
     CHECK(note.line == "caught up with the metadata log: STARTING -> RECOVERY");
-    CHECK(note.plain == "has caught up with the metadata log; now it recovers its own logs");
+    CHECK(note.plain == "has caught up with the metadata log and starts log recovery");
 }
 
 TEST_CASE("broker's words: every step has a line")
@@ -40,11 +40,12 @@ TEST_CASE("broker's words: every step has a line")
 TEST_CASE("connections' words: a process is called by its name, never by its number")
 {
     CHECK(words_of(words::ControllerFound{sim::NodeId{0}}, names()).line ==
-          "from now on the controller to ask is controller-0");
-    CHECK(words_of(words::NotForUs{sim::NodeId{1}, "ProduceRequest"}, names()).line ==
-          "shop[0] sends a ProduceRequest, which nobody answers here: hang up");
+          "now sends controller requests to controller-0");
+    CHECK(
+        words_of(words::NotForUs{sim::NodeId{1}, "ProduceRequest"}, names()).line ==
+        "closes the connection: shop[0] sent a ProduceRequest, which this server does not handle");
     CHECK(words_of(words::NotAnswered{sim::NodeId{0}, 7, 30_s}, names()).line ==
-          "request 7 to controller-0 has no answer after 30 s, close the connection");
+          "request 7 to controller-0 timed out after 30 s; closes the connection");
 }
 
 TEST_CASE("connections' words: how many requests are without an answer, if any")
@@ -55,9 +56,9 @@ TEST_CASE("connections' words: how many requests are without an answer, if any")
                    names())
             .line;
     };
-    CHECK(lost(0) == "connection to controller-0 is gone (closed)");
-    CHECK(lost(1) == "1 request to controller-0 is without an answer (closed)");
-    CHECK(lost(3) == "3 requests to controller-0 are without an answer (closed)");
+    CHECK(lost(0) == "connection to controller-0 lost (closed)");
+    CHECK(lost(1) == "1 request to controller-0 failed without a response (closed)");
+    CHECK(lost(3) == "3 requests to controller-0 failed without a response (closed)");
 }
 
 }  // namespace odradek::tests::broker_words_test

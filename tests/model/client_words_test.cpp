@@ -72,11 +72,10 @@ TEST_CASE("a member says what it is given, and that it must join again when its 
     test::MemberWorld w = member.world();
     w.start();
     w.run_until({5'000'000'000});
-    CHECK(w.told("billing[0] is given orders-0 and orders-1 in generation 1 of billing"));
+    CHECK(w.told("billing[0] is assigned orders-0 and orders-1 in generation 1 of billing"));
     member.coordinator->next_heartbeat = Error::rebalance_in_progress;
     w.run_until({12'000'000'000});
-    CHECK(
-        decides_membership(w.told("billing[0] must join billing again: the group is rebalancing")));
+    CHECK(decides_membership(w.told("billing[0] must rejoin billing: the group is rebalancing")));
 }
 
 TEST_CASE("who is fenced says why, and that it gives up all that it has")
@@ -97,9 +96,10 @@ TEST_CASE("who is fenced says why, and that it gives up all that it has")
     test::MemberWorld w = member.world();
     w.start();
     w.run_until({9'000'000'000});
-    CHECK(decides_membership(w.told("billing[0] is fenced by the coordinator of billing, as the "
-                                    "group has gone on without it: it gives up all that it has")));
-    CHECK(w.told("billing[0] joins billing: the coordinator does not count on it any more"));
+    CHECK(decides_membership(
+        w.told("billing[0] is fenced by the coordinator of billing (its generation or member epoch "
+               "is stale): it drops all its partitions and rejoins")));
+    CHECK(w.told("billing[0] joins billing: the coordinator has fenced it"));
 }
 
 TEST_CASE("an offset that nobody has committed is told with who decides it")
@@ -108,8 +108,8 @@ TEST_CASE("an offset that nobody has committed is told with who decides it")
     test::MemberWorld w = member.world();
     w.start();
     w.run_until({5'000'000'000});
-    CHECK(w.told("orders-0: its group has committed nothing there, so auto.offset.reset decides: "
-                 "it reads from "));
+    CHECK(w.told("orders-0: the group has no committed offset, so auto.offset.reset applies: "
+                 "reading starts at offset "));
 }
 
 TEST_CASE("records that are given up are told with whether they may have been written")
@@ -117,15 +117,16 @@ TEST_CASE("records that are given up are told with whether they may have been wr
     ProducerWorld refused = producer([](auto const&) { return Error::invalid_record; });
     refused.start();
     refused.run_until({5'000'000'000});
-    CHECK(hears(refused, " records are given up after INVALID_RECORD: they were not written"));
+    CHECK(hears(refused, " records fail with INVALID_RECORD: they were not written"));
 
     ProducerWorld unclear =
         producer([](auto const&) { return Error::request_timed_out; },
                  {{"delivery.timeout.ms", "1000"}, {"request.timeout.ms", "500"}});
     unclear.start();
     unclear.run_until({9'000'000'000});
-    CHECK(hears(unclear,
-                " given up after delivery.timeout.ms: nobody knows whether they were written"));
+    CHECK(hears(
+        unclear,
+        " fail after delivery.timeout.ms: the producer cannot tell whether they were written"));
 }
 
 TEST_CASE("a new epoch of a producer is told with why it is needed")
@@ -135,8 +136,7 @@ TEST_CASE("a new epoch of a producer is told with why it is needed")
         [&](auto const&) { return requests++ == 0 ? Error::invalid_record : Error::none; });
     w.start();
     w.run_until({5'000'000'000});
-    CHECK(w.told("there may be a gap in how it has numbered its records, so it begins epoch 1 of "
-                 "producer 7"));
+    CHECK(w.told("its sequence numbers may have a gap, so it starts epoch 1 of producer 7"));
 }
 
 }  // namespace odradek::tests::client_words_test

@@ -142,47 +142,48 @@ TEST_CASE("a key is checked for its place, its version, its value and its fideli
           "error: min.insync.replicas must be at least 1, not 0");
     CHECK(told(server, v40, "metadata.max.idle.interval.ms", "0") == "fine");
     CHECK(told(server, v40, "flush.messages", "1") ==
-          "error: flush.messages is a topic key, not a broker key; the broker's default for it is "
+          "error: flush.messages is a topic key, not a broker key; the broker-level key is "
           "log.flush.interval.messages");
     CHECK(told({Scope::topic}, v40, "log.flush.interval.messages", "1") ==
-          "error: log.flush.interval.messages is a broker key, not a topic key; a topic's own "
-          "value is flush.messages");
+          "error: log.flush.interval.messages is a broker key, not a topic key; the topic-level "
+          "key is flush.messages");
     CHECK(told(server, v39, "log.message.format.version", "3.0-IV1") == "fine");
     CHECK(told(server, v40, "log.message.format.version", "3.0-IV1") ==
           "error: log.message.format.version was removed in Kafka 4.0; run.kafka is 4.0");
     CHECK(told(server, v40, "controller.quorum.auto.join.enable", "true") ==
           "error: controller.quorum.auto.join.enable came with Kafka 4.2; run.kafka is 4.0");
     CHECK(told(server, v40, "num.io.threads", "16") ==
-          "warning: num.io.threads has no effect without a machine; \"machine\": {} beside "
-          "\"count\" gives one");
+          "warning: num.io.threads has no effect without a machine; add \"machine\": {} next to "
+          "\"count\"");
     CHECK(told(server, v40, "num.io.threads", "8") == "fine");  // As it is anyway.
     CHECK(told(server, v40, "log.retention.hours", "168") == "fine");
     CHECK(told(server, v40, "log.retention.hours", "0168") == "fine");  // The same number.
     CHECK(told(server, v40, "log.retention.hours", "1") == "fine");
-    CHECK(told({Scope::topic}, v40, "remote.storage.enable", "true") ==
-          "error: remote.storage.enable is not simulated yet; leave it out (its default is false)");
+    CHECK(
+        told({Scope::topic}, v40, "remote.storage.enable", "true") ==
+        "error: remote.storage.enable is not simulated yet; remove the key (its default is false)");
     CHECK(told(server, v40, "auto.leader.rebalance.enable", "false") == "fine");
     CHECK(told(server, v40, "group.share.max.size", "10") ==
           "error: group.share.max.size is not simulated yet (share groups: KIP-932, Kafka 4.2); "
-          "leave it out (its default is 200)");
+          "remove the key (its default is 200)");
     KafkaVersion const v44{4, 4};
     CHECK(told(server, v44, "max.decompressed.message.bytes", "10") ==
-          "error: max.decompressed.message.bytes is not simulated yet (Kafka 4.4); leave it out "
+          "error: max.decompressed.message.bytes is not simulated yet (Kafka 4.4); remove the key "
           "(its default is 2147483639)");
     CHECK(check_config({Scope::topic}, v40, "remote.storage.enable", "true").front().not_simulated);
     CHECK(told({Scope::topic}, v39, "segment.bytes", "100") == "fine");
     CHECK(told({Scope::topic}, v41, "segment.bytes", "100") ==
           "error: segment.bytes must be at least 1048576, not 100");
     CHECK(told({Scope::topic}, v40, "cleanup.policy", "compact,burn") ==
-          "error: cleanup.policy cannot hold \"burn\"; it can be \"compact\" or \"delete\"");
+          "error: cleanup.policy cannot contain \"burn\"; use \"compact\" or \"delete\"");
     CHECK(told({Scope::producer}, v40, "acks", "-1") == "fine");
     CHECK(told({Scope::producer}, v40, "enable.idempotence", "TRUE") == "fine");
     Scope const consumer = Scope::consumer;
     CHECK(told({consumer}, v40, "auto.offset.reset", "by_duration:PT1H") == "fine");
-    CHECK(told({consumer}, v39, "auto.offset.reset", "by_duration:PT1H").find("it can since 4.0") !=
-          std::string::npos);
+    CHECK(told({consumer}, v39, "auto.offset.reset", "by_duration:PT1H")
+              .find("requires Kafka 4.0 or later") != std::string::npos);
     CHECK(told({consumer}, v40, "auto.offset.reset", "by_duration:1h")
-              .find("\"1h\" is no duration such as PT1H30M") != std::string::npos);
+              .find("\"1h\" is not an ISO 8601 duration such as PT1H30M") != std::string::npos);
 }
 
 TEST_CASE("a value is read as Kafka reads it: trimmed, lists item by item")
@@ -226,7 +227,7 @@ TEST_CASE("who writes a number in another form is told the number")
                   .ends_with(std::string("; write it as ") + row.number));
     }
     CHECK(told({Scope::broker}, v40, "log.retention.hours", "90s") ==
-          "error: log.retention.hours is a whole number, not \"90s\"");
+          "error: log.retention.hours must be an integer, not \"90s\"");
     CHECK(told({Scope::producer}, v40, "sasl.login.refresh.window.factor", "0.4") ==
           "error: sasl.login.refresh.window.factor must be at least 0.5, not 0.4");
 }
@@ -234,13 +235,13 @@ TEST_CASE("who writes a number in another form is told the number")
 TEST_CASE("a topic's key under the name of a broker's, and the other way, leads to the right one")
 {
     CHECK(told({Scope::broker}, v40, "log.segment.ms", "1000")
-              .ends_with("; the broker's default for segment.ms is log.roll.ms"));
+              .ends_with("; the broker-level key for segment.ms is log.roll.ms"));
     CHECK(told({Scope::broker}, v40, "log.min.insync.replicas", "1")
-              .ends_with("; the broker's default for min.insync.replicas is min.insync.replicas"));
+              .ends_with("; the broker-level key for min.insync.replicas is min.insync.replicas"));
     CHECK(told({Scope::topic}, v40, "log.segment.ms", "1000")
-              .ends_with("; a topic's own value is segment.ms"));
+              .ends_with("; the topic-level key is segment.ms"));
     CHECK(told({Scope::topic}, v40, "log.retention.hours", "1")
-              .ends_with("; a topic's own value is retention.ms"));
+              .ends_with("; the topic-level key is retention.ms"));
 }
 
 TEST_CASE("auto.offset.reset may be a duration in ISO 8601 (KIP-1106)")

@@ -66,10 +66,11 @@ TEST_CASE("what a member must do for the others, and that it is fenced, is told 
 {
     Members members;
     members.two_stable();
-    CHECK(members.told("g: a must give back 3 partitions before others may have them"));
-    CHECK(members.told("g: b waits for partitions that others have yet to give back"));
+    CHECK(members.told("g: a must revoke 3 partitions before the handover to other members"));
+    CHECK(members.told("g: b waits for other members to revoke partitions"));
     members.beat("a", 3);
-    CHECK(members.told("g: a is fenced, as the group has gone on without it: it must give up"));
+    CHECK(members.told("g: a is fenced because its generation or member epoch is stale: it must "
+                       "drop all its partitions"));
 }
 
 TEST_CASE("groups of both kinds are listed together, and deleted by the same rule")

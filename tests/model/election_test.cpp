@@ -101,10 +101,9 @@ TEST_CASE("election: the story says why each replica was or was not chosen")
     CHECK(
         explain(Election::online, {1, 2, 3}) ==
         "broker-1 is fenced; broker-2 is in the ISR and alive: chosen; broker-3 is not registered");
-    CHECK(
-        explain(Election::online, {1}) ==
-        "broker-1 is fenced; broker-2 is not in the ISR; broker-3 is not registered: nobody in the "
-        "ISR is alive, nobody leads");
+    CHECK(explain(Election::online, {1}) ==
+          "broker-1 is fenced; broker-2 is not in the ISR; broker-3 is not registered: no replica "
+          "in the ISR is alive, so there is no leader");
     CHECK(explain(Election::unclean, {1}) ==
           "broker-1 is fenced; broker-2 is alive but not in the ISR: chosen uncleanly; broker-3 is "
           "not registered");

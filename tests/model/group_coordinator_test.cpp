@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "model/words/group.h"
 #include "tests/model/group_bench.h"
 
 namespace odradek::tests::group_coordinator_test {
@@ -40,7 +41,7 @@ TEST_CASE("what a coordinator says of a member names its client, and never its i
     auto const [leader, follower] = groups.two_stable();
     groups.pass(11_s);
     CHECK(groups.noted(": a joins"));
-    CHECK(groups.noted(" was not heard of for 10 s"));
+    CHECK(groups.noted(" sent no heartbeat for 10 s"));
     CHECK_FALSE(groups.noted(leader));
     CHECK_FALSE(groups.noted(follower));
 }
@@ -49,10 +50,11 @@ TEST_CASE("a rebalance is told in plain words: why, who shares out the partition
 {
     Groups groups;
     groups.two_stable();
-    CHECK(groups.told("g: a joins, and a rebalance begins: others may join, too"));
-    CHECK(groups.told("g: generation 1 begins with 2 members: everybody has come, a leads"));
+    CHECK(groups.told("g: a joins, and a rebalance begins: other members can still join"));
+    CHECK(groups.told(
+        "g: generation 1 begins with 2 members: all members have joined, a is the leader"));
     CHECK(groups.told("g: a has assigned 2 partitions to 2 members in generation 1"));
-    CHECK(groups.told("g: every member is given its partitions of generation 1"));
+    CHECK(groups.told("g: every member receives its assignment for generation 1"));
     CHECK_FALSE(groups.told("Rebalance"));
 }
 
@@ -61,9 +63,10 @@ TEST_CASE("whoever may not commit any more is named, with the reason in plain wo
     Groups groups;
     std::string const leader = groups.two_stable().first;
     groups.commit(leader, 0, 7);
-    CHECK(groups.told("of generation 0 may not commit: the group has gone on without it"));
+    CHECK(groups.told(
+        "in generation 0 cannot commit offsets: its generation or member epoch is stale"));
     groups.commit("nobody", 1, 7);
-    CHECK(groups.told("of generation 1 may not commit: it is no member any more"));
+    CHECK(groups.told("in generation 1 cannot commit offsets: it is no longer a member"));
 }
 
 TEST_CASE("the assignment is handed out when it is replicated, and not before")
@@ -397,6 +400,26 @@ TEST_CASE("a broker that is not the coordinator says so, and one that still read
     CHECK(groups.reply<JoinGroupResponse>(groups.ask(groups.join_of("a"))).error ==
           Error::coordinator_load_in_progress);
     CHECK(groups.heartbeat("whoever", 1) == Error::none);
+}
+
+TEST_CASE("the reason of a group event is reworded for display, and keeps its names and numbers")
+{
+    using words::group_reason_text;
+    CHECK(group_reason_text("a[0] was not heard of for 10 s") == "a[0] sent no heartbeat for 10 s");
+    CHECK(group_reason_text("everybody has come, a leads, assignor range") ==
+          "all members have joined, a is the leader, assignor range");
+
+    // A longer phrase takes precedence over a shorter phrase that it contains.
+    CHECK(group_reason_text("a is back") == "a rejoins");
+    CHECK(group_reason_text("a is back and wants another assignor") ==
+          "a rejoins with a different assignor");
+    CHECK(group_reason_text("a is back and reads other topics") ==
+          "a rejoins with a different subscription");
+    CHECK(group_reason_text("it was not heard of for its session") == "its session expired");
+
+    // Other reasons are unchanged.
+    CHECK(group_reason_text("a joins") == "a joins");
+    CHECK(group_reason_text("").empty());
 }
 
 }  // namespace odradek::tests::group_coordinator_test

@@ -356,16 +356,18 @@ TEST_CASE("an index that does not agree with the log is found, entry by entry")
         return sim::share<IndexPage<OffsetIndexEntry>>(std::move(entries));
     };
     CHECK(replaced(".index", offsets({{3, 350}})) ==
-          "00000000000000000000.index has offset 3 at byte 350, and no batch begins there");
+          "00000000000000000000.index maps offset 3 to byte 350, but no batch starts there");
     CHECK(replaced(".index", offsets({{3, 400}})) ==
-          "00000000000000000000.index has offset 3 at byte 400, the batch there ends with 4");
+          "00000000000000000000.index maps offset 3 to byte 400, but the batch there ends at "
+          "offset 4");
     CHECK(replaced(".index", offsets({{3, 300}, {6, 600}, {7, 500}})) ==
-          "00000000000000000000.index has offset 7 at byte 500, the batch there ends with 5");
+          "00000000000000000000.index maps offset 7 to byte 500, but the batch there ends at "
+          "offset 5");
     CHECK(replaced(".index", offsets({{3, 300}})).empty());
     CHECK(replaced(".timeindex",
                    sim::share<IndexPage<TimeIndexEntry>>(std::vector<TimeIndexEntry>{{3, 5}})) ==
-          "00000000000000000000.timeindex says that nothing up to offset 5 is later than 3 ms, but "
-          "the latest there is 6 ms");
+          "00000000000000000000.timeindex gives the largest timestamp up to offset 5 as 3 ms, but "
+          "it is 6 ms");
 }
 
 TEST_CASE("beside a sound replica a log is audited as it is alone")

@@ -89,14 +89,14 @@ TEST_CASE("what only java.util.regex can do is refused by its name, where a clie
              Row{".*(?<!-test)", "lookbehind"},
              Row{"(?>a|ab)c", "an atomic group"},
              Row{"a*+b", "possessive repetition"},
-             Row{"[a-z&&[^t]]+", "an intersection of classes"},
-             Row{"[a[0-9]]", "a class within a class"},
+             Row{"[a-z&&[^t]]+", "a character class intersection"},
+             Row{"[a[0-9]]", "a nested character class"},
              Row{"(eu|us)-\\1", "\\1"},
          }) {
         CAPTURE(std::string(row.text));
         NamePattern const pattern(row.text, NamePattern::ReadBy::client);
         CHECK(pattern.problem() ==
-              std::string(row.problem) + " is not simulated, only java.util.regex has it");
+              std::string(row.problem) + " is specific to java.util.regex and is not simulated");
         CHECK_FALSE(pattern.matches("a"));
     }
     CHECK(NamePattern("\\Q*+\\E[*+]\\*+", NamePattern::ReadBy::client).matches("*++**"));

@@ -153,7 +153,7 @@ TEST_CASE("a leader notes its epoch at its log end and tells who it is")
     REQUIRE(became);
     CHECK(became->leader_epoch == Epoch{4});
     CHECK(bench.log().epochs().latest_epoch() == Epoch{4});
-    CHECK(bench.noted("orders-0: lead from epoch 4 on"));
+    CHECK(bench.noted("orders-0: becomes leader in epoch 4"));
 }
 
 TEST_CASE("metadata older than the partition epoch is not applied")
@@ -288,7 +288,7 @@ TEST_CASE("a follower that stays behind for replica.lag.time.max.ms is proposed 
     REQUIRE(request.partitions.size() == 1);
     CHECK(request.partitions[0].new_isr ==
           std::vector<IsrMember>{{BrokerId{1}, BrokerEpoch{101}}, {BrokerId{2}, BrokerEpoch{102}}});
-    CHECK(bench.noted("3 caught up last"));
+    CHECK(bench.noted("3 last caught up"));
     // A proposed shrink does not count until it is decided.
     CHECK(bench.partition().leader_role()->maximal_isr_size() == 3);
     CHECK(bench.log().high_watermark() == Offset{2});
@@ -374,7 +374,7 @@ TEST_CASE("an answer that says where the logs part is taken for nothing else (KA
     CHECK(cut->from == Offset{5});
     CHECK(cut->to == Offset{2});
     CHECK(bench.sent_as<FetchRequest>().partitions[0].fetch_offset == Offset{2});
-    CHECK(bench.noted("orders-0: truncate from 5 to 2"));
+    CHECK(bench.noted("orders-0: truncates from 5 to 2"));
 }
 
 TEST_CASE("before KIP-101 a follower cuts to its own high watermark without asking")

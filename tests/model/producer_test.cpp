@@ -603,7 +603,7 @@ TEST_CASE("a producer with nothing to send forgets its topic, and closes its con
         });
     };
     CHECK(told("send() waits for metadata of orders") == 2);  // At first, and after 700 s.
-    CHECK(told("is closed: not used for") >= 1);
+    CHECK(told(": idle for") >= 1);
 
     World steady = world(config(), workload(8, Rate{1, 200_s}), std::make_shared<Brokers>());
     steady.start();

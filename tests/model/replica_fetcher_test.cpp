@@ -113,7 +113,7 @@ TEST_CASE("a leader that does not answer within replica.socket.timeout.ms is lef
     bench.apply({.leader = 1});
     bench.sent.clear();
     bench.pass(30_s);
-    CHECK(bench.noted("no answer from the leader broker-1"));
+    CHECK(bench.noted("no fetch response from leader broker-1"));
     CHECK(bench.sent.empty());
     bench.pass(1_s);
     CHECK(bench.sent.size() == 1);
@@ -183,7 +183,7 @@ TEST_CASE("a follower without a leader fetches from nobody")
     Bench bench(2);
     bench.apply({.leader = -1, .epoch = 1});
     CHECK(bench.connected.empty());
-    CHECK(bench.noted("nobody leads in epoch 1"));
+    CHECK(bench.noted("no leader in epoch 1"));
     bench.apply({.leader = 3, .epoch = 2, .partition_epoch = 1});
     CHECK(bench.sent.at(0).peer == peer(3));
 }

@@ -79,7 +79,7 @@ TEST_CASE("too few in sync: acks=all is refused before the append, acks=1 is not
     bench.apply({.isr = {1}, .min_isr = 2});
     CHECK(bench.produced(bench.produce(-1, BatchSpec{})).error == Error::not_enough_replicas);
     CHECK(bench.log().end() == Offset{0});
-    CHECK(bench.noted("fewer than min.insync.replicas 2"));
+    CHECK(bench.noted("is smaller than min.insync.replicas=2"));
     CHECK(bench.produced(bench.produce(1, BatchSpec{})).error == Error::none);
     CHECK(bench.log().end() == Offset{1});
 }
@@ -511,7 +511,7 @@ TEST_CASE("a broker that starts again has its logs, and the high watermark of th
     CHECK(recovered->partition == orders_0);
     CHECK(recovered->log_end == Offset{5});
     CHECK(recovered->high_watermark == Offset{3});
-    CHECK(bench.noted("orders-0: read back 2 batches after an unclean shutdown: log end 5, high "
+    CHECK(bench.noted("orders-0: loads 2 batches after an unclean shutdown: log end 5, high "
                       "watermark 3 (checkpointed 3)"));
     bench.apply({.epoch = 1, .partition_epoch = 1, .isr = {1}});
     CHECK(bench.log().high_watermark() == Offset{5});

@@ -221,8 +221,8 @@ TEST_CASE("delete records: answered when every live replica starts there, and no
     REQUIRE(bench.log().high_watermark() == Offset{10});
     RequestId const asked = delete_records(bench, 5);
     CHECK_FALSE(bench.answered(asked));
-    CHECK(bench.noted("the low watermark is 0: wait for broker-2, which starts at 0; broker-3, "
-                      "which starts at 0"));
+    CHECK(bench.noted("the low watermark is 0: waits for broker-2, whose log start offset is 0; "
+                      "broker-3, whose log start offset is 0"));
     CHECK(bench.manager.delayed_deletes() == 1);
     fetch_with_start(bench, 2, 10, 5);
     CHECK_FALSE(bench.answered(asked));

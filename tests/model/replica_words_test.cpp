@@ -42,7 +42,7 @@ TEST_CASE("replicas' words: who takes the lead says from where on, and decides w
                                              .replicas = all,
                                              .in_sync = lone});
     CHECK(note.plain ==
-          "orders-0: leads from epoch 4 on; its log ends at 12, its high watermark is 10");
+          "orders-0: becomes leader in epoch 4; log end offset 12, high watermark 10");
     CHECK(note.decides == subject(Matter::Kind::leader, orders));
 }
 
@@ -54,16 +54,16 @@ TEST_CASE("replicas' words: who gives up the lead says so, and who leads now")
                       .epoch = Epoch{5},
                       .log_end = Offset{12},
                       .high_watermark = Offset{10}};
-    CHECK(said(is).plain == "orders-0: no longer leads; follows broker-2 in epoch 5; its log ends "
-                            "at 12, its high watermark is 10");
+    CHECK(said(is).plain == "orders-0: is no longer the leader; follows broker-2 in epoch 5; log "
+                            "end offset 12, high watermark 10");
     CHECK(said(is).decides == subject(Matter::Kind::role, orders));
     is.leader = no_broker;
-    CHECK(said(is).plain == "orders-0: no longer leads; nobody leads in epoch 5, so nothing can be "
-                            "written; its log ends at 12, its high watermark is 10");
+    CHECK(said(is).plain == "orders-0: is no longer the leader; there is no leader in epoch 5, so "
+                            "writes fail; log end offset 12, high watermark 10");
     is.has_led = false;
     is.leader = BrokerId{2};
-    CHECK(said(is).plain == "orders-0: follows broker-2 in epoch 5; its log ends at 12, its high "
-                            "watermark is 10");
+    CHECK(said(is).plain ==
+          "orders-0: follows broker-2 in epoch 5; log end offset 12, high watermark 10");
 }
 
 TEST_CASE("replicas' words: a truncation says from where to where, why, and what was committed")
@@ -74,21 +74,20 @@ TEST_CASE("replicas' words: a truncation says from where to where, why, and what
                         .to = Offset{9},
                         .why = Why::logs_part,
                         .high_watermark = Offset{10}};
-    CHECK(said(is).line == "orders-0: truncate from 12 to 9: there our log and the leader's part; "
-                           "the high watermark was 10");
-    CHECK(said(is).plain == "orders-0: cuts its log from 12 back to 9, where the leader's log has "
-                            "other records; its high watermark was 10");
+    CHECK(said(is).line == "orders-0: truncates from 12 to 9: the log diverges from the leader's "
+                           "at that offset; the high watermark was 10");
+    CHECK(said(is).plain == "orders-0: truncates its log from offset 12 to 9, where it diverges "
+                            "from the leader's log; its high watermark was 10");
     CHECK(said(is).decides == subject(Matter::Kind::log, orders));
     // Before the leader's epochs were asked for.
     is.to = Offset{10};
     is.why = Why::leader_may_differ;
-    CHECK(said(is).plain ==
-          "orders-0: cuts its log from 12 back to 10, its high watermark, for the "
-          "leader may have other records from there on");
+    CHECK(said(is).plain == "orders-0: truncates its log from offset 12 to 10, its high watermark, "
+                            "because the leader may have different records after it");
     is.to = Offset{40};
     is.why = Why::leader_starts;
-    CHECK(said(is).plain == "orders-0: drops its whole log, which ends at 12, and goes on at 40, "
-                            "where the leader's log starts");
+    CHECK(said(is).plain == "orders-0: discards its whole log, which ends at offset 12, and "
+                            "restarts at 40, where the leader's log starts");
 }
 
 TEST_CASE("replicas' words: a failed disk names the replicas that are gone with it")
@@ -99,8 +98,8 @@ TEST_CASE("replicas' words: a failed disk names the replicas that are gone with 
                                     .why = words::DirectoryFailed::Why::disk_error,
                                     .error = sim::DiskError::io_error,
                                     .partitions = {"orders-0", "orders-2"}});
-    CHECK(note.plain == "data/a has failed (I/O error): until this broker starts again it neither "
-                        "reads nor writes its replicas of orders-0 and orders-2");
+    CHECK(note.plain == "data/a has failed (I/O error): until this broker restarts, it cannot read "
+                        "or write its replicas of orders-0 and orders-2");
     // Who asks about one of them is told.
     CHECK(note.about == std::vector{subject(Matter::Kind::partition, "orders-0"),
                                     subject(Matter::Kind::partition, "orders-2")});
@@ -110,16 +109,17 @@ TEST_CASE("replicas' words: where the high watermark decides, it is said what it
 {
     CHECK(said(words::HighWatermarkMoves{
                    .partition = orders, .from = Offset{7}, .to = Offset{9}, .log_end = Offset{12}})
-              .plain == "orders-0: what is before 9 is committed: all that are in sync have it");
+              .plain ==
+          "orders-0: the records before offset 9 are committed: all in-sync replicas have them");
     CHECK(said(words::ProduceOver{.partition = orders,
                                   .end = Offset{12},
                                   .error = Error::not_leader_or_follower,
                                   .high_watermark = Offset{9}})
-              .plain == "orders-0: answers NOT_LEADER_OR_FOLLOWER to who waits for the records up "
-                        "to 12; only what is before 9 is committed");
+              .plain == "orders-0: returns NOT_LEADER_OR_FOLLOWER for the write ending at offset "
+                        "12; only records before offset 9 are committed");
     CHECK(said(words::TooFewInSync{.partition = orders, .in_sync = lone, .min_insync_replicas = 2})
-              .plain == "orders-0: refuses what is sent with acks=all: only broker-1 is in sync, "
-                        "and min.insync.replicas is 2");
+              .plain == "orders-0: rejects writes with acks=all: only broker-1 is in sync, and "
+                        "min.insync.replicas is 2");
 }
 
 TEST_CASE("replicas' words: who is to leave the ISR or to join it, and why")
@@ -131,14 +131,13 @@ TEST_CASE("replicas' words: who is to leave the ISR or to join it, and why")
                                  .lag_max = 30_s,
                                  .its_end = Offset{5},
                                  .log_end = Offset{12}})
-              .plain == "orders-0: broker-2 has fallen behind: it has the log up to 5 of 12, and "
-                        "had all of it last 31 s ago");
+              .plain == "orders-0: broker-2 is lagging: it has replicated up to offset 5 of 12 and "
+                        "last caught up 31 s ago");
     CHECK(said(words::ProposesIsr{.partition = orders, .from = all, .to = left}).plain ==
-          "orders-0: asks the controller to count only broker-1 and broker-3 as in sync");
+          "orders-0: asks the controller to shrink the ISR to broker-1 and broker-3");
     CHECK(
         said(words::ProposesIsr{.partition = orders, .from = left, .to = all, .joins = BrokerId{2}})
-            .plain == "orders-0: broker-2 has caught up; asks the controller to count it as in "
-                      "sync again");
+            .plain == "orders-0: broker-2 has caught up; asks the controller to add it to the ISR");
 }
 
 }  // namespace odradek::tests::replica_words_test

@@ -64,11 +64,11 @@ TEST_CASE("a mistake in a template is told with what would be right")
     };
     for (Row const& row : {
              Row{"{numbr}", "did you mean"},
-             Row{"{number", "is not closed"},
+             Row{"{number", "has no closing brace"},
              Row{"{number:x}", "{number:8}"},
              Row{"{integer:5-1}", "{integer:1-500}"},
              Row{"{pick}", "{pick:tea|mint}"},
-             Row{"{key:3}", "takes nothing behind it"},
+             Row{"{key:3}", "takes no argument"},
          }) {
         CAPTURE(row.text);
         CHECK(TextTemplate::parse(row.text).problem.find(row.said) != std::string::npos);

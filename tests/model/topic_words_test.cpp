@@ -16,7 +16,7 @@ TEST_CASE("topic's words: a new topic is told with its partitions, and each with
     std::vector<BrokerId> const replicas{BrokerId{2}, BrokerId{1}};
     sim::Note const placed =
         words_of(words::PartitionPlaced{{"orders", 0}, replicas, replicas, BrokerId{2}}, nobody);
-    CHECK(placed.plain == "orders-0 is placed on member 2 and member 1; member 2 leads it");
+    CHECK(placed.plain == "orders-0 is assigned to member 2 and member 1, with member 2 as leader");
     CHECK(placed.decides == subject(Matter::Kind::partition, "orders-0"));
 }
 
@@ -27,7 +27,7 @@ TEST_CASE("topic's words: who may not create a topic is told why")
               words::TopicRefused{
                   "orders", {}, Error::topic_already_exists, "Topic 'orders' already exists."},
               nobody)
-              .plain == "topic orders is not created: Topic 'orders' already exists.");
+              .plain == "topic orders cannot be created: Topic 'orders' already exists.");
 }
 
 }  // namespace odradek::tests::topic_words_test

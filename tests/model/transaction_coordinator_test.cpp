@@ -255,10 +255,10 @@ TEST_CASE("who begins with an id that has an open transaction waits for its abor
     CHECK(transactions.reply<EndTxnResponse>(transactions.end_txn(old, true)).error ==
           Error::producer_fenced);
     CHECK(transactions.added(transactions.add(old)) == Error::producer_fenced);
-    CHECK(transactions.told("a producer begins as clerk, and the transaction of the one before is "
-                            "still open: it is aborted first"));
-    CHECK(transactions.told("the producer of clerk may not commit its transaction: its epoch is "
-                            "not the latest"));
+    CHECK(transactions.told("a new producer initializes as clerk, so the previous producer's open "
+                            "transaction is aborted first"));
+    CHECK(transactions.told(
+        "the producer of clerk cannot commit its transaction: its producer epoch is stale"));
 }
 
 TEST_CASE("an abort that cannot be written takes one epoch, however often it is tried")
@@ -404,9 +404,9 @@ TEST_CASE("a transaction that is open for too long is aborted")
     // It is a fact when it is written; until then the step is known that has decided it.
     REQUIRE(transactions.out.notes().size() == 1);
     sim::Note const decision = transactions.out.notes().front();
-    CHECK(decision.plain ==
-          "the transaction of clerk is aborted: it has been open for 11 s, and may "
-          "be for 10 s");
+    CHECK(
+        decision.plain ==
+        "the transaction of clerk is aborted: it has been open for 11 s, and its timeout is 10 s");
     CHECK(decision.decides == decided(Matter::Kind::transaction, "clerk"));
     transactions.replicate();
     CHECK(transactions.is().state == TransactionState::prepare_abort);

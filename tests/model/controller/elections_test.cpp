@@ -25,7 +25,7 @@ TEST_CASE(
     cluster.keep_alive(12_s, {2, 3});
     CHECK(cluster.partition(orders).leader == no_broker);
     CHECK(cluster.partition(orders).isr == brokers({1}));
-    CHECK(cluster.noted("nobody in the ISR is alive, nobody leads"));
+    CHECK(cluster.noted("no replica in the ISR is alive, so there is no leader"));
     cluster.keep_alive(310_s, {2, 3});
     CHECK(cluster.partition(orders).leader == no_broker);
 

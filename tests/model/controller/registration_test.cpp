@@ -123,7 +123,7 @@ TEST_CASE(
         CHECK(cluster.observed<BrokerFenced>().size() == (in_time ? 1 : 0));
         cluster.run(Instant{} + 10150_ms - cluster.now);
         CHECK(cluster.observed<BrokerFenced>().size() == 1);
-        CHECK(cluster.noted("fence broker-1: silent for"));
+        CHECK(cluster.noted("fences broker-1: no heartbeat for"));
     }
 }
 

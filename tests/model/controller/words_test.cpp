@@ -59,8 +59,8 @@ TEST_CASE("controller's words: who is fenced, why, and that this decides its reg
 {
     sim::Note const note =
         said(words::SessionOver{.broker = BrokerId{2}, .silent = 9'125_ms, .session = 9_s});
-    CHECK(note.line == "fence broker-2: silent for 9.125 s, its session is 9 s");
-    CHECK(note.plain == "broker-2 is fenced: silent for 9.125 s, its session is 9 s");
+    CHECK(note.line == "fences broker-2: no heartbeat for 9.125 s (session timeout 9 s)");
+    CHECK(note.plain == "broker-2 is fenced: no heartbeat for 9.125 s (session timeout 9 s)");
     CHECK(note.decides == subject(Matter::Kind::registration, "broker-2"));
     // Who is fenced already does not become so: nothing will be stated.
     CHECK_FALSE(said(words::SessionOver{.broker = BrokerId{2}, .was_fenced = true}).decides);
@@ -72,8 +72,9 @@ TEST_CASE("controller's words: who gives up says what is forgotten, if anything 
     CHECK(said(resigned).line == "no longer the controller of epoch 3");
     resigned.decided = Offset{20};
     resigned.waiting = 1;
-    CHECK(said(resigned).line == "no longer the controller of epoch 3: forget what is not "
-                                 "committed (from 18 to 20), 1 requests are told NOT_CONTROLLER");
+    CHECK(said(resigned).line ==
+          "no longer the controller of epoch 3: discards uncommitted records (offsets 18 to 20) "
+          "and fails 1 requests with NOT_CONTROLLER");
 }
 
 TEST_CASE("controller's words: a registration says which life it is, a refusal what is in the way")
@@ -83,12 +84,12 @@ TEST_CASE("controller's words: a registration says which life it is, a refusal w
     CHECK(first.plain == "broker-1 registers; it is fenced until it has caught up");
     CHECK(first.decides == subject(Matter::Kind::registration, "broker-1"));
     CHECK(said(words::BrokerAccepted{.broker = BrokerId{1}, .before = BrokerEpoch{7}}).plain ==
-          "broker-1 registers in a new life: its last shutdown was not clean; fenced until it has "
+          "broker-1 registers after a restart: its last shutdown was unclean; fenced until it has "
           "caught up");
     sim::Note const refused = said(words::OtherLifeInSession{
         .broker = BrokerId{1}, .epoch = BrokerEpoch{7}, .silent = 2_s, .session = 9_s});
-    CHECK(refused.plain == "broker-1 is refused registration: its former life was heard from 2 s "
-                           "ago, and counts as alive until it is silent for 9 s");
+    CHECK(refused.plain == "rejects the registration of broker-1: its previous incarnation sent a "
+                           "heartbeat 2 s ago, within the session timeout of 9 s");
     CHECK_FALSE(refused.decides);
 }
 
@@ -105,12 +106,11 @@ TEST_CASE("controller's words: an election names the new leader, the one before 
                                                      .before = orders.with(BrokerId{1}, all, 4),
                                                      .after = orders.with(BrokerId{2}, left, 5),
                                                      .contest = contest});
-    CHECK(clean.line ==
-          "orders-0 clean election: broker-1 is fenced; broker-2 is in the ISR and alive: chosen; "
-          "broker-3 comes later; leader broker-1 -> broker-2, leader epoch 5, partition epoch 5, "
-          "ISR [2, 3]");
-    CHECK(clean.plain == "broker-2 is elected leader of orders-0 in epoch 5, after broker-1; in "
-                         "sync: broker-2 and broker-3");
+    CHECK(clean.line == "orders-0 clean election: broker-1 is fenced; broker-2 is in the ISR and "
+                        "alive: chosen; broker-3 is later in the replica list; leader broker-1 -> "
+                        "broker-2, leader epoch 5, partition epoch 5, ISR [2, 3]");
+    CHECK(clean.plain == "broker-2 is elected leader of orders-0 in epoch 5, replacing broker-1; "
+                         "ISR: broker-2 and broker-3");
     CHECK(clean.decides == orders_0);
 
     Brokers const lone{BrokerId{3}};
@@ -119,9 +119,8 @@ TEST_CASE("controller's words: an election names the new leader, the one before 
                                    .after = orders.with(BrokerId{3}, lone, 7),
                                    .contest = {},
                                    .is_unclean = true})
-              .plain ==
-          "broker-3 is elected leader of orders-0, which had none, in epoch 7, though "
-          "it was not in sync: the election is unclean");
+              .plain == "broker-3 is elected leader of orders-0, which had no leader, in epoch 7; "
+                        "it was not in the ISR, so the election is unclean");
 }
 
 TEST_CASE("controller's words: a partition that nobody can lead says who is waited for")
@@ -132,19 +131,19 @@ TEST_CASE("controller's words: a partition that nobody can lead says who is wait
                              .before = orders.with(BrokerId{2}, last, 4),
                              .after = orders.with(no_broker, last, 5),
                              .contest = {}};
-    CHECK(said(lost).plain == "nobody leads orders-0 any more; only broker-2 may lead it again");
+    CHECK(said(lost).plain == "orders-0 no longer has a leader; only broker-2 can lead it again");
     CHECK(said(lost).decides == orders_0);
     // Looked for in vain, nothing changes.
     lost.before.leader = no_broker;
     sim::Note const still = said(lost);
-    CHECK(still.plain == "orders-0 still has no leader; only broker-2 may lead it again");
+    CHECK(still.plain == "orders-0 still has no leader; only broker-2 can lead it again");
     CHECK_FALSE(still.decides);
     CHECK(still.about == std::vector{orders_0});
     // Who remains is news even where neither leader nor ISR changes.
     Brokers const nobody{};
     CHECK(said(words::InSyncChanged{orders.partition, orders.with(no_broker, nobody, 5),
                                     orders.with(no_broker, nobody, 5)})
-              .plain == "nobody is left who could lead orders-0 again without loss");
+              .plain == "no replica can lead orders-0 again without data loss");
 }
 
 TEST_CASE("controller's words: an ISR change names who left and who is back, or why it is refused")
@@ -154,8 +153,8 @@ TEST_CASE("controller's words: an ISR change names who left and who is back, or 
     Brokers const after{BrokerId{1}, BrokerId{3}};
     sim::Note const accepted = said(words::IsrAccepted{
         orders.partition, orders.with(BrokerId{1}, before, 4), orders.with(BrokerId{1}, after, 4)});
-    CHECK(accepted.plain == "broker-2 is no longer in sync, broker-3 is in sync again in orders-0; "
-                            "in sync: broker-1 and broker-3");
+    CHECK(accepted.plain == "broker-2 is no longer in sync, broker-3 is in sync again for "
+                            "orders-0; ISR: broker-1 and broker-3");
     CHECK(accepted.decides == orders_0);
     sim::Note const refused =
         said(words::IsrRefused{orders.partition,
@@ -164,9 +163,8 @@ TEST_CASE("controller's words: an ISR change names who left and who is back, or 
                                {words::Objection::Because::fenced, BrokerId{3}},
                                Error::ineligible_replica});
     CHECK(refused.line ==
-          "refuse ISR [1, 3] of orders-0 from broker-1: broker-3 is fenced, INELIGIBLE_REPLICA");
-    CHECK(refused.plain ==
-          "broker-1 may not change who is in sync in orders-0: broker-3 is fenced");
+          "rejects ISR [1, 3] for orders-0 from broker-1: broker-3 is fenced, INELIGIBLE_REPLICA");
+    CHECK(refused.plain == "rejects the ISR change from broker-1 for orders-0: broker-3 is fenced");
     CHECK_FALSE(refused.decides);
 }
 
@@ -177,11 +175,10 @@ TEST_CASE(
     words::ConfigDecided const is{
         .resource = "topic orders", .key = "min.insync.replicas", .value = value};
     CHECK(said(is).line == "configuration of topic orders: min.insync.replicas is 2");
-    CHECK(said(is).plain == "min.insync.replicas of topic orders is 2 from now on");
+    CHECK(said(is).plain == "min.insync.replicas of topic orders is set to 2");
     sim::Gist const set = said(is).gist;
     value.reset();
-    CHECK(said(is).plain == "min.insync.replicas of topic orders is not set any more: its default "
-                            "holds");
+    CHECK(said(is).plain == "min.insync.replicas of topic orders reverts to its default");
     CHECK_FALSE(said(is).gist == set);
 }
 

@@ -221,9 +221,10 @@ TEST_CASE("what is wrong is said with its place")
     std::string const zero(1, '\0');
     for (Row const& row : {
              Row{"magic 1", with(16, "\x01"), 16,
-                 "magic 1: a message set of Kafka 0.10 and 0.10.x, which is not read here; Kafka "
-                 "3.0 and later write magic 2"},
-             Row{"magic 9", with(16, "\x09"), 16, "magic 9; the newest is 2"},
+                 "unsupported magic 1 (the message format of Kafka 0.10 and 0.10.x); Kafka 3.0 and "
+                 "later write magic 2"},
+             Row{"magic 9", with(16, "\x09"), 16,
+                 "unknown magic 9; the latest supported value is 2"},
          }) {
         CAPTURE(row.what);
         auto const batch = first_of(row.file);
@@ -232,14 +233,14 @@ TEST_CASE("what is wrong is said with its place")
         CHECK(batch.problem->what == row.said);
     }
     for (Row const& row : {
-             Row{"a codec that is none", with(22, "\x07"), 21, "no codec has the id 7"},
+             Row{"a codec that is none", with(22, "\x07"), 21, "unknown compression codec ID 7"},
              Row{"fewer records than counted", with(57, std::string("\0\0\0\3", 4)), good.size(),
-                 "2 records, where the header counts 3"},
+                 "found 2 records, but the batch header declares 3"},
              Row{"more than counted", with(57, std::string("\0\0\0\1", 4)), 170,
-                 "109 bytes behind the last of 1 records"},
-             Row{"a count below zero", with(57, "\xff\xff\xff\xff"), 57, "a count of -1 records"},
+                 "109 unexpected bytes after the last of 1 records"},
+             Row{"a count below zero", with(57, "\xff\xff\xff\xff"), 57, "invalid record count -1"},
              Row{"a length beyond the end", with(61, "\xfe\x7f"), 63,
-                 "a record of 8191 bytes, where 216 are left"},
+                 "a record needs 8191 bytes, but only 216 remain"},
              Row{"a compressed batch that is none", with(22, "\x04"), 61,
                  "not a zstd stream: Unknown frame descriptor"},
          }) {
@@ -251,7 +252,7 @@ TEST_CASE("what is wrong is said with its place")
     }
     BatchReader reader(std::string_view("\0\0\0\0\0\0\0\0\0\0\0\5\0\0\0\0\2\0\0", 19));
     CHECK_FALSE(reader.next().has_value());
-    CHECK(reader.problem() == BytesProblem{8, "a batch of 5 bytes; the least is 14"});
+    CHECK(reader.problem() == BytesProblem{8, "invalid batch size of 5 bytes; the minimum is 14"});
 }
 
 }  // namespace odradek::tests::batch_test

@@ -91,7 +91,7 @@ TEST_CASE("a hostile depth is refused and does not exhaust the stack")
     std::string const deep(1'000'000, '[');
     Diagnostics diagnostics;
     CHECK_FALSE(parse_json(deep, diagnostics.add_text("f", deep), diagnostics));
-    CHECK(diagnostics.sorted().front().message == "more than 64 levels deep");
+    CHECK(diagnostics.sorted().front().message == "the JSON is nested more than 64 levels deep");
     std::string const fine = std::string(64, '[') + std::string(64, ']');
     Diagnostics quiet;
     CHECK(parse_json(fine, quiet.add_text("f", fine), quiet));

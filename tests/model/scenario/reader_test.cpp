@@ -86,9 +86,9 @@ TEST_CASE("run.kafka names a minor version, on a command line without quotes too
     for (char const* const text : {"3.9.1", "v3.9", "kafka_2.13-3.9.1", "3.9.x", "v3.9.1-rc2"})
         CHECK(suggestion(text) == "write it as \"3.9\"");
     CHECK(suggestion("latest") == "write it as \"4.4\"");
-    CHECK(suggestion("[3.9, 4.0]") == "`odradek sweep` runs a list of them");
+    CHECK(suggestion("[3.9, 4.0]") == "use `odradek sweep` to run several versions");
     for (char const* const text : {"2.8", "2.8.2", "4", "4.10", "newest"})
-        CHECK(suggestion(text).starts_with("simulated are \"3.9\", \"4.0\""));
+        CHECK(suggestion(text).starts_with("simulated versions are \"3.9\", \"4.0\""));
     CHECK_FALSE(read_with("").names_kafka);
     CHECK(set("4.4").names_kafka);
 }
