@@ -1,6 +1,7 @@
 #include "sim/disk/disk.h"
 
 #include <algorithm>
+#include <type_traits>
 #include <utility>
 
 #include "sim/disk/damage.h"
@@ -9,6 +10,9 @@
 #include "sim/storage/memory_backend.h"
 
 namespace odradek::sim {
+
+// Otherwise a growing vector copies its disks, and external backends cannot be copied.
+static_assert(std::is_nothrow_move_constructible_v<Disk>);
 
 namespace {
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/containers/boxed.h"
 #include "sim/containers/rare.h"
 #include "sim/disk/cached_file.h"
 #include "sim/id.h"
@@ -21,17 +22,17 @@ public:
     void add(std::string path)
     {
         files_.emplace_back();
-        first_paths_.emplace_back(std::move(path));
+        first_paths_->emplace_back(std::move(path));
     }
 
     // In the page cache.
     std::string const& path(FileId id) const
     {
-        return is_untouched(id) ? first_paths_[id.value] : files_[id.value]->path();
+        return is_untouched(id) ? (*first_paths_)[id.value] : files_[id.value]->path();
     }
     std::string const& durable_path(FileId id) const
     {
-        return is_untouched(id) ? first_paths_[id.value] : files_[id.value]->durable_path();
+        return is_untouched(id) ? (*first_paths_)[id.value] : files_[id.value]->durable_path();
     }
 
     // It is as it was made: there, empty, and durably so.
@@ -52,12 +53,13 @@ private:
     CachedFile& touch(FileId id)
     {
         CachedFile& file = files_[id.value].get();
-        file.path_ = std::move(first_paths_[id.value]);
+        file.path_ = std::move((*first_paths_)[id.value]);
         return file;
     }
 
     std::vector<Rare<CachedFile>> files_;
-    std::deque<std::string> first_paths_;  // Until there is a file, which takes it.
+    // Paths of untouched files. Boxed, because moving a std::deque may throw.
+    Boxed<std::deque<std::string>> first_paths_{std::in_place};
 };
 
 }  // namespace odradek::sim
