@@ -267,7 +267,7 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
     if (key->fidelity == Fidelity::not_simulated && !is_default) {
         problem.not_simulated = !key->said_elsewhere;
         problem.message = key->said_elsewhere
-                              ? fmt::format("{} is not set here", name)
+                              ? fmt::format("{} cannot be set here", name)
                               : fmt::format("{} is not simulated yet{}", name, part_of(*key));
         problem.suggestion = key->remark.empty()
                                  ? fmt::format("remove the key (its default is {})", shown)

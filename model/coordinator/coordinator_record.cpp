@@ -21,7 +21,7 @@ std::string CoordinatorRecords::text() const
 {
     std::string text;
     for (CoordinatorRecord const& record : records)
-        text += record.name + ": " + (record.value ? record.value->text() : "is forgotten") + "\n";
+        text += record.name + ": " + (record.value ? record.value->text() : "tombstone") + "\n";
     return text;
 }
 

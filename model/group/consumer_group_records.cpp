@@ -159,12 +159,12 @@ std::string text_of(AssignmentEpoch const& is)
 std::string text_of(GroupTopics const& is) { return fmt::format("{} topics", is.topics.size()); }
 std::string text_of(Target const& is)
 {
-    return fmt::format("is to have {} partitions", is.partitions.size());
+    return fmt::format("target assignment of {} partitions", is.partitions.size());
 }
 std::string text_of(MemberProgress const& is)
 {
-    return fmt::format("epoch {}, has {} partitions, gives back {}", is.epoch, is.assigned.size(),
-                       is.revoking.size());
+    return fmt::format("epoch {}, {} partitions assigned, {} pending revocation", is.epoch,
+                       is.assigned.size(), is.revoking.size());
 }
 std::string text_of(Subscription const& is)
 {
@@ -172,7 +172,7 @@ std::string text_of(Subscription const& is)
 }
 std::string text_of(ResolvedRegex const& is)
 {
-    return fmt::format("stands for {} topics", is.topics.size());
+    return fmt::format("matches {} topics", is.topics.size());
 }
 
 template <class Is>

@@ -20,11 +20,11 @@ BatchInFile legacy(BatchInFile batch, ByteReader& in)
     batch.attributes = in.i8();
     batch.max_timestamp = batch.magic == 1 ? in.i64() : -1;
     batch.base_timestamp = batch.max_timestamp;
-    batch.problem = BytesProblem{batch.position + magic_at,
-                                 fmt::format("unsupported magic {} (the message format of Kafka "
-                                             "{}); Kafka 3.0 and later write magic 2",
-                                             batch.magic,
-                                             batch.magic == 0 ? "before 0.10" : "0.10 and 0.10.x")};
+    batch.problem =
+        BytesProblem{batch.position + magic_at,
+                     fmt::format("unsupported magic {} (the message format of Kafka "
+                                 "{}); Kafka 3.0 and later write magic 2",
+                                 batch.magic, batch.magic == 0 ? "before 0.10" : "0.10.x")};
     return batch;
 }
 

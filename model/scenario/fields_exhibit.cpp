@@ -218,7 +218,7 @@ bool is_flaw(Decoder& decoder, Node const& at, Exhibit const& exhibit)
 // A judge that is not called cannot speak.
 void read_judge(Decoder& decoder, Node const& node, std::vector<std::string>& judges)
 {
-    auto const name = decoder.word(node, known_judges(), "judge");
+    auto const name = decoder.word(node, known_judges(), "invariant, final state or metric");
     if (!name)
         return;
     auto const contains = [&](std::vector<std::string> const& names) {

@@ -43,8 +43,9 @@ sim::Note words_of(ControllerResigned const& is, sim::Who const& /*who*/)
     if (is.decided == is.committed && is.waiting == 0)
         return with_plain(over, "is " + over);
     return with_plain(fmt::format("{}: discards uncommitted records (offsets {} to {}) and fails "
-                                  "{} requests with NOT_CONTROLLER",
-                                  over, is.committed.value, is.decided.value, is.waiting),
+                                  "{} request{} with NOT_CONTROLLER",
+                                  over, is.committed.value, is.decided.value, is.waiting,
+                                  is.waiting == 1 ? "" : "s"),
                       fmt::format("is {} and discards its uncommitted changes", over));
 }
 

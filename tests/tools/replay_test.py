@@ -109,7 +109,7 @@ class Replay(Saved):
         story, rest = done.stdout.split("\n\n", 1)
         self.assertRegex(story, r"^ +2\.000000 s  world +crash leader:orders-0 = broker-\d")
         self.assertRegex(rest, r"\n  crashes +0 +1\n")
-        self.assertRegex(rest, r"\n  verdict +held +violated\n")
+        self.assertRegex(rest, r"\n  verdict +ok +violated\n")
 
     def test_a_branch_is_the_run_that_has_the_steps_in_its_timeline(self):
         steps = [{"do": "pause", "target": "broker:1", "for": "500ms", "id": "pause"},
@@ -275,7 +275,7 @@ class Debug(Case):
         once = self.session("run 20ms", "show", "step 4", "why", "step")
         again = self.session("run", "run 20ms", "show", "step 5", "back", "why", "step")
         end, again = again.split("\n", 2)[::2]
-        self.assertEqual(end, "the run ended at 10.000000 s: held")
+        self.assertEqual(end, "the run ended at 10.000000 s: ok")
         before, fifth = self.session("run 20ms", "show"), self.session("run 20ms", "step 5")
         fifth = fifth[len(self.session("run 20ms")):]
         self.assertEqual(again, before + fifth + once[len(before):])

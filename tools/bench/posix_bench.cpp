@@ -1,6 +1,6 @@
 // What real files cost over writing the same bytes straight to one, as dd does: the same bytes, in
 // the same program, on the same disk, with as many steps that end in an fsync; and how fast a
-// directory that was left is read back and checked. TMPDIR says where. See tools/run/README.md.
+// directory that was left is read back and checked. TMPDIR says where.
 #include <chrono>
 #include <cstdint>
 #include <filesystem>

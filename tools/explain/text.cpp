@@ -346,7 +346,7 @@ std::string course_text(Course const& course, std::size_t most)
         else
             ++untold;
     if (untold != 0)
-        text += fmt::format("{:>17}{} more minor steps (--full)\n", "", untold);
+        text += fmt::format("{:>17}{} (--full)\n", "", counted(untold, "more minor step"));
     if (!course.steps.empty())
         text += "\n";
     for (RepeatedInGroup const& group : course.repeated) {

@@ -201,7 +201,7 @@ private:
             plan_.left_out.push_back(
                 {whose, key, problem.message,
                  problem.severity == kafka::Severity::error &&
-                     problem.message.find("is not set here") == std::string::npos});
+                     problem.message.find("cannot be set here") == std::string::npos});
         }
         return kept;
     }

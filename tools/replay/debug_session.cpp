@@ -149,7 +149,7 @@ std::string DebugSession::what_happened()
         RunRecord record;
         conclude(cluster, {}, record);
         return fmt::format("the run ended at {}: {}\n", sim::to_string(cluster.now()),
-                           to_string(record.outcome)) +
+                           record.outcome == Outcome::held ? "ok" : to_string(record.outcome)) +
                view_of_violations(cluster);
     }
     if (walk_.place() == 0)

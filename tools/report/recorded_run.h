@@ -1,5 +1,6 @@
 // What is remembered of a run, for who wants to see it: plain values, from which every form of a
-// report is written. README.md says what each field of the JSON means; it has the same parts.
+// report is written. tools/manual/reference/results.md says what each field of the JSON means; it
+// has the same parts.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // What a report holds, whatever it is about, and its JSON: schema "odradek/report/1", which
-// README.md describes.
+// tools/manual/reference/results.md describes.
 #pragma once
 
 #include <optional>

@@ -108,9 +108,10 @@ std::string figures_text(std::vector<FigurePair> const& figures, std::string con
         values = std::max(values, figure.left.size());
     }
     std::string text = fmt::format("  {:<{}}  {:<{}}  {}\n", "", names, left, values, right);
+    auto const shown = [](std::string const& value) { return value == "held" ? "ok" : value; };
     for (FigurePair const& figure : figures)
-        text += fmt::format("  {:<{}}  {:<{}}  {}\n", figure.name, names, figure.left, values,
-                            figure.right);
+        text += fmt::format("  {:<{}}  {:<{}}  {}\n", figure.name, names, shown(figure.left),
+                            values, shown(figure.right));
     return text;
 }
 

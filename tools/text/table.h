@@ -45,7 +45,7 @@ std::string table_text(Table const& table);
 std::string table_markdown(Table const& table);
 // Keys and plain numbers, times in us.
 std::string table_csv(Table const& table);
-// As a report shows it (tools/report/README.md): names, units and values in them.
+// As a report shows it (tools/manual/reference/results.md): names, units and values in them.
 nlohmann::ordered_json table_json(Table const& table);
 // Of one row, by key, as CSV has it: what is nothing is left out.
 nlohmann::ordered_json table_row_json(Table const& table, TableRow const& row);

@@ -74,7 +74,7 @@ TEST_CASE("controller's words: who gives up says what is forgotten, if anything 
     resigned.waiting = 1;
     CHECK(said(resigned).line ==
           "no longer the controller of epoch 3: discards uncommitted records (offsets 18 to 20) "
-          "and fails 1 requests with NOT_CONTROLLER");
+          "and fails 1 request with NOT_CONTROLLER");
 }
 
 TEST_CASE("controller's words: a registration says which life it is, a refusal what is in the way")

@@ -221,7 +221,7 @@ TEST_CASE("what is wrong is said with its place")
     std::string const zero(1, '\0');
     for (Row const& row : {
              Row{"magic 1", with(16, "\x01"), 16,
-                 "unsupported magic 1 (the message format of Kafka 0.10 and 0.10.x); Kafka 3.0 and "
+                 "unsupported magic 1 (the message format of Kafka 0.10.x); Kafka 3.0 and "
                  "later write magic 2"},
              Row{"magic 9", with(16, "\x09"), 16,
                  "unknown magic 9; the latest supported value is 2"},
