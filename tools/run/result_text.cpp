@@ -32,7 +32,7 @@ std::string variant_line(Report const& report, std::size_t v, std::size_t width,
         line += fmt::format("{:<{}}  ", variant_text(variant), width);
     if (variant.seeds == 1 && runs.size() == 1) {
         std::string const more = remark(*runs.front());
-        return line + word(runs.front()->outcome, paint) + (more.empty() ? "" : "  " + more) + "\n";
+        return line + word(*runs.front(), paint) + (more.empty() ? "" : "  " + more) + "\n";
     }
     return line + outcomes_text(runs, variant.seeds, paint) + "\n";
 }
@@ -51,7 +51,7 @@ std::string every_seed(Report const& report, Paint const& paint)
         std::string const name = variant_text(report.sweep->variants[run.variant]);
         std::string const more = remark(run);
         text += fmt::format("  {}{}seed {}  {}  digest {}{}\n", name, name.empty() ? "" : ", ",
-                            run.seed, word(run.outcome, paint), run.result.digest,
+                            run.seed, word(run, paint), run.result.digest,
                             more.empty() ? "" : "  " + more);
     }
     return text + "\n";

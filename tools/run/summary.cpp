@@ -126,7 +126,7 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
     std::size_t const planned = report.sweep->run_count();
     bool const single = planned == 1 && runs.size() == 1;
     auto const outcome = [&](Paint const& with) {
-        return single ? word(runs.front()->outcome, with) : outcome_counts(runs, planned, with);
+        return single ? word(*runs.front(), with) : outcome_counts(runs, planned, with);
     };
     std::string const variant =
         report.sweep->variants.size() == 1 ? short_variant_name(report.sweep->variants[0]) : "";

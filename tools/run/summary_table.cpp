@@ -163,7 +163,7 @@ ScreenSection variants_section(Report const& report)
         Variant const& variant = report.sweep->variants[index];
         names.push_back(short_variant_name(variant));
         results.push_back(variant.seeds == 1
-                              ? word(report.runs[*row.run].outcome, {})
+                              ? word(report.runs[*row.run], {})
                               : outcome_counts(report.of_variant(index), variant.seeds, {}));
         section.entries.push_back({"", index == (culprit != nullptr ? culprit->variant : 0)});
     }

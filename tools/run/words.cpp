@@ -40,6 +40,11 @@ std::string violations_text(std::vector<RunRecord const*> const& runs)
     return text;
 }
 
+std::string word(RunRecord const& run, Paint const& paint)
+{
+    return word(run.divergence.empty() ? run.outcome : Outcome::broken, paint);
+}
+
 std::string word(Outcome outcome, Paint const& paint)
 {
     switch (outcome) {

@@ -12,6 +12,8 @@
 namespace odradek::cli {
 
 std::string word(Outcome outcome, Paint const& paint);
+// A run that is not deterministic is an error, whatever its outcome.
+std::string word(RunRecord const& run, Paint const& paint);
 
 // How much was wrong by one law; see kafka::check::Violation.
 struct BrokenLaw {
