@@ -38,7 +38,7 @@ static sim::SizeAndFingerprint fields_of(One const& message)
 }
 
 template <class One>
-static sim::SizeAndFingerprint fields_of_frequent(One const& message)
+[[gnu::flatten]] static sim::SizeAndFingerprint fields_of_frequent(One const& message)
 {
     return fields_of(message);
 }

@@ -126,17 +126,17 @@ public:
     Process const& process(NodeId node) const { return nodes_[node.value].process; }
     Process& process(NodeId node) { return nodes_[node.value].process; }
     // Null: it computes in no time.
-    Machine const* machine(NodeId node) const
+    [[gnu::flatten]] Machine const* machine(NodeId node) const
     {
         std::uint32_t const work = nodes_[node.value].work;
         return work != no_work ? &works_[work].machine : nullptr;
     }
-    Machine* machine(NodeId node)
+    [[gnu::flatten]] Machine* machine(NodeId node)
     {
         return const_cast<Machine*>(std::as_const(*this).machine(node));
     }
-    ProcessState state(NodeId node) const { return nodes_[node.value].state; }
-    bool running(NodeId node) const { return state(node) != ProcessState::down; }
+    [[gnu::flatten]] ProcessState state(NodeId node) const { return nodes_[node.value].state; }
+    [[gnu::flatten]] bool running(NodeId node) const { return state(node) != ProcessState::down; }
     std::uint32_t incarnation(NodeId node) const { return nodes_[node.value].incarnation; }
     bool has_power(HostId host) const { return hosts_[host.value].power_losses == 0; }
     Disk& disk(HostId host) { return hosts_[host.value].disk; }
@@ -348,7 +348,7 @@ private:
     {
         return n.has_true_clock ? now() : clock(n.host).monotonic(now());
     }
-    Env env_of(Node const& n, Duration worked = {})
+    [[gnu::always_inline]] Env env_of(Node const& n, Duration worked = {})
     {
         Host& host = hosts_[n.host.value];
         bool const is_true = n.has_true_clock;
@@ -392,7 +392,7 @@ private:
         agenda_.schedule(now(), EventKind::process, static_cast<std::uint8_t>(event), node,
                          nodes_[node.value].incarnation);
     }
-    inline void on_network(Event const& event);
+    [[gnu::always_inline]] inline void on_network(Event const& event);
     void on_unusual_network(Event const& event);
     void on_process_event(Event const& event);
     inline void on_timer_event(Event const& event);
@@ -400,7 +400,8 @@ private:
     inline void give(Node& node, Input const& input);
     void give_later(Node& node, Input const& input);
     void handle(Node& node, Input const& input);
-    inline void handle_message(Node& node, NetworkInput const& input, Duration worked);
+    [[gnu::always_inline]] inline void handle_message(Node& node, NetworkInput const& input,
+                                                      Duration worked);
     void handle_timer(Node& node, std::uint32_t number);
     Duration take_worked(Node const& node, RequestId request);
     void handle_connection(Node& node, Env const& env, NetworkInput const& input);
@@ -416,7 +417,8 @@ private:
     }
     void carry_out_wishes(Node& node);
     void carry_out_after_disk(NodeId node, Wish wish, Instant ready, bool waits);
-    inline void send(Node const& node, Wish const& wish, Message& message, Instant ready);
+    [[gnu::always_inline]] inline void send(Node const& node, Wish const& wish, Message& message,
+                                            Instant ready);
     bool carry_out_disk(NodeId node, Wish const& wish, Instant& ready, bool& waits);
     void carry_out_network(NodeId node, Wish const& wish, Message* message, Instant ready);
     void carry_out_parked(NodeId node, Wish const& wish);

@@ -375,7 +375,7 @@ public:
     }
 
 private:
-    Wish& add(WishKind kind)
+    [[gnu::flatten]] Wish& add(WishKind kind)
     {
         Wish& wish = wishes_.emplace_back();
         wish.kind = kind;

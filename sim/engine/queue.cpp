@@ -52,7 +52,7 @@ Queue::Queue()
 
 // With its time, seq and cause; the rest is the caller's. What is rare has a function of its own,
 // so that this one calls nobody and has no registers to save.
-Event& Queue::add(Instant time, std::uint64_t cause)
+[[gnu::flatten, gnu::noinline]] Event& Queue::add(Instant time, std::uint64_t cause)
 {
     if (time < last_ || cause >= next_seq_)
         return add_with_care(time, cause);
@@ -69,7 +69,7 @@ Event& Queue::add(Instant time, std::uint64_t cause)
     return number(is_early ? room_among_first(time) : room_among_last(time), time, cause);
 }
 
-Event& Queue::add_with_care(Instant time, std::uint64_t cause)
+[[gnu::flatten, gnu::noinline]] Event& Queue::add_with_care(Instant time, std::uint64_t cause)
 {
     ENSURE(time >= last_, "an event must not be scheduled before the last dequeued event");
     ENSURE(cause < next_seq_, "an event must be scheduled after its cause");
@@ -141,7 +141,7 @@ void Queue::add_block(Slot& slot, Place place)
     slot.tail = block;
 }
 
-void Queue::grow()
+[[gnu::noinline]] void Queue::grow()
 {
     std::uint32_t const old_count = static_cast<std::uint32_t>(next_.size());
     ENSURE(old_count < (1u << 27), "at most 2^31 events may be pending");
@@ -299,7 +299,7 @@ void Queue::sort_into_front(Batch const& batch)
 }
 
 // A push before `end_` into a front that is empty, or has come to one end of its room.
-Event& Queue::room_in_front(Instant time)
+[[gnu::noinline]] Event& Queue::room_in_front(Instant time)
 {
     std::uint32_t const count = front_end_ - front_begin_;
     if (count + 2 > front_capacity) {

@@ -135,8 +135,9 @@ public:
                      std::uint32_t handle, std::uint64_t bytes, Instant earliest);
     // Answers a request; with `no_handle` nothing is sent, the server just goes on to the next one.
     // False when the connection is gone: the handle was not taken.
-    inline bool reply(Agenda&, Chance&, NodeId server, RequestId const& request,
-                      std::uint32_t handle, std::uint64_t bytes, Instant earliest);
+    [[gnu::always_inline]] inline bool reply(Agenda&, Chance&, NodeId server,
+                                             RequestId const& request, std::uint32_t handle,
+                                             std::uint64_t bytes, Instant earliest);
     // Sends something over the connection of a request out of turn: it was finished before, or
     // nobody asked. False when the connection is gone: the handle was not taken.
     bool tell(Agenda&, Chance&, NodeId server, RequestId request, std::uint32_t handle,
@@ -178,8 +179,8 @@ public:
     // Handles an event of kind `network`; at most one input for a process comes out of each.
     NetworkInput on_event(Agenda&, Chance&, Event const&);
     // Would that do nothing but hand over a message? Then read_at_once() does the same.
-    inline bool is_read_at_once(Instant now, Event const&) const;
-    inline NetworkInput read_at_once(Event const&);
+    [[gnu::always_inline]] inline bool is_read_at_once(Instant now, Event const&) const;
+    [[gnu::always_inline]] inline NetworkInput read_at_once(Event const&);
     // Handles of messages that will never arrive, since the last call; the engine frees them.
     std::vector<std::uint32_t>& dropped() { return segments_.dropped(); }
 
@@ -365,7 +366,7 @@ private:
     bool passes(Connection const& connection, End sender) const;
     HostId host_at(Connection const& connection, End end) const;
 
-    inline Dialed const* dialed_to(NodeId client, Peer server) const;
+    [[gnu::always_inline]] inline Dialed const* dialed_to(NodeId client, Peer server) const;
     std::uint32_t find_dialed(NodeId client, Peer server) const
     {
         Dialed const* const dialed = dialed_to(client, server);
@@ -388,9 +389,10 @@ private:
                        Segment& segment, std::uint32_t place);
     void send_packet(Agenda&, Chance&, std::uint32_t index, End sender, Segment::Kind kind,
                      Instant departure);
-    inline void send_message(Agenda&, Chance&, std::uint32_t index, End sender,
-                             std::uint32_t handle, std::int32_t correlation, std::uint64_t bytes,
-                             Instant earliest);
+    [[gnu::always_inline]] inline void send_message(Agenda&, Chance&, std::uint32_t index,
+                                                    End sender, std::uint32_t handle,
+                                                    std::int32_t correlation, std::uint64_t bytes,
+                                                    Instant earliest);
     void send_fin(Agenda&, Chance&, std::uint32_t index, End sender, Instant earliest);
     void send_segment(Agenda&, Chance&, std::uint32_t index, End sender, std::uint32_t place,
                       std::uint64_t bytes);

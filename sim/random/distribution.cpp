@@ -257,7 +257,7 @@ private:
     bool falling_{false};
 };
 
-std::int64_t sample_of_any(Distribution const& distribution, std::uint64_t start)
+[[gnu::noinline]] std::int64_t sample_of_any(Distribution const& distribution, std::uint64_t start)
 {
     Words words(start);
     return distribution.sample(words);
@@ -437,7 +437,7 @@ std::int64_t Distribution::sample_from(std::uint64_t start) const
     return std::min(std::max(at_word(Words(start).next()), lowest_), highest_);
 }
 
-Distribution::Several Distribution::sample_several(Words starts) const
+[[gnu::flatten]] Distribution::Several Distribution::sample_several(Words starts) const
 {
     auto const each = [](auto value) { return Several{value(0), value(1), value(2), value(3)}; };
     if (kind_ != Kind::lognormal)
@@ -480,7 +480,7 @@ std::int64_t Distribution::at_word(std::uint64_t word) const
     }
 }
 
-std::int64_t Distribution::draw(Words& words) const
+[[gnu::noinline]] std::int64_t Distribution::draw(Words& words) const
 {
     switch (kind_) {
     case Kind::constant:
