@@ -172,6 +172,7 @@ public:
 
     // A reader knows a damaged one again by its place in memory.
     bool packs() const override { return synthetic() && !damaged; }
+    void prefetch_parts() const override;
     void pack_after(sim::Blob const& before, sim::Packer& packer) const override;
     sim::Ref<sim::Blob> copy() const override;
     void become_next(sim::Unpacker& unpacker) override;

@@ -162,6 +162,18 @@ void unpack_times(std::int64_t base_ms, sim::Unpacker& unpacker, std::vector<Tim
 
 }  // namespace
 
+void RecordBatch::prefetch_parts() const
+{
+    for (std::size_t at = 0; at < sizeof *this; at += 64)
+        __builtin_prefetch(reinterpret_cast<char const*>(this) + at);
+    if (times)
+        __builtin_prefetch(times->runs.data());
+    if (keys)
+        __builtin_prefetch(keys->keys.data());
+    if (numbers)
+        __builtin_prefetch(numbers->deltas.data());
+}
+
 void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
 {
     auto const& last = static_cast<RecordBatch const&>(before);

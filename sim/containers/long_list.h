@@ -165,6 +165,9 @@ private:
     {
         T& appended = recent_.emplace_back(std::move(item));
         ++recent_count_;
+        // Hundreds of lists grow in turn: more than a processor follows by itself.
+        std::size_t const ahead = recent_count_ + 64 / sizeof(T);
+        __builtin_prefetch(recent_.data() + std::min(ahead, recent_.capacity()), 1);
         return appended;
     }
     void make_room(std::size_t needed)

@@ -34,6 +34,9 @@ Ref<PackedBlobs> PackedBlobs::of(std::span<Blob const* const> blobs, PackedBlobs
         return {};
     if (PackedBlobs const* const known = made_of(blobs))
         return Ref<PackedBlobs>(known);
+    for (Blob const* const blob : blobs)
+        if (blob != nullptr)
+            blob->prefetch_parts();
     Ref<PackedBlobs> made;
     PackedBlobs& pack = own(made);
     Packer packer;

@@ -38,6 +38,7 @@ public:
 
     // -- For long lists (packed_blobs.h); a blob that does not pack stays in memory as it is.
     virtual bool packs() const { return false; }
+    virtual void prefetch_parts() const {}  // It is packed soon, and is in no cache any more.
     // Says how it differs from `before`, which is of its type and packs ...
     virtual void pack_after(Blob const& /*before*/, Packer& /*packer*/) const {}
     // A copy of that one, which nobody else has, becomes this one again.
