@@ -567,8 +567,7 @@ units = [
   ]],
   ['running', 'model', ['cluster/', 'machine/']],
   ['client', 'model', ['client/']],
-  ['replica', 'model', ['replica/']],
-  ['log', 'model', ['log/', 'metadata/']],
+  ['replica', 'model', ['replica/', 'log/', 'metadata/']],
   ['server', 'model', [
     'messages/', 'network/', 'observations/', 'process/', 'record/', 'server/',
   ]],
@@ -579,9 +578,7 @@ units = [
   ]],
   ['analysis', 'model_analysis', ['check/history/', 'explain/', 'shrink/']],
   ['check', 'model_rest', ['check/']],
-  ['group', 'model_rest', ['assignors/', 'coordinator/', 'group/', 'transaction/']],
-  ['controller', 'model_rest', ['controller/', 'kraft/']],
-  ['zookeeper', 'model_rest', ['migration/', 'zookeeper/', 'zk_controller/']],
+  ['controller', 'model_rest', ['controller/', 'kraft/', 'migration/', 'zookeeper/', 'zk_']],
   ['others', 'model_rest', ['']],
 ]
 files_of = {}
@@ -625,7 +622,7 @@ foreach row : [
   ['model', '2', busy_args],
   ['model_rest', profile == 'none' ? '1' : '2', profile_args],
   ['model_analysis', '1', []],
-  ['model_text', profile == 'none' ? 'g' : '1', []],
+  ['model_text', profile == 'none' and not as_library ? 'g' : '1', []],
 ]
   model_libs += static_library(row[0], sources_of[row[0]],
     cpp_pch: sources_of[row[0]].length() > 1 ? 'precompiled/model.h' : [],

@@ -287,6 +287,8 @@ compilers() {
 build_targets() (
   dir=$1
   shift
+  # Huge pages for the compiler's heap save about 4 %.
+  export GLIBC_TUNABLES="${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}"
   set -- ninja -C "$dir" -j "$(compilers "$dir")" "$@"
   if [ -t 2 ]; then
     NINJA_STATUS='[%f/%t, %e s] ' "$@" >&2 </dev/null
