@@ -1,6 +1,6 @@
 """Every scenario gives the recorded digest for its seed, in every build.
 
-    digest_test.py PROGRAM ROOT
+    digest_test.py PROGRAM ROOT [--sample]
 
 Runs each scenarios/**/*.json as it is and compares digests with tests/digests.txt, one line a run:
 
@@ -10,6 +10,7 @@ A digest that differs between compilers, levels or sanitizers means that a run d
 it must not: the order of evaluation, memory nobody set, an address, the order of a hash table. One
 that differs everywhere means that a change has changed what happens; if that was meant,
 ODRADEK_UPDATE=1 writes the new ones. A tag "slow" leaves a scenario to its own test.
+--sample, for a slow program, runs the first seed of every fourth small scenario.
 """
 
 import concurrent.futures
@@ -20,12 +21,14 @@ import subprocess
 import sys
 
 HEADER = "# path variant seed digest; ODRADEK_UPDATE=1 meson test --suite digest writes it anew.\n"
+LARGE = ("scale/", "performance/", "chaos", "10000", "or-kraft", "day")
 FAILURES = (65, 70)  # Not a scenario; a law of our own broke. Else there is a result to compare.
 
 
-def digests_of(program, root, path):
+def digests_of(program, root, path, sample):
     """(path, variant, seed) -> digest of every run of the scenario."""
-    ran = subprocess.run([program, "run", str(root / path), "--format", "json"],
+    ran = subprocess.run([program, "run", str(root / path), "--format", "json",
+                          *(["--seeds", "1"] if sample else [])],
                          capture_output=True, text=True, check=False, cwd=root)
     if ran.returncode in FAILURES or not ran.stdout:
         raise RuntimeError(f"{path}: exit code {ran.returncode}\n{ran.stderr}")
@@ -50,17 +53,20 @@ def main():
     page = root / "tests" / "digests.txt"
     paths = [str(path.relative_to(root)) for path in sorted((root / "scenarios").rglob("*.json"))
              if "slow" not in json.loads(path.read_text()).get("tags", [])]
+    sample = "--sample" in sys.argv
+    if sample:
+        paths = [path for path in paths if not any(word in path for word in LARGE)][::4]
     found = {}
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as several:
-        for digests in several.map(lambda path: digests_of(program, root, path), paths):
+        for digests in several.map(lambda path: digests_of(program, root, path, sample), paths):
             found.update(digests)
-    if os.environ.get("ODRADEK_UPDATE") == "1":
+    if os.environ.get("ODRADEK_UPDATE") == "1" and not sample:
         lines = (f"{' '.join(key)} {found[key]}\n" for key in sorted(found))
         page.write_text(HEADER + "".join(lines))
         return 0
     recorded = recorded_in(page)
     wrong = []
-    for key in sorted(found.keys() | recorded.keys()):
+    for key in sorted(found if sample else found.keys() | recorded.keys()):
         if found.get(key) != recorded.get(key):
             wrong.append(f"{' '.join(key)}: recorded {recorded.get(key, 'nothing')}, "
                          f"got {found.get(key, 'nothing')}")

@@ -869,16 +869,20 @@ test('real-agreement', import('python').find_installation(),
   timeout: 60,
 )
 
+# A sanitized program is unoptimized, because that builds much faster, and runs 150 times slower.
+sanitized = get_option('b_sanitize') != 'none'
+
 # Generated scenarios against independent oracles; tests/generated/README.md has the longer runs.
 test('generated', import('python').find_installation(),
-  args: [files('generated/generated_test.py'), odradek],
+  args: [files('generated/generated_test.py'), odradek, sanitized ? '--seeds=1..60' : []],
   suite: 'generated',
   timeout: 600,
 )
 
 # The recorded digest of every scenario; the same in every configuration of tools/test.
 test('digest', import('python').find_installation(),
-  args: [files('digest_test.py'), odradek, meson.project_source_root()],
+  args: [files('digest_test.py'), odradek, meson.project_source_root(),
+    sanitized ? '--sample' : []],
   suite: 'digest',
   timeout: 900,
 )
