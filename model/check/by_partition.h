@@ -3,9 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <vector>
 
 #include "model/protocol/types.h"
+#include "sim/containers/numbered.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka::check {
@@ -48,7 +48,7 @@ private:
     T& make(std::size_t topic, std::size_t number)
     {
         while (topics_.size() <= topic)
-            topics_.emplace_back();
+            topics_.add();
         ENSURE(number <= INT32_MAX, "partitions are numbered from 0");
         while (topics_[topic].size() <= number)
             topics_[topic].emplace_back();
@@ -64,7 +64,7 @@ private:
                       topics[topic][number]);
     }
 
-    std::vector<std::vector<T>> topics_;
+    sim::Numbered<std::vector<T>> topics_;
 };
 
 }  // namespace odradek::kafka::check

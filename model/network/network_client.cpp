@@ -43,7 +43,7 @@ NetworkClient::Connection& NetworkClient::get(NodeId node)
     if (index_.size() <= node.value)
         index_.resize(node.value + std::size_t{1}, none);
     index_[node.value] = static_cast<std::uint32_t>(connections_.size());
-    Connection& added = connections_.emplace_back();
+    Connection& added = connections_.add();
     added.node = node;
     return added;
 }
@@ -316,9 +316,7 @@ void NetworkClient::close(NodeId node, Out& out)
     in_flight_ -= connection->requests.size();
     std::uint32_t const place = index_[node.value];
     index_[node.value] = none;
-    if (place + 1 != connections_.size())
-        connections_[place] = std::move(connections_.back());
-    connections_.pop_back();
+    connections_.remove(place);
     if (place < connections_.size())
         index_[connections_[place].node.value] = place;
 }

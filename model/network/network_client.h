@@ -11,6 +11,7 @@
 
 #include "model/process/out.h"
 #include "model/protocol/errors.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -175,7 +176,7 @@ private:
 
     Config config_;
     static constexpr std::uint32_t none = 0xffffffff;
-    std::vector<Connection> connections_;
+    sim::Numbered<Connection> connections_;
     std::vector<std::uint32_t> index_;  // By node: where its connection is.
     std::size_t in_flight_{0};
     std::int32_t next_correlation_{0};

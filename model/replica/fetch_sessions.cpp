@@ -38,7 +38,7 @@ FetchSessions::Index FetchSessions::create(Env const& env, FetchRequest const& r
     Index index{};
     if (free_.empty()) {
         index = static_cast<Index>(sessions_.size());
-        sessions_.emplace_back();
+        sessions_.add();
     } else {
         index = free_.back();
         free_.pop_back();

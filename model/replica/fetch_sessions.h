@@ -21,6 +21,7 @@
 #include "model/process/out.h"
 #include "model/replica/partition_table.h"
 #include "model/replica/waiting.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -148,7 +149,7 @@ private:
 
     std::size_t slots_;   // max.incremental.fetch.session.cache.slots
     bool caches_epochs_;  // KAFKA-9338
-    std::vector<FetchSession> sessions_;
+    sim::Numbered<FetchSession> sessions_;
     std::vector<Index> free_;
     Ids by_id_;
     std::vector<std::vector<Watch>> by_slot_;

@@ -30,7 +30,7 @@ std::uint32_t PartitionTable::add(Partition partition)
     std::uint32_t slot{};
     if (free_.empty()) {
         slot = slots();
-        slots_.emplace_back(std::move(partition));
+        slots_.add(std::move(partition));
         ids_.push_back(id);
     } else {
         slot = free_.back();

@@ -11,6 +11,7 @@
 
 #include "model/replica/partition.h"
 #include "model/replica/slot_index.h"
+#include "sim/containers/numbered.h"
 #include "sim/containers/rare.h"
 
 namespace odradek::kafka {
@@ -66,7 +67,7 @@ public:
                       Error unknown) const;
 
 private:
-    std::vector<sim::Rare<Partition>> slots_;
+    sim::Numbered<sim::Rare<Partition>> slots_;
     std::vector<TopicPartition> ids_;  // By slot; of a free one partition -1.
     std::vector<std::uint32_t> free_;
     SlotIndex index_;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/process/out.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -28,7 +29,7 @@ public:
     {
         ++size_;
         if (free_.empty()) {
-            entries_.emplace_back();
+            entries_.add();
             return {static_cast<std::uint32_t>(entries_.size() - 1), 0};
         }
         std::uint32_t const index = free_.back();
@@ -55,7 +56,7 @@ private:
         std::uint32_t generation{0};
         T value{};
     };
-    std::vector<Entry> entries_;
+    sim::Numbered<Entry> entries_;
     std::vector<std::uint32_t> free_;
     std::size_t size_{0};
 };

@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/containers/numbered.h"
 #include "sim/containers/older_items.h"
 #include "sim/containers/rare.h"
 #include "sim/containers/shelf.h"
@@ -159,9 +160,15 @@ private:
         older_count_ = static_cast<std::uint32_t>(older);
         recent_count_ = static_cast<std::uint32_t>(recent_.size());
     }
-    T const& recent(std::size_t index) const { return recent_[index]; }
-    T& look_back(std::size_t index, bool changes) const { return older_->at(index, changes); }
-    T& append(T&& item)
+    [[gnu::always_inline]] T const& recent(std::size_t index) const
+    {
+        return *(recent_.data() + numbered(index, recent_count_));
+    }
+    [[gnu::noinline]] T& look_back(std::size_t index, bool changes) const
+    {
+        return older_->at(index, changes);
+    }
+    [[gnu::always_inline]] T& append(T&& item)
     {
         T& appended = recent_.emplace_back(std::move(item));
         ++recent_count_;

@@ -6,9 +6,9 @@
 #include <deque>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "sim/containers/boxed.h"
+#include "sim/containers/numbered.h"
 #include "sim/containers/rare.h"
 #include "sim/disk/cached_file.h"
 #include "sim/id.h"
@@ -21,7 +21,7 @@ public:
     // An empty file; it has the next number.
     void add(std::string path)
     {
-        files_.emplace_back();
+        files_.add();
         first_paths_->emplace_back(std::move(path));
     }
 
@@ -57,7 +57,7 @@ private:
         return file;
     }
 
-    std::vector<Rare<CachedFile>> files_;
+    Numbered<Rare<CachedFile>> files_;
     // Paths of untouched files. Boxed, because moving a std::deque may throw.
     Boxed<std::deque<std::string>> first_paths_{std::in_place};
 };

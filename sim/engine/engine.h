@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "sim/containers/fifo.h"
+#include "sim/containers/numbered.h"
 #include "sim/disk/disk.h"
 #include "sim/engine/agenda.h"
 #include "sim/engine/budget.h"
@@ -83,7 +84,7 @@ public:
         HostId const id = network_.add_host(name, std::move(rack));
         std::unique_ptr<Backend> backend =
             storage != nullptr ? storage->backend(id, name) : nullptr;
-        hosts_.emplace_back(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
+        hosts_.add(Host{Clock{}, Disk(id, std::move(disk), std::move(backend)), 0});
         return id;
     }
     // The run is over: every host that has power is shut down in order, for whoever looks at its
@@ -100,7 +101,7 @@ public:
         NodeId const id{static_cast<std::uint16_t>(nodes_.size())};
         network_.add_node(id, host);
         Process blueprint = process;
-        nodes_.emplace_back(id, host, std::move(name), std::move(blueprint), std::move(process))
+        nodes_.add(id, host, std::move(name), std::move(blueprint), std::move(process))
             .has_true_clock = hosts_[host.value].has_true_clock;
         return id;
     }
@@ -126,17 +127,23 @@ public:
     Process const& process(NodeId node) const { return nodes_[node.value].process; }
     Process& process(NodeId node) { return nodes_[node.value].process; }
     // Null: it computes in no time.
-    [[gnu::flatten]] Machine const* machine(NodeId node) const
+    [[gnu::always_inline]] Machine const* machine(NodeId node) const
     {
         std::uint32_t const work = nodes_[node.value].work;
         return work != no_work ? &works_[work].machine : nullptr;
     }
-    [[gnu::flatten]] Machine* machine(NodeId node)
+    [[gnu::always_inline]] Machine* machine(NodeId node)
     {
         return const_cast<Machine*>(std::as_const(*this).machine(node));
     }
-    [[gnu::flatten]] ProcessState state(NodeId node) const { return nodes_[node.value].state; }
-    [[gnu::flatten]] bool running(NodeId node) const { return state(node) != ProcessState::down; }
+    [[gnu::always_inline]] ProcessState state(NodeId node) const
+    {
+        return nodes_[node.value].state;
+    }
+    [[gnu::always_inline]] bool running(NodeId node) const
+    {
+        return state(node) != ProcessState::down;
+    }
     std::uint32_t incarnation(NodeId node) const { return nodes_[node.value].incarnation; }
     bool has_power(HostId host) const { return hosts_[host.value].power_losses == 0; }
     Disk& disk(HostId host) { return hosts_[host.value].disk; }
@@ -395,7 +402,7 @@ private:
     [[gnu::always_inline]] inline void on_network(Event const& event);
     void on_unusual_network(Event const& event);
     void on_process_event(Event const& event);
-    inline void on_timer_event(Event const& event);
+    [[gnu::always_inline]] inline void on_timer_event(Event const& event);
     void on_disk_event(Event const& event);
     inline void give(Node& node, Input const& input);
     void give_later(Node& node, Input const& input);
@@ -408,7 +415,7 @@ private:
     void forget(Input const& input);
     void schedule_disk(NodeId node, Wish const& wish, std::uint32_t incarnation, Instant at,
                        DiskError error);
-    void carry_out(Node& node)
+    [[gnu::always_inline]] void carry_out(Node& node)
     {
         ++calls_;
         if (!out_.wishes().empty())
@@ -443,11 +450,11 @@ private:
     [[noreturn]] void fail(BrokenLaw const& law) const;
     void add_free_message()
     {
-        free_messages_.emplace_back();
+        free_messages_.add();
         free_messages_[free_count_++] = static_cast<std::uint32_t>(messages_.size());
-        messages_.emplace_back();
+        messages_.add();
         if constexpr (measures)
-            fingerprints_.emplace_back();
+            fingerprints_.add();
     }
     static SizeAndFingerprint measure(Message const& message)
     {
@@ -456,7 +463,7 @@ private:
         else
             return {Model::wire_size(message), 0};
     }
-    std::uint32_t keep(Message&& message, std::uint64_t fingerprint)
+    [[gnu::always_inline]] std::uint32_t keep(Message&& message, std::uint64_t fingerprint)
     {
         if (free_count_ == 0)
             add_free_message();
@@ -469,7 +476,7 @@ private:
             messages_[handle] = std::move(message);
         return handle;
     }
-    void free_message(std::uint32_t handle)
+    [[gnu::always_inline]] void free_message(std::uint32_t handle)
     {
         if constexpr (requires { messages_[handle].reset(); })
             messages_[handle].reset();
@@ -493,12 +500,12 @@ private:
     Chance chance_;
     Duration wall_begins_{};  // Since the beginning of all wall clocks.
     Network network_;
-    std::vector<Host> hosts_;
-    std::vector<Node> nodes_;
+    Numbered<Host> hosts_;
+    Numbered<Node> nodes_;
     std::vector<Work<Machine, Input>> works_;
-    std::vector<Message> messages_;             // On their way; the network carries their index.
-    std::vector<std::uint64_t> fingerprints_;   // Beside them, if the model measures.
-    std::vector<std::uint32_t> free_messages_;  // Has room for all; the first free_count_ are.
+    Numbered<Message> messages_;             // On their way; the network carries their index.
+    Numbered<std::uint64_t> fingerprints_;   // Beside them, if the model measures.
+    Numbered<std::uint32_t> free_messages_;  // Has room for all; the first free_count_ are.
     std::size_t free_count_{0};
     std::vector<Stalled> stalled_;      // In the order wished.
     std::vector<FileId> failed_files_;  // By the call that is being carried out.

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/containers/numbered.h"
 #include "sim/engine/node.h"
 #include "sim/time.h"
 
@@ -83,11 +84,11 @@ private:
                 index_[place_of(slots_[slot].timer)] = slot;
         }
         index_[place_of(timer)] = added;
-        slots_.emplace_back().timer = timer;
+        slots_.add().timer = timer;
         return added;
     }
 
-    std::vector<Slot> slots_;
+    Numbered<Slot> slots_;
     std::array<std::uint8_t, hints> found_at_{};  // Last time. It saves a look at other memory.
     // Open addressing, a power of two, at most half full; looked up in, never walked in order.
     std::vector<std::uint32_t> index_ = std::vector<std::uint32_t>(16, none);

@@ -35,7 +35,7 @@ HostId Network::add_host(std::string name, std::string rack)
 void Network::add_node(NodeId node, HostId host)
 {
     topology_.add_node(node, host);
-    nodes_.emplace_back();
+    nodes_.add();
 }
 
 HostId Network::host_of(NodeId node) const { return topology_.host_of(node); }
@@ -102,8 +102,8 @@ std::uint32_t Network::add_connection(NodeId client, Peer server)
     std::uint32_t index{};
     if (free_connections_.empty()) {
         index = static_cast<std::uint32_t>(connections_.size());
-        connections_.emplace_back();
-        details_.emplace_back();
+        connections_.add();
+        details_.add();
     } else {
         index = free_connections_.back();
         free_connections_.pop_back();

@@ -36,6 +36,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/containers/numbered.h"
 #include "sim/engine/agenda.h"
 #include "sim/id.h"
 #include "sim/network/card.h"
@@ -131,8 +132,9 @@ public:
     void close(Agenda&, Chance&, NodeId closer, Peer peer, Instant earliest);
     // Sends a request. Over a connection that is not open nothing is sent: returns false, the
     // handle was not taken.
-    inline bool send(Agenda&, Chance&, NodeId client, Peer server, std::int32_t correlation,
-                     std::uint32_t handle, std::uint64_t bytes, Instant earliest);
+    [[gnu::always_inline]] inline bool send(Agenda&, Chance&, NodeId client, Peer server,
+                                            std::int32_t correlation, std::uint32_t handle,
+                                            std::uint64_t bytes, Instant earliest);
     // Answers a request; with `no_handle` nothing is sent, the server just goes on to the next one.
     // False when the connection is gone: the handle was not taken.
     [[gnu::always_inline]] inline bool reply(Agenda&, Chance&, NodeId server,
@@ -427,7 +429,8 @@ private:
     NetworkInput on_told(std::uint32_t index, End end);
     NetworkInput give_up(std::uint32_t index, End sender);
     NetworkInput read(std::uint32_t index, End reader, std::uint32_t segment);
-    inline NetworkInput read_message(std::uint32_t index, End reader, std::uint32_t segment);
+    [[gnu::always_inline]] inline NetworkInput read_message(std::uint32_t index, End reader,
+                                                            std::uint32_t segment);
     NetworkInput read_end(std::uint32_t index, End reader, std::uint32_t segment);
     // parked.cpp
     bool is_parked(std::uint32_t index) const { return is_parked(connections_[index]); }
@@ -455,14 +458,14 @@ private:
 
     TcpRules rules_;
     Topology topology_;
-    std::vector<Node> nodes_;
-    std::vector<Connection> connections_;
-    std::vector<std::array<LaneDetails, 2>> details_;  // Of their lanes.
+    Numbered<Node> nodes_;
+    Numbered<Connection> connections_;
+    Numbered<std::array<LaneDetails, 2>> details_;  // Of their lanes.
     std::vector<std::uint32_t> free_connections_;
     Segments segments_;
     std::uint64_t messages_sent_{0};
     std::uint64_t bytes_sent_{0};
-    std::vector<Rounds> rounds_;
+    Numbered<Rounds> rounds_;
     std::vector<std::uint32_t> free_rounds_;
     std::vector<std::uint32_t> parked_on_;  // By the first of two links: the first that is parked.
     std::size_t parked_{0};

@@ -44,7 +44,7 @@ void Network::park(Agenda& agenda, Chance& chance, NodeId server, RequestId requ
     if (connection.rounds == nil) {
         if (free_rounds_.empty()) {
             connection.rounds = static_cast<std::uint32_t>(rounds_.size());
-            rounds_.emplace_back();
+            rounds_.add();
         } else {
             connection.rounds = free_rounds_.back();
             free_rounds_.pop_back();

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/containers/numbered.h"
 #include "sim/time.h"
 
 namespace odradek::sim {
@@ -114,11 +115,11 @@ public:
 private:
     void grow()
     {
-        pool_.emplace_back();
+        pool_.add();
         free(static_cast<std::uint32_t>(pool_.size() - 1));
     }
 
-    std::vector<Segment> pool_;
+    Numbered<Segment> pool_;
     std::uint32_t free_{SegmentList::nil};  // A list through Segment::next.
     std::vector<std::uint32_t> dropped_;
 };

@@ -9,8 +9,8 @@ namespace odradek::sim {
 
 Topology::Topology()
 {
-    links_.emplace_back(Place{Link{0}});
-    qualities_.emplace_back();
+    links_.add(Place{Link{0}});
+    qualities_.add();
 }
 
 HostId Topology::add_host(std::string name, std::string rack)
@@ -39,7 +39,7 @@ LinkId Topology::link_between(HostId from, HostId to)
         return place->link;
     LinkId const id{static_cast<std::uint32_t>(links_.size())};
     links.insert(place, {to, id});
-    links_.emplace_back(Place{Link{pair_of(from, to), Seat{id.value}}});
+    links_.add(Place{Link{pair_of(from, to), Seat{id.value}}});
     link(id).set_quality(quality_of(id));
     return id;
 }
@@ -59,7 +59,7 @@ void Topology::set_quality(HostId from, HostId to, LinkQuality quality)
     std::uint32_t& index = links_[id.value].quality;
     if (index == default_quality) {
         index = static_cast<std::uint32_t>(qualities_.size());
-        qualities_.emplace_back();
+        qualities_.add();
     }
     qualities_[index] = std::move(quality);
     link(id).set_quality(quality_of(id));

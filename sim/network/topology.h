@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/containers/numbered.h"
 #include "sim/id.h"
 #include "sim/network/card.h"
 #include "sim/network/link.h"
@@ -95,8 +96,8 @@ private:
 
     std::vector<Host> hosts_;
     std::vector<HostId> host_of_node_;
-    std::vector<Place> links_;
-    std::vector<LinkQuality> qualities_;  // The first is the default.
+    Numbered<Place> links_;
+    Numbered<LinkQuality> qualities_;    // The first is the default.
     std::vector<LinkId> link_of_fault_;  // By number; no_link once the fault is taken away.
     std::uint32_t obstacles_{0};
     static constexpr LinkId no_link{UINT32_MAX};

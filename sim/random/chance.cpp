@@ -42,7 +42,7 @@ Chance::Asker& Chance::add_asker(Site site, Actor actor)
 Chance::Seated& Chance::take_seat(Seat seat, Site site, Actor actor)
 {
     while (seated_.size() <= seat.value)
-        seated_.emplace_back();
+        seated_.add();
     Seated& self = seated_[seat.value];
     if (self.key == nobody)
         self = {{key_of(site, actor), Words(start_of(site, actor))}};

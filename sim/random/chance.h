@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/containers/numbered.h"
 #include "sim/ensure.h"
 #include "sim/id.h"
 #include "sim/random/distribution.h"
@@ -257,7 +258,7 @@ private:
         askers_;      // Open addressing, a power of two; looked up in, never walked in order.
     unsigned shift_;  // Leaves of a key as many bits as a place has.
     std::size_t askers_count_{0};
-    std::vector<Seated> seated_;
+    Numbered<Seated> seated_;
     bool taped_{false};  // Recording, or overrides exist: the slow path.
     bool recording_{false};
     std::vector<Decision> recorded_;

@@ -32,7 +32,7 @@ void add_bytes(Sum& sum, std::string_view bytes)
 
 class Digest {
 public:
-    void add(std::uint64_t word)
+    [[gnu::always_inline]] void add(std::uint64_t word)
     {
         low_ = fold(low_ ^ word, 0x9e3779b97f4a7c15);
         high_ = fold(high_ + word, 0xd6e8feb86659fd93);

@@ -119,7 +119,7 @@ BatchRef const& ProducerBatch::freeze(std::uint32_t client)
 BatchId BatchPool::acquire()
 {
     if (free_.empty()) {
-        batches_.emplace_back();
+        batches_.add();
         generations_.push_back(0);
         return static_cast<BatchId>(batches_.size() - 1);
     }

@@ -9,6 +9,7 @@
 #include "model/client/producer/compression_ratio.h"
 #include "model/process/out.h"
 #include "model/record/record.h"
+#include "sim/containers/numbered.h"
 
 namespace odradek::kafka {
 
@@ -122,7 +123,7 @@ public:
     std::size_t in_use() const { return batches_.size() - free_.size(); }
 
 private:
-    std::vector<ProducerBatch> batches_;
+    sim::Numbered<ProducerBatch> batches_;
     std::vector<std::uint32_t> generations_;
     std::vector<BatchId> free_;
 };

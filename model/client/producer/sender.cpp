@@ -64,7 +64,7 @@ Sender::Leader const& Sender::leader_of(Accumulator::Queue const& queue) const
 {
     auto const number = static_cast<std::size_t>(&queue - accumulator_.queues().data());
     while (leaders_.size() <= number)
-        leaders_.emplace_back();
+        leaders_.add();
     Leader& leader = leaders_[number];
     ClusterView const& view = metadata_.view();
     if (std::uint32_t const changes = view.changes() + accumulator_.learnt();

@@ -184,7 +184,7 @@ private:
     bool producer_id_asked_{false};
     Instant producer_id_retry_at_;
     Round round_;
-    mutable std::vector<Leader> leaders_;  // By queue.
+    mutable sim::Numbered<Leader> leaders_;  // By queue.
 };
 
 }  // namespace odradek::kafka
