@@ -271,6 +271,15 @@ class Bounds(unittest.TestCase):
         self.assertFalse(self.holds("partition.isr", min={"min": 2}, **isr))
         self.assertTrue(self.holds("partition.isr", min={"min": 1}, last={"min": 2}, **isr))
 
+    def test_lag_includes_the_unassigned_partitions_of_the_named_group_only(self):
+        given = scenario(step(20, "kill-client", "client:g", 1), p=producer(), g=group(),
+                         other=group(group="other"))
+        # The restarted member waits 45 s for the session of its predecessor to expire.
+        given["expect"] = {"metrics": [
+            {"metric": "consumer.lag", "labels": {"group": "g"}, "max": {"min": 700, "max": 950}},
+            {"metric": "consumer.lag", "labels": {"group": "other"}, "max": {"max": 50}}]}
+        self.assertEqual(run(given)["outcome"], "held")
+
     def test_the_total_of_outages_is_their_sum(self):
         self.assertFalse(self.holds("partition.unwritable.time", total={"max": "1s"}))
         self.assertTrue(self.holds("partition.unwritable.time", labels={"topic": "t"},

@@ -187,6 +187,19 @@ void GroupFigures::look_at_lag(sim::Instant now, HighWatermark const& high_water
     });
 }
 
+std::map<TopicPartition, std::int64_t>
+GroupFigures::committed_offsets(std::string const& group) const
+{
+    std::map<TopicPartition, std::int64_t> offsets;
+    groups_.for_each([&](check::ReaderName const& name, Group const& known) {
+        if (name.group == group)
+            for (auto const& [id, partition] : known.partitions)
+                if (partition.committed >= 0)
+                    offsets[id] = partition.committed;
+    });
+    return offsets;
+}
+
 std::vector<GroupResult> GroupFigures::results(sim::Instant now) const
 {
     std::vector<GroupResult> results;

@@ -28,6 +28,8 @@ public:
     // How far the groups are behind. `high_watermark`: of a partition; nothing while nobody leads.
     using HighWatermark = std::function<std::optional<std::int64_t>(TopicPartition)>;
     void look_at_lag(sim::Instant now, HighWatermark const& high_watermark);
+    // The committed offset of each partition for which the group has one.
+    std::map<TopicPartition, std::int64_t> committed_offsets(std::string const& group) const;
 
     bool empty() const { return groups_.empty(); }
     // As of now: what is not over counts up to here.

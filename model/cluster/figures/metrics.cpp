@@ -1,6 +1,7 @@
 #include "model/cluster/figures/metrics.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "model/cluster/process.h"
@@ -92,23 +93,43 @@ bool is_outage(MetricBound const& bound)
     return OutageFigures::of_metric(bound.metric).has_value();
 }
 
-std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster)
+std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
+                                         GroupFigures const* groups)
 {
     std::optional<std::int64_t> lag;
     MetadataImage const& image = cluster.image();
+    auto const add = [&](TopicPartition id, BrokerId broker, Offset position) {
+        if (Partition const* const leader = cluster.replica(broker, id))
+            lag = lag.value_or(0) +
+                  std::max<std::int64_t>(leader->log().high_watermark() - position, 0);
+    };
+    std::map<std::string, std::map<TopicPartition, std::int64_t>> unassigned;  // By group.
     for (Roster::Client const& client : cluster.roster.plans()) {
         Reader const* reader = cluster.engine.process(client.node).as<Reader>();
         if (reader == nullptr || !names_it(labels, "client", reader->name()) ||
             !names_it(labels, "workload", cluster.workload(client).name))
             continue;
+        std::string const group = reader->group() != nullptr ? reader->group()->group() : "";
+        if (!names_it(labels, "group", group))
+            continue;
+        if (groups != nullptr && !group.empty()) {
+            if (!unassigned.contains(group))
+                unassigned[group] = groups->committed_offsets(group);
+            if (!cluster.engine.running(client.node))
+                continue;
+        }
         for_each_named(image, labels, [&](TopicPartition id, PartitionRegistration const& of) {
-            std::optional<Offset> const position = reader->position(id);
-            Partition const* const leader = position ? cluster.replica(of.leader, id) : nullptr;
-            if (leader != nullptr)
-                lag = lag.value_or(0) +
-                      std::max<std::int64_t>(leader->log().high_watermark() - *position, 0);
+            if (std::optional<Offset> const position = reader->position(id)) {
+                add(id, of.leader, *position);
+                unassigned[group].erase(id);
+            }
         });
     }
+    for_each_named(image, labels, [&](TopicPartition id, PartitionRegistration const& of) {
+        for (auto const& [group, offsets] : unassigned)
+            if (auto const committed = offsets.find(id); committed != offsets.end())
+                add(id, of.leader, Offset{committed->second});
+    });
     return lag;
 }
 
@@ -143,7 +164,8 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
         return alive;
     }
     if (metric == "consumer.lag")
-        return consumer_lag(labels, cluster);
+        return consumer_lag(labels, cluster,
+                            labels.contains("client") ? nullptr : &figures.groups());
     if (metric == open_time) {  // The longest.
         MetricBound bound;
         bound.metric = metric;

@@ -19,7 +19,9 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
                                          Situation const& cluster, Figures const& figures);
 // How far readers are behind the leaders' high watermarks, over the partitions that the labels
 // name.
-std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster);
+// With `groups`, a partition that no running member reads counts from its committed offset.
+std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& cluster,
+                                         GroupFigures const* groups = nullptr);
 
 // "group.records.repeated" and the like, of the groups that the labels name, all together; of times
 // the longest.

@@ -58,6 +58,8 @@ bool names_partition(kafka::Labels const& labels, kafka::Names const& names,
 
 bool is_measured_for_real(kafka::MetricBound const& bound)
 {
+    if (bound.metric == "consumer.lag" && bound.labels.contains("group"))
+        return false;
     return is_among(measured_times, bound.metric) || is_among(measured_counts, bound.metric);
 }
 
