@@ -3,7 +3,7 @@
     tools/test real                      all of them on each release, which takes an hour or two;
                                          then the other tests that need a real Kafka
     tools/test real leader-crash ...     these, by name
-    tools/test real --short              a smoke test: run three small scenarios on the newest release
+    tools/test real --short              runs three small scenarios on the newest release
     tools/test real --pages              writes the recorded results into the pages that quote them
 
 Every attempt is appended to tests/real/attempts.ndjson, including errors and interruptions; only

@@ -31,9 +31,9 @@ TestSocket loopback_socket(std::uint16_t port, int (*attach)(int, sockaddr const
 
 TestSocket TestSocket::listening()
 {
-    return loopback_socket(0, [](int descriptor, sockaddr const* at, socklen_t size) {
-        REQUIRE(::bind(descriptor, at, size) == 0);
-        return ::listen(descriptor, SOMAXCONN);
+    return loopback_socket(0, [](int number, sockaddr const* at, socklen_t size) {
+        REQUIRE(::bind(number, at, size) == 0);
+        return ::listen(number, SOMAXCONN);
     });
 }
 

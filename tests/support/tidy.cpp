@@ -77,7 +77,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"messages", {3}},
         {"process/out", {4}},
         {"process/owners", {5}},
-        {"precompiled", {5}},
+        {"precompiled", {6}},
         {"process/draw_uuid", {5}},
         // Pieces of a role.
         {"network", {5}},

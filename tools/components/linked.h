@@ -7,8 +7,10 @@
 
 #include "tools/components/component.h"
 
+// Defaults for tools that read a source without its build flags.
 #ifndef ODRADEK_COMPONENTS
 #define ODRADEK_COMPONENTS base
+#define ODRADEK_REAL true
 #endif
 
 namespace odradek::cli {

@@ -1,10 +1,11 @@
-#include "sim/trace/one_line.h"
 #include "tools/kafka/described_quotas.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
 
 namespace odradek::cli {
 
