@@ -207,6 +207,10 @@ class Determinism(Case):
                           env={"LD_PRELOAD": library})
         self.assertRegex(done.stdout, "not deterministic: (after )?event [0-9]+[, ]")
         self.assertIn("NOT DETERMINISTIC", done.stdout)
+        self.assertRegex(done.stdout, r"(?m)^  ERROR ")
+        done = self.exits(3, "run", "--check-determinism", "quiet.json", "--seeds", "1..2",
+                          "--jobs", "1", env={"LD_PRELOAD": library})
+        self.assertRegex(done.stdout, r"(?m)^  (1 ok, 1|2) ERROR ")
         done = self.exits(3, "run", "--check-reckoning", "quiet.json", env={"LD_PRELOAD": library})
         self.assertRegex(done.stdout, "fast-forwarding (changes the outcome|the outcome differed)")
 

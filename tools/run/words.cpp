@@ -40,9 +40,14 @@ std::string violations_text(std::vector<RunRecord const*> const& runs)
     return text;
 }
 
+static Outcome shown_outcome(RunRecord const& run)
+{
+    return run.divergence.empty() ? run.outcome : Outcome::broken;
+}
+
 std::string word(RunRecord const& run, Paint const& paint)
 {
-    return word(run.divergence.empty() ? run.outcome : Outcome::broken, paint);
+    return word(shown_outcome(run), paint);
 }
 
 std::string word(Outcome outcome, Paint const& paint)
@@ -93,7 +98,7 @@ std::string outcome_counts(std::vector<RunRecord const*> const& runs, std::uint6
     for (Outcome const outcome : {Outcome::held, Outcome::expected, Outcome::violated,
                                   Outcome::inconclusive, Outcome::broken, Outcome::interrupted}) {
         auto const count = std::count_if(runs.begin(), runs.end(), [&](RunRecord const* run) {
-            return run->outcome == outcome;
+            return shown_outcome(*run) == outcome;
         });
         if (count != 0)
             text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count, word(outcome, paint));
