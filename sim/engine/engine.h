@@ -176,8 +176,11 @@ public:
     std::string& exit_reason() { return out_.exit_reason(); }
     std::vector<Note> const& notes() { return out_.notes(); }
     std::vector<Observation> const& observations() const { return out_.observations(); }
+    // The notes and observations of the last handler call, for an owner that amends them.
+    Out& output() { return out_; }
 
     // -- Running
+    Instant next_time() const { return agenda_.next_time(); }
     // Is there an event at or before `end`?
     bool has_event_until(Instant end) const
     {

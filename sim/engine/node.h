@@ -350,6 +350,7 @@ public:
 
     // -- For the engine and for tests
     std::vector<Wish> const& wishes() const { return wishes_; }
+    std::vector<Wish>& wishes() { return wishes_; }
     std::vector<Message>& messages() { return messages_; }
     std::vector<Message> const& messages() const { return messages_; }
     std::vector<Ref<Blob>>& blobs() { return blobs_; }

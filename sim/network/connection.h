@@ -13,7 +13,7 @@ namespace odradek::sim {
 // connections between the two. The client chooses the channel number.
 struct Peer {
     NodeId node;
-    std::uint8_t channel{0};
+    std::uint16_t channel{0};
 
     auto operator<=>(Peer const&) const = default;
 };

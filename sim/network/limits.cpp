@@ -16,7 +16,7 @@ void Network::set_buffers(NodeId node, End end, SocketBuffers buffers,
     rules.push_back({end, channel, buffers});
 }
 
-SocketBuffers Network::buffers_of(NodeId node, End end, std::uint8_t channel) const
+SocketBuffers Network::buffers_of(NodeId node, End end, std::uint16_t channel) const
 {
     SocketBuffers found;
     for (BufferRule const& rule : nodes_[node.value].buffers) {

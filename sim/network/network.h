@@ -279,8 +279,7 @@ private:
         Lane lanes[2];    // By sender: lanes[client] leads to the server.
         NodeId nodes[2];  // By End, as the following.
         EndState ends[2]{EndState::none, EndState::none};
-        std::uint8_t channel{0};
-        bool in_use{false};
+        std::uint16_t channel{0};
         std::uint32_t generation{0};
         // The server reads one request at a time.
         bool is_serving{false};
@@ -292,6 +291,7 @@ private:
         Instant reads_on_at;        // Not before the last reply has left.
         SegmentList unread;         // Arrived at the server's host; its process has not read them.
         DisconnectReason reasons[2]{};  // Of an end that is broken.
+        bool in_use{false};
         // The handshake.
         int connect_retries{0};
         Instant first_syn;
@@ -347,7 +347,7 @@ private:
     static constexpr std::size_t at(End end) { return static_cast<std::size_t>(end); }
     static constexpr std::uint32_t key_of(Peer peer)
     {
-        return std::uint32_t{peer.node.value} << 8 | peer.channel;
+        return std::uint32_t{peer.node.value} << 16 | peer.channel;
     }
     // Of an arrival.
     static End sender_of(Event const& event)
@@ -402,7 +402,7 @@ private:
                          std::uint64_t bytes);
 
     // limits.cpp
-    SocketBuffers buffers_of(NodeId node, End end, std::uint8_t channel) const;
+    SocketBuffers buffers_of(NodeId node, End end, std::uint16_t channel) const;
     void find_limits(std::uint32_t index);
     void hold_back(Instant now, std::uint32_t index, End sender, Segment& segment,
                    std::uint64_t bytes);
