@@ -110,6 +110,15 @@ constexpr ErrorRow error_rows[] = {
     {Error::duplicate_voter, "DUPLICATE_VOTER", false, false},
     {Error::voter_not_found, "VOTER_NOT_FOUND", false, false},
     {Error::invalid_regular_expression, "INVALID_REGULAR_EXPRESSION", false, false},
+    {Error::invalid_fetch_size, "INVALID_FETCH_SIZE", false, false},
+    {Error::invalid_commit_offset_size, "INVALID_COMMIT_OFFSET_SIZE", false, false},
+    {Error::cluster_authorization_failed, "CLUSTER_AUTHORIZATION_FAILED", false, false},
+    {Error::unsupported_for_message_format, "UNSUPPORTED_FOR_MESSAGE_FORMAT", false, false},
+    {Error::unsupported_compression_type, "UNSUPPORTED_COMPRESSION_TYPE", false, false},
+    {Error::resource_not_found, "RESOURCE_NOT_FOUND", false, false},
+    {Error::mismatched_endpoint_type, "MISMATCHED_ENDPOINT_TYPE", false, false},
+    {Error::unsupported_endpoint_type, "UNSUPPORTED_ENDPOINT_TYPE", false, false},
+    {Error::rebootstrap_required, "REBOOTSTRAP_REQUIRED", false, false},
 };
 
 ErrorRow const* find(Error error)

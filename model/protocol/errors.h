@@ -103,6 +103,15 @@ enum class Error : std::int16_t {
     duplicate_voter = 126,
     voter_not_found = 127,
     invalid_regular_expression = 128,
+    invalid_fetch_size = 4,
+    invalid_commit_offset_size = 28,
+    cluster_authorization_failed = 31,
+    unsupported_for_message_format = 43,
+    unsupported_compression_type = 76,
+    resource_not_found = 91,
+    mismatched_endpoint_type = 114,
+    unsupported_endpoint_type = 115,
+    rebootstrap_required = 129,
 };
 
 // Kafka's name: "NOT_LEADER_OR_FOLLOWER".
