@@ -105,6 +105,8 @@ public:
     // ----------------------------------------------------------------------
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);
+    // Names the sender of the next request for quotas, if it is an external client.
+    void identify_client(RequestId request, std::string const& user, std::string const& client_id);
     void on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out);
     void on_unparked(Env const& env, RequestId request, sim::ParkedRound const& round, Out& out);
     void on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out);

@@ -9,7 +9,7 @@ Cluster::Actions::Actions(Cluster& cluster)
       processes(context_, cluster.parts_->steps.processes, clients,
                 cluster.result_.process_crashes),
       lifecycle(cluster.parts_->steps.processes, processes, context_.engine.agenda()),
-      faults{context_, cluster.parts_->links, processes, lifecycle},
+      faults{context_, cluster.parts_->links, cluster.parts_->request_faults, processes, lifecycle},
       upgrades(context_, lifecycle, cluster.parts_->availability, cluster.seed_),
       steps(context_, faults, clients,
             {cluster.parts_->steps, cluster.parts_->swarm, cluster.parts_->budget,

@@ -14,7 +14,7 @@
 #include "model/cluster/outcome/machine_results.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/ticks.h"
-#include "model/text/datetime.h"
+#include "model/external/setup.h"
 
 namespace odradek::kafka {
 
@@ -59,7 +59,7 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
                  sim::Storage* storage)
     : scenario_(std::move(scenario)),
       seed_(seed),
-      engine_(std::in_place, seed, run_begins),
+      engine_(std::in_place, seed, scenario_->start_date()),
       roster_(populate(*engine_, names_, *scenario_, seed, storage)),
       parts_(std::in_place, scenario_, engine_->node_count()),
       docket_(judged_in(*scenario_)),
@@ -70,6 +70,10 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
     result_.scenario = scenario_->name;
     result_.variant = scenario_->variant;
     result_.seed = seed;
+    if (scenario_->external) {
+        gateway_ = scenario_->external->make_gateway(situation());
+        parts_->inputs.emplace(scenario_->external->recording);
+    }
 }
 
 Cluster::Cluster(Cluster const& other) = default;
@@ -117,6 +121,8 @@ std::size_t Cluster::watch(Condition const& condition)
 std::uint64_t Cluster::seen(std::size_t number) const { return parts_->steps.watches.seen(number); }
 
 OutageFigures const& Cluster::outages() const { return parts_->figures.outages(); }
+RequestFaults const& Cluster::request_faults() const { return parts_->request_faults; }
+TimelineState const& Cluster::timeline() const { return parts_->steps; }
 std::vector<Deed> const& Cluster::deeds() const { return parts_->steps.applied; }
 std::vector<sim::Note> const& Cluster::deed_notes() const { return parts_->notes; }
 
@@ -159,6 +165,17 @@ void Cluster::heal()
         parts_->figures.outages().disturbed(now());
     parts_->figures.outages().heal(now());
     actions.sequencer.heal();
+}
+
+void Cluster::begin_settle()
+{
+    if (std::exchange(settling_, true))
+        return;
+    if (gateway_)
+        gateway_->apply(gateway_world(), {ExternalInput::Kind::settle});
+    heal();
+    tell("", "the settle phase begins",
+         {words_of(words::AllHealed{scenario_->run.settle}, engine_->who())});
 }
 
 // -- Running
@@ -216,6 +233,8 @@ bool Cluster::step()
         finish();
         return false;
     }
+    if (gateway_)
+        schedule_external_input();
     look_before_next_event();
     if (!engine_->has_event_until(end_)) {
         engine_->advance_to(end_);
@@ -235,6 +254,8 @@ bool Cluster::step()
         after_event();
         break;
     }
+    if (gateway_)
+        schedule_gateway_flush();
     return !over_;
 }
 
@@ -242,7 +263,7 @@ void Cluster::run_until(sim::Instant time)
 {
     if (!over_ && !begun_)
         step();
-    while (!over_ && engine_->agenda().next_time() <= std::min(time, end_))
+    while (!over_ && next_event_time() <= std::min(time, end_))
         step();
     if (over_)
         return;
@@ -293,10 +314,14 @@ void Cluster::on_tick(sim::Event const& event)
             engine_->shut_down(clients()[event.payload]);
         break;
     case TickKind::settle:
-        settling_ = true;
-        heal();
-        tell("", "the settle phase begins",
-             {words_of(words::AllHealed{scenario_->run.settle}, engine_->who())});
+        begin_settle();
+        break;
+    case TickKind::external_input:
+        apply_external_input();
+        break;
+    case TickKind::gateway_flush:
+        parts_->flush_is_scheduled = false;
+        flush_gateway();
         break;
     case TickKind::recheck:
         parts_->speaker = std::nullopt;

@@ -20,11 +20,13 @@
 #include "model/cluster/deed.h"
 #include "model/cluster/docket.h"
 #include "model/cluster/engine.h"
+#include "model/cluster/external/gateway.h"
 #include "model/cluster/names.h"
 #include "model/cluster/result.h"
 #include "model/cluster/roster.h"
 #include "model/scenario/scenario.h"
 #include "sim/containers/boxed.h"
+#include "sim/containers/cloned.h"
 #include "sim/disk/disk.h"
 #include "sim/engine/event.h"
 #include "sim/trace/story.h"
@@ -39,6 +41,7 @@ class Broker;
 class OutageFigures;
 struct MetricSource;
 struct Situation;
+struct TimelineState;
 struct WorldEvent;
 
 class Cluster {
@@ -64,6 +67,15 @@ public:
     sim::Instant end() const { return end_; }
     bool over() const { return over_; }
     sim::Instant now() const;
+    sim::Instant next_event_time() const;  // Includes external inputs.
+    sim::Instant settle_begin() const { return settle_begin_; }
+
+    // -- External clients; requires Scenario::external
+    // Inputs must be submitted in the order of their times, and not for a time before now().
+    void submit(ExternalInput input);
+    ExternalGateway& gateway() { return *gateway_.get(); }
+    RequestFaults const& request_faults() const;
+    TimelineState const& timeline() const;
 
     // -- Listening. Changes nothing but what is told.
     // Is called with each event that somebody had something to say about.
@@ -110,6 +122,7 @@ public:
     // What the timeline and chaos have done so far, in order; and what came of the last at once.
     std::vector<Deed> const& deeds() const;
     OutageFigures const& outages() const;
+    MetricSource metrics() const;
     std::vector<sim::Note> const& deed_notes() const;
 
     // Counts from now on how often a condition becomes the case, as a `sometimes` does. Changes no
@@ -153,7 +166,6 @@ private:
         }
         ~Ear() = default;
     };
-    MetricSource metrics() const;
     check::Judges& judges() const { return docket_.judges(*engine_, names_); }
 
     // cluster.cpp
@@ -161,7 +173,16 @@ private:
     void on_tick(sim::Event const& event);
     void disturb();
     void heal();
+    void begin_settle();
     void finish();
+
+    // external/cluster_inputs.cpp
+    ExternalGateway::World gateway_world();
+    void schedule_external_input();
+    void apply_external_input();
+    void settle_early();
+    void flush_gateway();
+    void schedule_gateway_flush();
 
     // observation_dispatch.cpp: what processes say, and what follows from it.
     void look_before_next_event();
@@ -189,6 +210,7 @@ private:
     bool begun_{false};
     bool settling_{false};
     bool over_{false};
+    sim::Cloned<ExternalGateway> gateway_;
     Ear ear_;
 };
 

@@ -149,6 +149,8 @@ void Cluster::after_event()
     }
     if (!engine_->running(node) && roster_.is_broker(node))
         parts_->figures.outages().disturbed(now());
+    if (gateway_)
+        gateway_->translate_observations(gateway_world());
     if (!engine_->observations().empty())
         give_observations(node);
     if (!engine_->notes().empty())

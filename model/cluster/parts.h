@@ -8,6 +8,7 @@
 
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/cluster.h"
+#include "model/cluster/external/input_queue.h"
 #include "model/cluster/faults/chaos.h"
 #include "model/cluster/faults/chaos_budget.h"
 #include "model/cluster/figures/availability.h"
@@ -27,6 +28,7 @@ struct Cluster::Parts {
     TimelineState steps;
     // -- Faults.
     LinkFaults links;
+    RequestFaults request_faults;
     Swarm swarm;
     Ambushes ambushes;
     ChaosBudget budget;
@@ -35,6 +37,9 @@ struct Cluster::Parts {
     // -- Client commands.
     Operator operators;
     WaitingOrders waiting;
+    // -- External clients.
+    std::optional<InputQueue> inputs;
+    bool flush_is_scheduled{false};
     // -- Metrics and observations.
     Measures measures;
     Figures figures;

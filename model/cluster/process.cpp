@@ -12,6 +12,7 @@ Process::Process(Producer&& producer) : kind_(std::move(producer)) {}
 Process::Process(Reader&& reader) : kind_(std::move(reader)) {}
 Process::Process(Admin&& admin) : kind_(std::move(admin)) {}
 Process::Process(Transformer&& transformer) : kind_(std::move(transformer)) {}
+Process::Process(ExternalClient client) : kind_(client) {}
 Process::Process(Process const& other) = default;
 Process::Process(Process&& other) noexcept = default;
 Process::~Process() = default;
@@ -25,6 +26,7 @@ Process& Process::operator=(Process&& other) noexcept
     if (this != &other)
         std::visit([&]<class Kind>(Kind& kind) { kind_.emplace<Kind>(std::move(kind)); },
                    other.kind_);
+    listener_ = std::move(other.listener_);
     return *this;
 }
 
@@ -42,6 +44,12 @@ MetadataImage const* Process::image() const
 
 bool Process::is_client() const { return image() == nullptr && as<zookeeper::Server>() == nullptr; }
 
+inline void Process::after_input(Env const& env, Out& out)
+{
+    if (listener_)
+        listener_->after_input(*this, env, out);
+}
+
 void Process::on_start(Env const& env, Out& out)
 {
     std::visit([&](auto& p) { p.on_start(env, out); }, kind_);
@@ -49,7 +57,11 @@ void Process::on_start(Env const& env, Out& out)
 
 void Process::on_channel(Env const& env, ChannelEvent const& event, Out& out)
 {
-    std::visit([&](auto& p) { p.on_channel(env, event, out); }, kind_);
+    if (listener_ && event.channel() == Channel::forwarding)
+        listener_->on_channel(*this, env, event, out);
+    else
+        std::visit([&](auto& p) { p.on_channel(env, event, out); }, kind_);
+    after_input(env, out);
 }
 
 void Process::on_connected(Env const& env, Peer peer, Out& out)
@@ -72,6 +84,18 @@ void Process::on_response(Env const& env, Peer peer, std::int32_t correlation,
 // Every request to any process passes here: the place for what one costs.
 void Process::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
+    if (auto const* const frame = get_if<WireFrame>(&message)) {
+        if (!listener_)
+            listener_ = frame->payload->make_listener();
+        listener_->on_request(*this, env, request, *frame, out);
+    } else {
+        dispatch(env, request, message, out);
+    }
+    after_input(env, out);
+}
+
+void Process::dispatch(Env const& env, RequestId request, Message const& message, Out& out)
+{
     std::visit(
         [&](auto& p) {
             if constexpr (requires { p.on_request(env, request, message, out); })
@@ -86,6 +110,7 @@ void Process::on_parked(Env const& env, Peer peer, std::int32_t correlation, Out
 {
     if (Broker* broker = as<Broker>())
         broker->on_parked(env, peer, correlation, out);
+    after_input(env, out);
 }
 
 void Process::on_unparked(Env const& env, RequestId request, sim::ParkedRound const& round,
@@ -93,12 +118,14 @@ void Process::on_unparked(Env const& env, RequestId request, sim::ParkedRound co
 {
     if (Broker* broker = as<Broker>())
         broker->on_unparked(env, request, round, out);
+    after_input(env, out);
 }
 
 void Process::on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out)
 {
     if (Broker* broker = as<Broker>())
         broker->on_unparked(env, peer, round, out);
+    after_input(env, out);
 }
 
 void Process::on_timer(Env const& env, Timer timer, Out& out)
@@ -106,6 +133,7 @@ void Process::on_timer(Env const& env, Timer timer, Out& out)
     if (is_of_channel(timer))
         return on_channel(env, timer_of_channel(timer), out);
     std::visit([&](auto& p) { p.on_timer(env, timer, out); }, kind_);
+    after_input(env, out);
 }
 
 // -- Applications have nothing on a disk
@@ -118,6 +146,7 @@ void Process::on_flushed(Env const& env, sim::FileId file, Out& out)
                 p.on_flushed(env, file, out);
         },
         kind_);
+    after_input(env, out);
 }
 
 void Process::on_read(Env const& env, sim::FileId file, Out& out)
@@ -128,6 +157,7 @@ void Process::on_read(Env const& env, sim::FileId file, Out& out)
                 p.on_read(env, file, out);
         },
         kind_);
+    after_input(env, out);
 }
 
 void Process::on_disk_error(Env const& env, sim::FileId file, sim::DiskError error, Out& out)
@@ -138,11 +168,13 @@ void Process::on_disk_error(Env const& env, sim::FileId file, sim::DiskError err
                 p.on_disk_error(env, file, error, out);
         },
         kind_);
+    after_input(env, out);
 }
 
 void Process::on_shutdown(Env const& env, Out& out)
 {
     std::visit([&](auto& p) { p.on_shutdown(env, out); }, kind_);
+    after_input(env, out);
 }
 
 Process KafkaModel::reborn(Process const& blueprint, Process const& dead)

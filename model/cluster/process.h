@@ -8,8 +8,10 @@
 
 #include "model/client/admin/admin.h"
 #include "model/client/consumer/reader.h"
+#include "model/client/external_client.h"
 #include "model/client/producer/producer.h"
 #include "model/client/transformer.h"
+#include "model/cluster/external/wire_listener.h"
 #include "model/machine/machine.h"
 #include "model/process/out.h"
 #include "model/process/owners.h"
@@ -17,6 +19,7 @@
 #include "model/server/kafka_server.h"
 #include "model/zookeeper/server.h"
 #include "model/zookeeper/shell.h"
+#include "sim/containers/cloned.h"
 #include "sim/engine/engine.h"
 
 namespace odradek::kafka {
@@ -26,7 +29,7 @@ namespace odradek::kafka {
 class Process {
 public:
     using Kinds = std::variant<KafkaRaftServer, Producer, Reader, Admin, Transformer, KafkaServer,
-                               zookeeper::Server, zookeeper::Shell>;
+                               zookeeper::Server, zookeeper::Shell, ExternalClient>;
 
     explicit Process(KafkaRaftServer&& server);
     explicit Process(KafkaServer&& server);
@@ -36,6 +39,7 @@ public:
     explicit Process(Reader&& reader);
     explicit Process(Admin&& admin);
     explicit Process(Transformer&& transformer);
+    explicit Process(ExternalClient client);
     Process(Process const& other);
     Process(Process&& other) noexcept;
     Process& operator=(Process const& other);
@@ -73,8 +77,11 @@ public:
     void on_read(Env const& env, sim::FileId file, Out& out);
     void on_disk_error(Env const& env, sim::FileId file, sim::DiskError error, Out& out);
     void on_shutdown(Env const& env, Out& out);
+    // Passes a model request to its role, bypassing the wire listener.
+    void dispatch(Env const& env, RequestId request, Message const& message, Out& out);
 
 private:
+    void after_input(Env const& env, Out& out);
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
 
     template <class Role, class Kind>
@@ -95,6 +102,7 @@ private:
             role = part;
     }
 
+    sim::Cloned<WireListener> listener_;  // Null until an external client sends a request.
     Kinds kind_;
 };
 

@@ -19,6 +19,8 @@ enum class TickKind : std::uint8_t {
     close_client,  // [node; above it for how many milliseconds it is down]
     kill_client,
     restart_in_order,  // [number of the restarts]
+    external_input,
+    gateway_flush,
 };
 
 inline void schedule(sim::Agenda& agenda, sim::Instant at, TickKind kind, std::uint64_t payload = 0)

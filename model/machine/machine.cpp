@@ -5,6 +5,7 @@
 
 #include "model/machine/broker_machine.h"
 #include "model/machine/client_machine.h"
+#include "model/messages/wire_frame.h"
 
 namespace odradek::kafka {
 
@@ -36,12 +37,17 @@ Machine::~Machine() = default;
 
 Instant Machine::takes(Instant now, Arriving const& input)
 {
-    return std::visit([&](auto& is) { return is.takes(now, input); }, parts_->is);
+    Arriving costed = input;
+    if (input.message != nullptr)
+        costed.message = &costed_as(*input.message);
+    return std::visit([&](auto& is) { return is.takes(now, costed); }, parts_->is);
 }
 
 Instant Machine::sends(Instant now, Sending const& message)
 {
-    return std::visit([&](auto& is) { return is.sends(now, message); }, parts_->is);
+    Sending const costed{message.is_answer, message.peer, message.request,
+                         costed_as(message.message), message.bytes};
+    return std::visit([&](auto& is) { return is.sends(now, costed); }, parts_->is);
 }
 
 void Machine::begin_life(Instant now)

@@ -47,6 +47,8 @@ sim::Kind const& Message::kind(std::uint32_t id) { return AllMessages::find(id);
 
 char const* name_of(Message const& message)
 {
+    if (auto const* const frame = get_if<WireFrame>(&message))
+        return frame->payload->name;
     return visit([](auto const& m) { return describe_name(&m); }, message);
 }
 

@@ -51,6 +51,7 @@
 #include "model/messages/update_metadata.h"
 #include "model/messages/update_raft_voter.h"
 #include "model/messages/vote.h"
+#include "model/messages/wire_frame.h"
 #include "model/messages/write_txn_markers.h"
 #include "model/messages/zab.h"
 #include "model/messages/zookeeper.h"
@@ -98,7 +99,7 @@ using AllMessages = sim::Kinds<
     zookeeper::SessionsTouched, zookeeper::LeaderPing, zookeeper::LeaderInfo,
     zookeeper::Synchronization, zookeeper::UpToDate, zookeeper::Proposal, zookeeper::Commit,
     zookeeper::SessionRevalidated, zookeeper::FollowerPing, AlterClientQuotasRequest,
-    AlterClientQuotasResponse>;
+    AlterClientQuotasResponse, WireFrame>;
 
 // -- Who answers what (model/messages/requests.h) -------------------------------------------
 using TransactionRequests =

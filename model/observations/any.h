@@ -10,6 +10,7 @@
 #include "model/observations/quorum.h"
 #include "model/observations/replicas.h"
 #include "model/observations/transactions.h"
+#include "model/observations/wire.h"
 #include "model/observations/zookeeper.h"
 #include "sim/containers/one_of.h"
 
@@ -33,7 +34,7 @@ using AllObservations = sim::Kinds<
     OffsetDeleted, OffsetExpired, PositionMoved, TargetAssigned, GroupMemberRemoved,
     MembershipChanged, RecordsTransformed, OffsetsInTransaction, EnsembleLeaderEstablished,
     EnsembleLeaderLost, ZnodesCommitted, ZnodesRead, ZooKeeperSessionBegan, ZooKeeperSessionExpired,
-    ClientQuotaUsed, ClientThrottled, ClientError>;
+    ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest>;
 
 // Calls `f` with the fact as what it is.
 template <class F>

@@ -98,6 +98,7 @@ enum class Channel : std::uint8_t {
     ensemble,           // its servers among themselves
     learner,            // one of them to the one that leads
     control,            // the controller of a ZooKeeper cluster to its brokers
+    forwarding,         // admin requests of external clients, from a broker to the controller
 };
 
 }  // namespace odradek::kafka

@@ -37,6 +37,8 @@ Owner owner_of(Channel channel)
     case Channel::ensemble:
     case Channel::learner:
         return Owner::ensemble;
+    case Channel::forwarding:
+        return Owner::broker;
     case Channel::control:
         return Owner::controller;
     }

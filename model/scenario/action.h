@@ -57,6 +57,8 @@ enum class Verb : std::uint8_t {
     snapshot,
     note,
     migrate,
+    drop_request,
+    drop_response,
 };
 
 std::string_view to_string(Verb verb);  // As in the file: "power-loss".
@@ -284,6 +286,17 @@ struct MigrateDetails {
 
     bool operator==(MigrateDetails const&) const = default;
 };
+// Selects requests of external clients.
+struct DropDetails {
+    std::string api;        // "EndTxn"
+    std::string client_id;  // Empty: any.
+    std::string topic;      // Produce only; empty: any.
+    std::int64_t skip{0};
+    std::int64_t count{1};
+    bool disconnect{true};
+
+    bool operator==(DropDetails const&) const = default;
+};
 struct NoteDetails {
     std::string text;
     bool operator==(NoteDetails const&) const = default;
@@ -296,7 +309,7 @@ using Details =
                  AddPartitionsDetails, ConfigDetails, ReassignDetails, UpdateFeaturesDetails,
                  UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
                  BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
-                 CleanRestartDetails, MigrateDetails>;
+                 CleanRestartDetails, MigrateDetails, DropDetails>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

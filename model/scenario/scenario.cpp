@@ -1,6 +1,10 @@
 #include "model/scenario/scenario.h"
 
+#include "model/external/setup.h"
+#include "model/text/datetime.h"
 #include "sim/random/distribution.h"
+
+#include <algorithm>
 
 namespace odradek::kafka {
 
@@ -10,6 +14,15 @@ Scenario::Scenario(Scenario&& other) noexcept = default;
 Scenario& Scenario::operator=(Scenario const& other) = default;
 Scenario& Scenario::operator=(Scenario&& other) noexcept = default;
 Scenario::~Scenario() = default;
+
+sim::Instant Scenario::start_date() const { return external ? external->start_date : run_begins; }
+
+bool Scenario::has_external_workload() const
+{
+    return std::any_of(workloads.begin(), workloads.end(), [](Workload const& workload) {
+        return std::holds_alternative<ExternalWorkload>(workload.is);
+    });
+}
 
 bool AllOf::operator==(AllOf const& other) const { return of == other.of; }
 bool AnyOf::operator==(AnyOf const& other) const { return of == other.of; }
@@ -203,6 +216,10 @@ std::string_view to_string(Verb verb)
         return "snapshot";
     case Verb::note:
         return "note";
+    case Verb::drop_request:
+        return "drop-request";
+    case Verb::drop_response:
+        return "drop-response";
     case Verb::migrate:
         return "migrate";
     }

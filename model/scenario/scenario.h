@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,6 +23,8 @@
 #include "sim/time.h"
 
 namespace odradek::kafka {
+
+struct ExternalSetup;
 
 // ---- The parts of a scenario, in the file's order.
 
@@ -307,6 +310,11 @@ struct TransformWorkload {
     bool operator==(TransformWorkload const&) const = default;
 };
 
+// Real clients, which connect to `odradek serve`.
+struct ExternalWorkload {
+    bool operator==(ExternalWorkload const&) const = default;
+};
+
 // Quotas of a client id, a user, or a client id of a user, as kafka-configs would set them when the
 // cluster has begun.
 struct QuotaSpec {
@@ -330,7 +338,7 @@ struct Workload {
     OnCrash on_crash{OnCrash::restart};
     std::string user{"ANONYMOUS"};       // Whom brokers take them for.
     std::optional<MachineSpec> machine;  // Of each client.
-    std::variant<ProducerWorkload, ReaderWorkload, TransformWorkload> is;
+    std::variant<ProducerWorkload, ReaderWorkload, TransformWorkload, ExternalWorkload> is;
     Source source;
 
     bool operator==(Workload const&) const = default;
@@ -478,6 +486,8 @@ struct Scenario {
     std::optional<Chaos> chaos;
     Expect expect;
     std::vector<Exhibit> exhibits;  // In the file's order.
+    // Not in the file. Set if external clients are served or replayed (model/external/setup.h).
+    std::shared_ptr<ExternalSetup const> external;
 
     // Defined in scenario.cpp: nearly every file hands scenarios on, and each would compile copies
     // of all that can stand in one.
@@ -489,6 +499,9 @@ struct Scenario {
     ~Scenario();
 
     bool operator==(Scenario const&) const = default;
+
+    sim::Instant start_date() const;  // The wall-clock time at time 0, since 1970.
+    bool has_external_workload() const;
 };
 
 }  // namespace odradek::kafka

@@ -51,6 +51,7 @@ public:
     void on_shutdown(Env const& env, Out& out);
 
     // -- For judges, reports and tests --------------------------------------------------------
+    std::optional<NodeId> kraft_controller() const { return kraft_controller_; }
     std::tuple<Broker const*, KafkaController const*, zookeeper::Client const*> parts() const
     {
         return {&broker_, &controller_, &client_};

@@ -70,6 +70,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         // Plain values: what a log keeps, what is to be run, what can be seen of a run.
         {"record", {1}},
         {"scenario", {1}},
+        {"external", {words}},
         {"metadata/records", {2}},
         {"process/message", {words}},  // One of any kind; the kinds come later.
         {"observations/observation", {words}},
@@ -103,6 +104,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"cluster", {judges + 1}},
         {"shrink", {judges + 1}},
         {"explain", {judges + 2}},
+        {"wire", {judges + 2}},
         {"workload", {judges + 1}},
         {"report", {judges + 1}},
         {"run", {judges + 1}},

@@ -17,7 +17,7 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr std::array component_names{"base", "analysis", "kafka", "course", "real", "all"};
+constexpr std::array component_names{"base", "analysis", "kafka", "course", "real", "serve", "all"};
 char** original_arguments = nullptr;
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "model/cluster/faults/host_faults.h"
 #include "model/cluster/faults/link_faults.h"
+#include "model/cluster/faults/request_faults.h"
 #include "model/cluster/roster.h"
 #include "sim/engine/timeline.h"
 
@@ -39,7 +40,7 @@ struct ProxyFault {
     int number{0};  // Identifies a network fault between real processes.
 };
 using Undo = std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault,
-                          ClockFault, ProxyFault>;
+                          ClockFault, ProxyFault, DisarmRequestFault>;
 
 struct ActiveFault {
     sim::Timeline::Due due;

@@ -145,6 +145,8 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
         return Process(
             Producer(client, name, config, *producer, start, stop, bootstrap, scenario.protocol));
     }
+    if (std::holds_alternative<ExternalWorkload>(workload.is))
+        return Process(ExternalClient{});
     if (std::holds_alternative<TransformWorkload>(workload.is))
         return Process(make_transformer(scenario, workload, client, name, bootstrap));
     auto const& reader = std::get<ReaderWorkload>(workload.is);
@@ -183,7 +185,7 @@ Process make_admin(Scenario const& scenario, std::uint32_t client,
 
 bool has_quotas(Scenario const& scenario)
 {
-    return !scenario.quotas.empty() ||
+    return !scenario.quotas.empty() || scenario.has_external_workload() ||
            std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](Step const& step) {
                auto const* const config = std::get_if<ConfigDetails>(&step.action.with);
                return config != nullptr && !(config->user.empty() && config->client_id.empty());

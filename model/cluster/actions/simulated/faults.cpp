@@ -73,6 +73,8 @@ void SimulatedFaults::revert(Undo const& change)
         end_fault(engine, *clock);
     } else if (auto const* disk = std::get_if<DiskFault>(&change))
         engine.remove_disk_fault(engine.host_of(disk->node), disk->number);
+    else if (auto const* armed = std::get_if<DisarmRequestFault>(&change))
+        requests.disarm(*armed);
     else
         links.end(engine, std::get<LinkFaults::Fault>(change));
 }

@@ -1,4 +1,4 @@
-// Injects and reverts simulated network, power, disk and clock faults.
+// Injects and reverts simulated network, request, power, disk and clock faults.
 #pragma once
 
 #include "model/cluster/actions/process_lifecycle.h"
@@ -9,6 +9,7 @@ namespace odradek::kafka {
 struct SimulatedFaults {
     ActionContext const& context;
     LinkFaults& links;
+    RequestFaults& requests;
     SimulatedProcesses& processes;
     ProcessLifecycle& lifecycle;
 

@@ -48,6 +48,10 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
     case Verb::hold:
     case Verb::link:
         return faults_.inject_on_links(step);
+    case Verb::drop_request:
+    case Verb::drop_response:
+        step.fault.undo.emplace_back(faults_.requests.arm(step.number(), action, step.targets));
+        return;
     case Verb::reset_offsets:
         return clients_.reset_offsets(std::get<ResetOffsetsDetails>(action.with));
     case Verb::note:

@@ -1,0 +1,27 @@
+// The endpoint of an external client on the simulated network. The ExternalGateway keeps its state.
+#pragma once
+
+#include "model/messages/wire_frame.h"
+#include "model/network/channel_event.h"
+#include "model/observations/wire.h"
+
+namespace odradek::kafka {
+
+struct ExternalClient {
+    void on_start(Env const&, Out&) {}
+    void on_timer(Env const&, Timer, Out&) {}
+    void on_shutdown(Env const&, Out& out) { out.exit(); }
+    void on_channel(Env const&, ChannelEvent const& event, Out& out)
+    {
+        WireEvent seen{WireEvent::Kind::disconnected, event.peer.channel, {}};
+        if (event.kind == ChannelEvent::Kind::connected)
+            seen.kind = WireEvent::Kind::connected;
+        if (event.kind == ChannelEvent::Kind::response) {
+            seen.kind = WireEvent::Kind::delivered;
+            seen.payload = get<WireFrame>(*event.message).payload;
+        }
+        out.observe(std::move(seen));
+    }
+};
+
+}  // namespace odradek::kafka

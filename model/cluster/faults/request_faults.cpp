@@ -1,0 +1,49 @@
+#include "model/cluster/faults/request_faults.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace odradek::kafka {
+
+DisarmRequestFault RequestFaults::arm(std::uint32_t step, Action const& action,
+                                      std::vector<sim::NodeId> targets)
+{
+    fired_.try_emplace(step, 0);
+    armed_[next_number_] = {step, action.verb, std::get<DropDetails>(action.with),
+                            !action.target.empty(), std::move(targets)};
+    return {next_number_++};
+}
+
+bool RequestFaults::is_armed(std::uint32_t step) const
+{
+    return std::any_of(armed_.begin(), armed_.end(),
+                       [&](auto const& entry) { return entry.second.step == step; });
+}
+
+bool RequestFaults::Armed::matches(Request const& request) const
+{
+    auto const contains = [](auto const& list, auto const& value) {
+        return std::find(list.begin(), list.end(), value) != list.end();
+    };
+    return rule.api == request.api &&
+           (rule.client_id.empty() || rule.client_id == request.client_id) &&
+           (rule.topic.empty() || contains(request.topics, rule.topic)) &&
+           (!has_target || contains(targets, request.broker) || contains(targets, request.client));
+}
+
+RequestFaults::Effect RequestFaults::fire(Verb verb, Request const& request)
+{
+    for (auto entry = armed_.begin(); entry != armed_.end(); ++entry) {
+        Armed& fault = entry->second;
+        if (fault.verb != verb || !fault.matches(request) || fault.rule.skip-- > 0)
+            continue;
+        ++fired_[fault.step];
+        Effect const effect = fault.rule.disconnect ? Effect::disconnect : Effect::silence;
+        if (--fault.rule.count == 0)
+            armed_.erase(entry);
+        return effect;
+    }
+    return Effect::none;
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,56 @@
+// The armed `drop-request` and `drop-response` steps, and how often each one has fired.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/scenario/action.h"
+#include "sim/id.h"
+
+namespace odradek::kafka {
+
+struct DisarmRequestFault {
+    std::uint32_t number{0};
+};
+
+class RequestFaults {
+public:
+    struct Request {
+        sim::NodeId client;
+        sim::NodeId broker;
+        std::string_view api;
+        std::string_view client_id;
+        std::vector<std::string> topics;
+    };
+    enum class Effect : std::uint8_t { none, disconnect, silence };
+
+    DisarmRequestFault arm(std::uint32_t step, Action const& action,
+                           std::vector<sim::NodeId> targets);
+    void disarm(DisarmRequestFault fault) { armed_.erase(fault.number); }
+    bool any_armed() const { return !armed_.empty(); }
+    bool is_armed(std::uint32_t step) const;
+    // Fires the oldest matching fault of that action.
+    Effect fire(Verb verb, Request const& request);
+    // By step number, for every step that has been armed.
+    std::map<std::uint32_t, std::int64_t> const& fired() const { return fired_; }
+
+private:
+    struct Armed {
+        std::uint32_t step{0};
+        Verb verb{};
+        DropDetails rule;  // `skip` and `count` count down.
+        bool has_target{false};
+        std::vector<sim::NodeId> targets;
+
+        bool matches(Request const& request) const;
+    };
+
+    std::map<std::uint32_t, Armed> armed_;
+    std::uint32_t next_number_{0};
+    std::map<std::uint32_t, std::int64_t> fired_;
+};
+
+}  // namespace odradek::kafka

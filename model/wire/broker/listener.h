@@ -1,0 +1,12 @@
+// The broker's side of the wire protocol, for WirePayload::make_listener.
+#pragma once
+
+#include <memory>
+
+#include "model/cluster/external/wire_listener.h"
+
+namespace odradek::kafka::wire {
+
+std::unique_ptr<WireListener> make_listener();
+
+}  // namespace odradek::kafka::wire
