@@ -29,6 +29,9 @@ struct ReadOptions {
     // Gives the text of a file named in `extends`, or nothing. Without it, `extends` is refused.
     // The path is relative to the folder of the file that says it, already joined with it.
     std::function<std::optional<std::string>(std::string const& path)> read_file;
+    // For `serve`: adds an external workload if there is none. By default the run has no time or
+    // event limit.
+    bool served{false};
 };
 
 struct ReadResult {

@@ -28,6 +28,9 @@ struct ExternalSetup;
 
 // ---- The parts of a scenario, in the file's order.
 
+// The `run.duration` of a cluster that is served until it is stopped: 365 days.
+inline constexpr sim::Duration open_ended_duration{365 * 86'400'000'000'000};
+
 struct Run {
     KafkaVersion kafka{default_version};
     std::optional<std::uint64_t> seed{1};  // Nothing: "random", drawn by the command line.
