@@ -157,6 +157,12 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
     case Verb::resume:
         return processes_.end_all_pauses(node);
     case Verb::seek: {
+        auto const& workload =
+            layout_.workload(layout_.roster.plans()[*layout_.roster.client_number(node)]).is;
+        if (!std::holds_alternative<ReaderWorkload>(workload) &&
+            !std::holds_alternative<TransformWorkload>(workload))
+            return drivers_.steps.rejected({step.number(), agenda_.now()},
+                                           layout_.name(node) + " is not a simulated consumer");
         ConsumerOrder command;
         command.seek = std::get<SeekDetails>(step.action.with);
         return drivers_.clients.send(node, std::move(command));
