@@ -123,6 +123,19 @@ void Decoder::check_creation_by_asking(std::string_view name, Node const& at,
                 hint);
 }
 
+// External clients create topics that the scenario does not know.
+bool Decoder::is_external_topic(std::string_view name, Node const& at, std::string const& hint)
+{
+    if (!scenario_.has_external_workload())
+        return false;
+    if (!hint.empty())
+        warning(
+            at,
+            fmt::format("topic \"{}\" is not defined, so an external client must create it", name),
+            hint);
+    return true;
+}
+
 void Decoder::check_topic_names()
 {
     std::vector<std::string_view> names;
@@ -152,6 +165,8 @@ void Decoder::check_topic_names()
             continue;
         }
         std::string const hint = did_you_mean(nearest_names(name, names));
+        if (is_external_topic(name, *at, hint))
+            continue;
         error(*at, fmt::format("unknown topic \"{}\"", name),
               !hint.empty()              ? hint
               : scenario_.topics.empty() ? "define it in \"topics\", or set "
@@ -273,11 +288,14 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
             names.push_back(known.name);
         if (topic == nullptr) {
             std::string const hint = did_you_mean(nearest_names(term.name, names));
+            if (is_external_topic(term.name, at, hint))
+                break;
             error(at, fmt::format("unknown topic \"{}\"", term.name),
                   hint.empty() && !names.empty() && names.size() <= 8
                       ? listed(names.size() == 1 ? "the only topic" : "topics", names)
                       : hint);
-        } else if (term.last && *term.last >= topic->partitions) {
+        } else if (term.last && *term.last >= topic->partitions &&
+                   !scenario_.has_external_workload()) {
             error(at, fmt::format("partition {}-{} does not exist", term.name, *term.last),
                   topic->partitions == 1
                       ? fmt::format("{} has one partition: {}-0", term.name, term.name)

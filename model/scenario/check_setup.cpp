@@ -94,6 +94,14 @@ void Decoder::check_groups()
                 brokers));
         return;
     }
+    if (Node const* const at = value_at(root_, "/cluster/brokers");
+        at != nullptr && scenario_.has_external_workload())
+        warning(*at,
+                fmt::format("external clients cannot use consumer groups, because "
+                            "__consumer_offsets needs {} replicas",
+                            factor),
+                "lower offsets.topic.replication.factor in cluster.config, and for transactions "
+                "also transaction.state.log.replication.factor and transaction.state.log.min.isr");
 }
 
 // A log that is compacted takes no record without a key (LogValidator).

@@ -65,13 +65,19 @@ std::int64_t typical_interval(DurationSpec const& spec)
 void check_repetitions(Decoder& decoder, Scenario const& scenario)
 {
     SizeTotal total{"repetitions of steps and faults", 5'000'000};
+    // A cluster that is served until it is stopped has the limit per hour.
+    sim::Duration const duration =
+        scenario.has_external_workload() && scenario.run.duration == open_ended_duration
+            ? sim::Duration{3'600'000'000'000}
+            : scenario.run.duration;
     auto const add = [&](DurationSpec const& every, sim::Duration from, sim::Duration until,
                          std::optional<std::int64_t> most, Source const& source) {
         std::int64_t const interval = typical_interval(every);
         if (interval == 0 && every.kind == DurationSpec::Kind::constant)
             return;  // Reported already.
-        std::int64_t const times = (std::min(until, scenario.run.duration) - from).ns /
-                                   std::max<std::int64_t>(interval, 1);
+        std::int64_t const times =
+            std::min(std::min(until, scenario.run.duration) - from, duration).ns /
+            std::max<std::int64_t>(interval, 1);
         total.add(std::min(times, most.value_or(times)), source.pointer + "/every");
     };
     for (Step const& step : scenario.timeline)

@@ -142,6 +142,7 @@ private:
     void check_selector(SelectorTerm const& term, Node const& at);
     void check_topic_names();
     void check_creation_by_asking(std::string_view name, Node const& at, std::string const& hint);
+    bool is_external_topic(std::string_view name, Node const& at, std::string const& hint);
     void check_racks();
     void check_directory(SelectorTerm const& term, std::string_view text, Node const& at);
     void check_times();

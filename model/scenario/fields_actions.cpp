@@ -69,6 +69,8 @@ constexpr std::array verbs{
     VerbRow{Verb::snapshot, Wanted::no, Wanted::no, Whom::nobody, false},
     VerbRow{Verb::note, Wanted::no, Wanted::no, Whom::nobody, false},
     VerbRow{Verb::migrate, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::drop_request, Wanted::maybe, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::drop_response, Wanted::maybe, Wanted::no, Whom::processes, true},
 };
 
 constexpr std::array<std::string_view, 3> later_verbs{"zk-expire-session", "add-broker",
@@ -291,8 +293,8 @@ Shape const action_shape = shape<Action, check_action>("a step", action_fields)
 
 DetailsRow const* details_of(Verb verb)
 {
-    for (auto const rows :
-         {details_of_faults(), details_of_partitions(), details_of_admin(), details_of_clients()})
+    for (auto const rows : {details_of_faults(), details_of_partitions(), details_of_admin(),
+                            details_of_clients(), details_of_requests()})
         for (DetailsRow const& row : rows)
             if (row.verb == verb)
                 return &row;

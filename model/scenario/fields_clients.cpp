@@ -66,6 +66,12 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
         check_set_producer(decoder, fields, details.workload);
         return true;
     }
+    if (std::holds_alternative<ExternalWorkload>(of->is)) {
+        decoder.error(fields.node(),
+                      fmt::format("{} is an external workload, which set-workload cannot change",
+                                  details.workload));
+        return true;
+    }
     if (std::holds_alternative<TransformWorkload>(of->is)) {
         decoder.error(fields.node(),
                       fmt::format("{} is a transform workload, which set-workload cannot change",

@@ -16,15 +16,17 @@ namespace {
 
 // -- The types
 
-constexpr std::array<std::string_view, 4> workload_types{"producer", "reader", "consumer-group",
-                                                         "transform"};
-constexpr std::array<Shape const*, 4> workload_shapes{&producer_shape, &reader_shape, &group_shape,
-                                                      &transform_shape};
+constexpr std::array<std::string_view, 5> workload_types{"producer", "reader", "consumer-group",
+                                                         "transform", "external"};
+constexpr std::array<Shape const*, 5> workload_shapes{&producer_shape, &reader_shape, &group_shape,
+                                                      &transform_shape, &external_shape};
 
 std::size_t type_index(Workload const& workload)
 {
     if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
         return reader->group ? 2 : 1;
+    if (std::holds_alternative<ExternalWorkload>(workload.is))
+        return 4;
     return std::holds_alternative<ProducerWorkload>(workload.is) ? 0 : 3;
 }
 
@@ -34,6 +36,8 @@ void* make_workload(Workload& workload, std::size_t type)
         return &workload.is.emplace<ProducerWorkload>();
     if (type == 3)
         return &workload.is.emplace<TransformWorkload>();
+    if (type == 4)
+        return &workload.is.emplace<ExternalWorkload>();
     auto& reader = workload.is.emplace<ReaderWorkload>();
     if (type == 2)
         reader.group.emplace();
@@ -54,7 +58,8 @@ constexpr std::array workload_fields{
     several("type",
             "Type of the workload: \"producer\" sends records; \"reader\" consumes assigned "
             "partitions without a group; \"consumer-group\" consumes as a group and commits "
-            "offsets; \"transform\" runs a consume-transform-produce loop.",
+            "offsets; \"transform\" runs a consume-transform-produce loop; \"external\" stands for "
+            "real clients that connect to `odradek serve`.",
             type_name)
         .varies(),
     field<&Workload::count>("count", "Number of clients in the workload.").within(1, 100'000),
@@ -102,8 +107,9 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
 {
     Member const* const given = node.member("type");
     if (given == nullptr) {
-        decoder.error(node, "a workload needs \"type\"",
-                      "use \"producer\", \"reader\", \"consumer-group\" or \"transform\"");
+        decoder.error(
+            node, "a workload needs \"type\"",
+            "use \"producer\", \"reader\", \"consumer-group\", \"transform\" or \"external\"");
         return std::nullopt;
     }
     std::string const& text = given->value.text;
@@ -131,7 +137,7 @@ bool read_workload(Decoder& decoder, Node const& node, Workload& workload)
     Fields fields{decoder, node, shape.what, Fields::Notes::ignored};
     decoder.read(fields, workload_shape, &workload);
     decoder.has_machine(workload.machine.has_value());
-    if (*type >= 2)
+    if (*type == 2 || *type == 3)
         decoder.read(fields, members_shape, &workload);
     decoder.read(fields, shape, make_workload(workload, *type));
     if (*type == 3)
@@ -198,7 +204,7 @@ Node schema_of_workload()
     Node choices = array_node();
     for (std::size_t type = 0; type < workload_shapes.size(); ++type) {
         std::vector<Shape const*> shapes{&workload_shape, workload_shapes[type]};
-        if (type >= 2)
+        if (type == 2 || type == 3)
             shapes.push_back(&members_shape);
         Node is = object_node({{"const", text_node(std::string{workload_types[type]})}});
         choices.items.push_back(object_node(

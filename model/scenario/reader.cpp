@@ -10,6 +10,7 @@
 #include "model/scenario/json.h"
 #include "model/scenario/leave_out.h"
 #include "model/scenario/other_format.h"
+#include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 #include "model/text/spelling.h"
 #include "sim/trace/one_line.h"
@@ -276,6 +277,8 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
     if (root) {
         for (std::string const& argument : options.set)
             apply_set(*root, argument, diagnostics);
+        if (options.served)
+            add_serve_defaults(*root);
         assign_pointers(*root, "");
         if (!options.exhibit.empty()) {
             put_profile(*root, diagnostics);

@@ -294,6 +294,7 @@ void add_names(Node& definitions)
     add("feature", object_node({{"enum", strings(names_of(known_features()))}}));
     add("verb", word_enum(known_verbs()));
     add("event", word_enum(known_events()));
+    add("api", object_node({{"enum", strings(names_of(known_apis()))}}));
     add("where", labels_schema(known_event_fields()));
     add("metric", word_enum(metric_words()));
     add("labels", labels_schema(known_metric_labels()));

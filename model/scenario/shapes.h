@@ -28,6 +28,7 @@ extern Shape const producer_shape;
 extern Shape const reader_shape;  // Both of a ReaderWorkload.
 extern Shape const group_shape;
 extern Shape const transform_shape;
+extern Shape const external_shape;
 extern Shape const key_shape;
 extern Shape const value_shape;
 extern Shape const action_shape;
@@ -80,5 +81,8 @@ std::vector<Word> const& known_violations();
 std::vector<Word> const& metric_words();
 // Laws and anomalies, end states, bounds: who can speak about a run.
 std::vector<Word> const& known_judges();
+
+// Implements ReadOptions::served.
+void add_serve_defaults(Node& root);
 
 }  // namespace odradek::kafka

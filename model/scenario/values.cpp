@@ -209,7 +209,8 @@ Labels Decoder::labels(Node const& node, std::vector<Word> const& known, std::st
                              {}, true);
             continue;
         }
-        auto text = scalar_text(member.value);
+        auto text = member.name == "api" ? word(member.value, known_apis(), "API")
+                                         : scalar_text(member.value);
         if (text && member.name == "topic")
             used_topics_.emplace_back(*text, &member.value);
         if (text)

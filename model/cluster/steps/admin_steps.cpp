@@ -297,7 +297,13 @@ std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> co
         break;
     }
     case Verb::elect_leaders:
-        requests.push_back(elect_leaders(std::get<ElectLeadersDetails>(action.with), cluster));
+        // The parser cannot check the topics of external clients.
+        if (auto const& details = std::get<ElectLeadersDetails>(action.with);
+            cluster.scenario.external && !details.topic.empty() &&
+            !cluster.image().topic(details.topic))
+            asking.refusals.push_back(fmt::format("topic {} does not exist", details.topic));
+        else
+            requests.push_back(elect_leaders(details, cluster));
         break;
     case Verb::reassign:
         reassign(std::get<ReassignDetails>(action.with), cluster, chance, asking);

@@ -12,9 +12,10 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::array<std::string_view, 15> field_names{
-    "topic",           "partition", "broker", "leader",     "epoch", "error", "client", "reason",
-    "transactionalId", "result",    "group",  "generation", "state", "key",   "value"};
+constexpr std::array<std::string_view, 17> field_names{
+    "topic",  "partition", "broker",          "leader", "epoch",   "error",
+    "client", "reason",    "transactionalId", "result", "group",   "generation",
+    "state",  "key",       "value",           "api",    "clientId"};
 
 constexpr std::array<std::string_view, 3> world_event_names{"ProcessCrashed", "ProcessStarted",
                                                             "PowerLost"};
@@ -39,7 +40,7 @@ bool ended_as(Observation const& fact)
            outcome;
 }
 
-constexpr std::array<EventName, 17> event_names{{
+constexpr std::array<EventName, 19> event_names{{
     {"LeaderElected", sim::kind_id<PartitionChanged>,
      [](Observation const& fact) {
          auto const& change = get<PartitionChanged>(fact);
@@ -84,6 +85,10 @@ constexpr std::array<EventName, 17> event_names{{
      [](Observation const& fact) { return get<PositionMoved>(fact).truncated; }},
     {"PositionSought", sim::kind_id<PositionMoved>,
      [](Observation const& fact) { return !get<PositionMoved>(fact).truncated; }},
+    {"RequestReceived", sim::kind_id<ExternalRequest>,
+     [](Observation const& fact) { return !get<ExternalRequest>(fact).responded; }},
+    {"ResponseSent", sim::kind_id<ExternalRequest>,
+     [](Observation const& fact) { return get<ExternalRequest>(fact).responded; }},
 }};
 
 // By the number of its kind.
@@ -232,6 +237,11 @@ bool Occurrence::agrees(Fact const& fact, Wanted const& wanted, Names const& nam
             return fact.value == wanted.text;
         else if constexpr (requires { fact.feature; })
             return is_number(fact.level);
+        break;
+    case Field::api:
+    case Field::client_id:
+        if constexpr (requires { fact.api; })
+            return (wanted.field == Field::api ? fact.api : fact.client_id) == wanted.text;
         break;
     }
     return false;

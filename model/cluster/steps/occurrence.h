@@ -60,6 +60,8 @@ private:
         state,
         key,
         value,
+        api,
+        client_id,
     };
     struct Wanted {
         Field field{};

@@ -237,6 +237,10 @@ struct StartCommandFields {
         order["config"] = config;
     }
 
+    void operator()(kafka::ExternalWorkload const&) const
+    {
+        ENSURE(false, "a real run has no external workload");
+    }
     void operator()(kafka::TransformWorkload const& is) const
     {
         static constexpr std::array<char const*, 3> patterns{"exactly-once", "at-least-once",
@@ -318,6 +322,9 @@ std::vector<UnsupportedWorkload> unsupported_workloads(kafka::Scenario const& sc
 {
     std::vector<UnsupportedWorkload> found;
     for (kafka::Workload const& workload : scenario.workloads) {
+        if (std::holds_alternative<kafka::ExternalWorkload>(workload.is))
+            found.push_back({workload.source, workload.name + " is an external workload",
+                             "use `odradek serve`"});
         auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
         if (reader == nullptr || !reader->group)
             continue;

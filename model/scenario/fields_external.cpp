@@ -1,0 +1,95 @@
+// External clients in a scenario file: their workload, and the faults aimed at their requests.
+#include <array>
+#include <limits>
+
+#include <fmt/format.h>
+
+#include "model/scenario/decoder.h"
+#include "model/scenario/details.h"
+#include "model/scenario/shapes.h"
+#include "model/scenario/write.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+bool check_external_workload(Decoder& decoder, Fields& fields, ExternalWorkload&)
+{
+    if (Member const* const machine = fields.node().member("machine"))
+        decoder.key_error(*machine, "an external client has no simulated machine",
+                          "remove \"machine\"");
+    return true;
+}
+
+constexpr FieldType served_api_type{
+    [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
+        auto const name = decoder.word(node, known_apis(), "API");
+        *static_cast<std::string*>(into) = name.value_or("");
+        return name.has_value();
+    },
+    name_node, "#api"};
+
+constexpr std::array drop_fields{
+    field<&DropDetails::api>("api", "Name of the Kafka API, such as \"Produce\" or \"EndTxn\".")
+        .as(served_api_type)
+        .needed("for example, \"EndTxn\""),
+    field<&DropDetails::client_id>("clientId", "Match only requests with this client.id.").quiet(),
+    field<&DropDetails::topic>("topic", "Match only Produce requests that contain this topic.")
+        .quiet(),
+    field<&DropDetails::skip>("skip", "Number of matching requests to let through first.").from(0),
+    field<&DropDetails::count>("count", "Number of matching requests to affect.").from(1),
+    field<&DropDetails::disconnect>(
+        "disconnect", "If true, the connection is closed. If false, it stays open and silent until "
+                      "the client times out."),
+};
+
+bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)
+{
+    if (!decoder.scenario().has_external_workload())
+        decoder.error(fields.node(), "only the requests of external clients can be dropped",
+                      "add a workload of type \"external\" and use `odradek serve`");
+    if (Node const* const topic = fields.get("topic");
+        topic != nullptr && fields.is_sound("api") && details.api != "Produce")
+        decoder.error(*topic, fmt::format("\"topic\" cannot select {} requests", details.api),
+                      "it applies only to Produce; use \"clientId\" or \"target\"");
+    return true;
+}
+
+constexpr Shape drop_shape = shape<DropDetails, check_drop>("a request fault", drop_fields);
+
+constexpr std::array drop_rows{
+    DetailsRow{Verb::drop_request, alternative<Details, DropDetails>(drop_shape),
+               R"(for example, "with": { "api": "OffsetCommit" })"},
+    DetailsRow{Verb::drop_response, alternative<Details, DropDetails>(drop_shape),
+               R"(for example, "with": { "api": "EndTxn" })"},
+};
+
+}  // namespace
+
+Shape const external_shape =
+    shape<ExternalWorkload, check_external_workload>("an external workload", {});
+
+std::span<DetailsRow const> details_of_requests() { return drop_rows; }
+
+void add_serve_defaults(Node& root)
+{
+    auto const by_default = [&](std::string const& pointer, Node value) {
+        value.place = root.place;
+        if (value_at(root, pointer) == nullptr)
+            put_value(root, pointer, std::move(value));
+    };
+    by_default("/name", text_node("serve"));
+    by_default("/run/duration", text_node(duration_text(open_ended_duration)));
+    by_default("/run/maxEvents", number_node(std::numeric_limits<std::int64_t>::max()));
+    if (Member const* const workloads = root.member("workloads"))
+        for (Member const& workload : workloads->value.members)
+            if (Member const* const type = workload.value.member("type");
+                type != nullptr && type->value.text == "external")
+                return;
+    std::string pointer = "/workloads/external";
+    while (value_at(root, pointer) != nullptr)
+        pointer += "-client";
+    by_default(pointer + "/type", text_node("external"));
+}
+
+}  // namespace odradek::kafka
