@@ -18,12 +18,12 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::string_view magic("\x82SNAPPY\0", 8);
+constexpr std::string_view xerial_magic("\x82SNAPPY\0", 8);
 constexpr std::uint64_t chunk_length_bytes = 4;
 
 std::string header()
 {
-    std::string bytes(magic);
+    std::string bytes(xerial_magic);
     put_i32(bytes, 1);  // Version, ...
     put_i32(bytes, 1);  // ... and the oldest one that can read it.
     return bytes;
@@ -209,25 +209,27 @@ Decompressed unsnappy(std::string_view bytes, std::uint64_t bytes_max)
             return false;
         }
         if (result.bytes.size() + size > bytes_max) {
+            result.too_large = true;
             result.wrong =
                 fmt::format("the snappy stream decompresses to more than {} bytes", bytes_max);
             return false;
         }
         std::string text;
-        if (!snappy::Uncompress(chunk.data(), chunk.size(), &text)) {
+        // The library allocates the declared size first. Three bytes expand to at most 64.
+        if (size > 22 * chunk.size() || !snappy::Uncompress(chunk.data(), chunk.size(), &text)) {
             result.wrong = "corrupt snappy chunk";
             return false;
         }
         result.bytes += text;
         return true;
     };
-    if (bytes.substr(0, magic.size()) != magic) {
+    if (bytes.substr(0, xerial_magic.size()) != xerial_magic) {
         // librdkafka's way: no framing.
         one(bytes);
         return result;
     }
     ByteReader in(bytes);
-    in.take(magic.size(), "the header");
+    in.take(xerial_magic.size(), "the header");
     in.i32();
     in.i32();
     while (in.good() && in.left() > 0) {

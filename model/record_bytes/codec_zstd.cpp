@@ -112,7 +112,7 @@ Decompressed unzstd(std::string_view bytes, std::uint64_t bytes_max)
                 fmt::format("the zstd stream decompresses to more than {} bytes", bytes_max);
             break;
         }
-        bool const over = in.pos == in.size && out.pos < out.size;
+        bool const over = in.pos == in.size && (answer == 0 || out.pos < out.size);
         if (over || (before == in.pos && out.pos == 0))
             break;
     }

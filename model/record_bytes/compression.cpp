@@ -103,7 +103,8 @@ Decompressed decompress_any(Codec codec, std::string_view bytes, std::uint64_t b
 Decompressed decompress(Codec codec, std::string_view bytes, std::uint64_t bytes_max)
 {
     Decompressed result = decompress_any(codec, bytes, bytes_max);
-    if (!result.wrong && result.bytes.size() > bytes_max)
+    result.too_large = result.too_large || result.bytes.size() > bytes_max;
+    if (!result.wrong && result.too_large)
         result.wrong = fmt::format("the data decompresses to more than {} bytes with {}", bytes_max,
                                    to_string(codec));
     return result;

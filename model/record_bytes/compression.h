@@ -27,6 +27,7 @@ std::uint64_t stored_bytes(Codec codec, std::uint64_t raw);
 struct Decompressed {
     std::string bytes;                 // Until something went wrong.
     std::optional<std::string> wrong;  // What.
+    bool too_large{false};             // The error is that the output exceeds the limit.
 };
 // Total: any bytes may come. More than `bytes_max` bytes are wrong.
 Decompressed decompress(Codec codec, std::string_view bytes, std::uint64_t bytes_max);
@@ -50,5 +51,9 @@ inline constexpr std::uint64_t deflate_block_max = 65'535;
 inline constexpr std::uint64_t snappy_chunk = 32'768;  // SnappyOutputStream's default.
 inline constexpr std::uint64_t lz4_block = 65'536;     // Lz4BlockOutputStream's BLOCKSIZE_64KB.
 inline constexpr std::uint64_t zstd_block_max = 131'072;
+
+// The first byte of an LZ4 frame's descriptor.
+inline constexpr std::size_t lz4_flags_at = 4;
+inline constexpr int lz4_independent_blocks = 0x20;
 
 }  // namespace odradek::kafka
