@@ -9,4 +9,7 @@ namespace odradek::kafka {
 
 std::uint32_t crc32c(std::string_view bytes);
 
+// The CRC-32 of messages with magic 0 and 1.
+std::uint32_t crc32_ieee(std::string_view bytes);
+
 }  // namespace odradek::kafka
