@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/record/external_records.h"
 #include "model/record_bytes/batch_writer.h"
 #include "model/record_bytes/compression_model.h"
 #include "sim/ensure.h"
@@ -54,8 +55,10 @@ std::optional<std::uint64_t> RecordBatch::key(std::int32_t place) const
     return keys->keys[static_cast<std::size_t>(offset_delta(place))];
 }
 
-std::int32_t RecordBatch::key_bytes(std::int32_t) const
+std::int32_t RecordBatch::key_bytes(std::int32_t place) const
 {
+    if (external())
+        return external_records_of(*this).key_size_at(place);
     return shape ? shape->key_bytes() : null_bytes;
 }
 
@@ -66,6 +69,8 @@ std::int32_t RecordBatch::value_bytes(std::int32_t place) const
 
 std::string RecordBatch::key_text(std::int32_t place) const
 {
+    if (external())
+        return external_records_of(*this).key_at(place).value_or("");
     auto const number = key(place);
     return number ? shape->key_text(*number) : std::string{};
 }
@@ -139,11 +144,14 @@ sim::Ref<RecordBatch> RecordBatch::rotten() const
 
 sim::Ref<RecordBatch> RecordBatch::recompressed(Codec with) const
 {
-    ENSURE(synthetic(), "only records of producers are compressed");
+    ENSURE(from_producer(), "only records of producers are compressed");
     auto* batch = new RecordBatch(*this);
+    sim::Ref<RecordBatch> made(batch);
     batch->codec = with;
+    if (external())
+        return external_payload_of(*this).rewrite(*batch, {});
     batch->compute_size();
-    return sim::Ref<RecordBatch>(batch);
+    return made;
 }
 
 sim::Ref<RecordBatch> RecordBatch::without(std::vector<std::int32_t> const& places,
@@ -153,6 +161,10 @@ sim::Ref<RecordBatch> RecordBatch::without(std::vector<std::int32_t> const& plac
     sim::Ref<RecordBatch> const made(batch);
     if (places.empty() && (!horizon || delete_horizon))
         return made;
+    if (!delete_horizon)
+        batch->delete_horizon = horizon;
+    if (external())
+        return external_payload_of(*this).rewrite(*batch, places);
     std::vector<std::int32_t> left;
     auto dropped = places.begin();
     std::int64_t max_ms = 0;
@@ -174,8 +186,6 @@ sim::Ref<RecordBatch> RecordBatch::without(std::vector<std::int32_t> const& plac
         batch->size_bytes = static_cast<std::uint32_t>(batch_header_bytes);
         return made;
     }
-    if (!delete_horizon)
-        batch->delete_horizon = horizon;
     // What is written anew counts from the time of its first record; records that bear the time of
     // the append lose their own.
     if (timestamp_type == TimestampType::log_append_time) {

@@ -3,6 +3,7 @@
 // record costs nothing when its batch holds consecutive numbers of one sender, 4 bytes otherwise,
 // 4 more when its key was drawn, and is turned into bytes only when somebody asks. What can be
 // asked of records is asked by their place: 0 for the first record that the batch still has.
+// A batch from an external client keeps that client's bytes instead (external_records.h).
 #pragma once
 
 #include <cstdint>
@@ -109,8 +110,9 @@ public:
     // Its checksum is wrong: bits of it have rotted where it was read. Whoever checks does not take
     // it. Rot in what the checksum does not cover (base offset, length, epoch) counts as found too.
     bool damaged{false};
+    bool has_external_records{false};  // `contents` is an ExternalRecords.
     std::int32_t base_sequence{-1};
-    std::uint32_t client{0};  // Synthetic records: who sent them.
+    std::uint32_t client{0};  // The sender, if from_producer().
     // CreateTime of the first record, by the sender's wall clock. Also where delete_horizon takes
     // its place in the header.
     sim::Instant base_timestamp;
@@ -119,7 +121,7 @@ public:
     // them.
     std::optional<sim::Instant> delete_horizon;
     // -- What is inside.
-    std::uint64_t first_number{0};     // Synthetic: of the record with offset delta 0.
+    std::uint64_t first_number{0};     // Of the record with offset delta 0, if from_producer().
     ShapeRef shape;                    // What they look like. Empty in tests: null keys.
     sim::Ref<RecordNumbers> numbers;   // Empty: consecutive numbers.
     sim::Ref<RecordKeys> keys;         // Empty: the shape says.
@@ -132,7 +134,19 @@ public:
     }
     Offset last_offset() const { return base_offset + last_offset_delta(); }
     Offset end_offset() const { return last_offset() + 1; }
+    // A simulated producer sent it; `shape` describes its records.
     bool synthetic() const { return !contents; }
+    // An external client sent it. It has `contents`, but no `shape`.
+    bool external() const { return has_external_records; }
+    // Either of the two: `client`, `first_number` and record() identify its records.
+    bool from_producer() const { return synthetic() || external(); }
+    // Exact, whereas the two Instants of an external batch are clamped (clamped_timestamp()).
+    std::int64_t max_timestamp_ms() const
+    {
+        return external() ? external_max_timestamp_ms() : max_timestamp.ms();
+    }
+    // The CRC-32C of an external batch's payload, before any append time is set.
+    std::uint32_t external_checksum() const;
 
     // -- Of the record at that place, 0 <= place < record_count.
     std::int32_t offset_delta(std::int32_t place) const
@@ -146,22 +160,25 @@ public:
     std::int64_t timestamp_ms(std::int32_t place) const;    // As consumers see it.
     bool tombstone(std::int32_t place) const
     {
+        if (external())
+            return external_tombstone(place);
         return contents ? contents->tombstone(offset_delta(place))
                         : value_bytes(place) == null_bytes;
     }
-    // -- ... and the batch must be synthetic.
+    // -- ... and the batch must be from_producer().
     RecordId record(std::int32_t place) const
     {
         std::int32_t const delta = offset_delta(place);
         return {client, first_number + (numbers ? numbers->deltas[static_cast<std::size_t>(delta)]
                                                 : static_cast<std::uint64_t>(delta))};
     }
+    std::int32_t key_bytes(std::int32_t place) const;  // null_bytes: no key.
+    std::string key_text(std::int32_t place) const;    // Empty without a key.
+    // -- ... and the batch must be synthetic. See compaction_key() and decode_records() for others.
     // The number of its key: records of a topic whose keys look alike have the same key exactly
     // when they have the same number. Nothing: null.
     std::optional<std::uint64_t> key(std::int32_t place) const;
-    std::int32_t key_bytes(std::int32_t place) const;    // null_bytes: no key.
     std::int32_t value_bytes(std::int32_t place) const;  // null_bytes: a tombstone.
-    std::string key_text(std::int32_t place) const;      // Empty without a key.
     std::string value_text(std::int32_t place) const;    // Empty for a tombstone.
     std::vector<RecordHeader> headers(std::int32_t place) const;
     // Of this record in format v2, not compressed.
@@ -171,7 +188,7 @@ public:
     void write_to(std::string& bytes) const override;  // Format v2, as Kafka writes it.
 
     // A reader knows a damaged one again by its place in memory.
-    bool packs() const override { return synthetic() && !damaged; }
+    bool packs() const override;
     void prefetch_parts() const override;
     void pack_after(sim::Blob const& before, sim::Packer& packer) const override;
     sim::Ref<sim::Blob> copy() const override;
@@ -196,11 +213,23 @@ private:
     {
         return {record(place).number, key(place), create_time_ms(place)};
     }
+    std::int64_t external_max_timestamp_ms() const;
+    bool external_tombstone(std::int32_t place) const;
     void compute_size();
     sim::Instant disk_base_timestamp() const { return delete_horizon.value_or(base_timestamp); }
 };
 
 using BatchRef = sim::Ref<RecordBatch>;
+
+BatchRef external_without_payload(RecordBatch const& batch);
+
+// For holders that outlive the logs, such as checkers: a copy of an external batch that has its
+// header, keys, timestamps and tombstone flags, but no values or record headers, and therefore
+// cannot be written. Any other batch, or an empty reference, is returned unchanged.
+inline BatchRef without_payload(BatchRef const& batch)
+{
+    return batch && batch->external() ? external_without_payload(*batch) : batch;
+}
 
 // A batch on the wire: its bytes. In digests: its identity.
 inline std::uint64_t wire_size_of(RecordBatch const& batch) { return batch.size_bytes; }
@@ -216,6 +245,8 @@ constexpr void describe_fields(RecordBatch const& batch, Visit&& visit)
     visit("base_sequence", batch.base_sequence);
     visit("client", batch.client);
     visit("first_number", batch.first_number);
+    if (batch.external())
+        visit("checksum", batch.external_checksum());
 }
 
 }  // namespace odradek::kafka

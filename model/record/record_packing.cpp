@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/record/external_records.h"
 #include "model/record/record.h"
 #include "sim/containers/packing.h"
 
@@ -23,6 +24,7 @@ enum PackedPart : std::uint8_t {
     packed_kept = 16,
     packed_horizon = 32,
     packed_sequel = 64,  // Nothing else is.
+    packed_external = 128,
 };
 
 // Most batches go on where the one before has ended, in offsets and sequences, and soon.
@@ -76,7 +78,7 @@ std::int32_t sequence_behind(RecordBatch const& batch)
 
 bool has_rare_parts(RecordBatch const& batch)
 {
-    return batch.keys || batch.numbers || batch.kept || batch.delete_horizon;
+    return batch.keys || batch.numbers || batch.kept || batch.delete_horizon || batch.external();
 }
 
 // False: it is none, and nothing was packed.
@@ -160,7 +162,35 @@ void unpack_times(std::int64_t base_ms, sim::Unpacker& unpacker, std::vector<Tim
     }
 }
 
+void pack_external(RecordBatch const& batch, sim::Packer& packer)
+{
+    ExternalRecords const& records = external_records_of(batch);
+    packer.plain(records.checksum);
+    packer.number(records.uncompressed_bytes);
+    packer.difference(records.max_timestamp_ms, batch.max_timestamp.ms());
+    packer.number(records.sent_with_append_time ? 1 : 0);
+    KeyTable::pack(records.keys.get(), packer);
+}
+
+sim::Ref<ExternalRecords> unpack_external(RecordBatch const& batch, sim::Unpacker& unpacker)
+{
+    sim::Ref<ExternalRecords> contents;
+    ExternalRecords& records = sim::own(contents);
+    records.checksum = unpacker.plain<std::uint32_t>();
+    records.uncompressed_bytes = static_cast<std::uint32_t>(unpacker.number());
+    records.max_timestamp_ms = unpacker.sum(batch.max_timestamp.ms());
+    records.sent_with_append_time = unpacker.number() != 0;
+    records.keys = KeyTable::unpack(unpacker);
+    return contents;
+}
+
 }  // namespace
+
+// A payload stays in memory, where all replicas share it.
+bool RecordBatch::packs() const
+{
+    return !damaged && (synthetic() || (external() && !external_records_of(*this).payload));
+}
 
 void RecordBatch::prefetch_parts() const
 {
@@ -183,7 +213,7 @@ void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
     packer.plain(static_cast<std::uint8_t>(
         (times ? packed_times : 0) | (keys ? packed_keys : 0) | (numbers ? packed_numbers : 0) |
         (other_header ? packed_header : 0) | (kept ? packed_kept : 0) |
-        (delete_horizon ? packed_horizon : 0)));
+        (delete_horizon ? packed_horizon : 0) | (external() ? packed_external : 0)));
     packer.difference(base_offset.value, last.base_offset.value);
     packer.number(record_count);
     packer.difference(size_bytes, last.size_bytes);
@@ -208,6 +238,8 @@ void RecordBatch::pack_after(sim::Blob const& before, sim::Packer& packer) const
     }
     if (delete_horizon)
         packer.difference(delete_horizon->ns, base_timestamp.ns);
+    if (external())
+        pack_external(*this, packer);
 }
 
 sim::Ref<sim::Blob> RecordBatch::copy() const
@@ -251,6 +283,10 @@ void RecordBatch::become_next(sim::Unpacker& unpacker)
     }
     if ((parts & packed_horizon) != 0)
         delete_horizon = sim::Instant{unpacker.sum(base_timestamp.ns)};
+    has_external_records = (parts & packed_external) != 0;
+    contents = {};
+    if (has_external_records)
+        contents = unpack_external(*this, unpacker);
 }
 
 }  // namespace odradek::kafka

@@ -11,8 +11,6 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::int32_t legacy_overhead = 14;  // Of a message of magic 0: the least a length can be.
-
 // Old batches, which are records with an offset and a length before them.
 BatchInFile legacy(BatchInFile batch, ByteReader& in)
 {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/record/external_records.h"
 #include "model/record_bytes/batch_layout.h"
 #include "model/record_bytes/big_endian.h"
 #include "model/record_bytes/compression.h"
@@ -14,15 +15,6 @@ namespace odradek::kafka {
 namespace {
 
 constexpr std::int64_t of_no_record = -1;
-
-std::int16_t attributes_of(RecordBatch const& batch)
-{
-    return static_cast<std::int16_t>(
-        static_cast<int>(batch.codec) |
-        (batch.timestamp_type == TimestampType::log_append_time ? 0x08 : 0) |
-        (batch.transactional ? 0x10 : 0) | (batch.control ? 0x20 : 0) |
-        (batch.delete_horizon ? 0x40 : 0));
-}
 
 // A batch that says nothing of what its records look like (they exist in tests only): null keys,
 // and values of dots such that the batch has the size it says.
@@ -82,15 +74,35 @@ std::string records_of(RecordBatch const& batch)
 
 }  // namespace
 
+std::int16_t batch_attributes(RecordBatch const& batch)
+{
+    return static_cast<std::int16_t>(
+        static_cast<int>(batch.codec) |
+        (batch.timestamp_type == TimestampType::log_append_time ? 0x08 : 0) |
+        (batch.transactional ? 0x10 : 0) | (batch.control ? 0x20 : 0) |
+        (batch.delete_horizon ? 0x40 : 0));
+}
+
+std::vector<RecordInFile> decode_records(RecordBatch const& batch)
+{
+    std::string bytes;
+    write_batch(batch, bytes);
+    std::optional<BatchInFile> const header = BatchReader(bytes).next();
+    ENSURE(header, "an encoded batch must have a header");
+    return read_records(*header, UINT32_MAX).records;
+}
+
 void write_batch(RecordBatch const& batch, std::string& bytes)
 {
+    if (batch.external())
+        return external_payload_of(batch).write(batch, bytes);
     std::size_t const begin = bytes.size();
     put_i64(bytes, batch.base_offset.value);
     put_i32(bytes, static_cast<std::int32_t>(batch.size_bytes - log_overhead));
     put_i32(bytes, batch.leader_epoch.value);
     put_i8(bytes, 2);   // magic
     put_u32(bytes, 0);  // crc, below
-    put_i16(bytes, attributes_of(batch));
+    put_i16(bytes, batch_attributes(batch));
     put_i32(bytes, batch.last_offset_delta());
     put_i64(bytes, batch.record_count == 0
                        ? of_no_record

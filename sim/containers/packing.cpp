@@ -16,6 +16,21 @@ void Packer::thing(Shared const* kept)
     number(static_cast<std::int64_t>(place));
 }
 
+void Packer::text(std::string const& value)
+{
+    number(static_cast<std::int64_t>(value.size()));
+    while (used_ + value.size() > bytes_.size())
+        grow();
+    used_ += value.copy(bytes_.data() + used_, value.size());
+}
+
+std::string Unpacker::text()
+{
+    auto const size = static_cast<std::size_t>(number());
+    at_ += size;
+    return bytes_.substr(at_ - size, size);
+}
+
 Ref<ShelvedBytes> Packer::finish()
 {
     if (used_ == 0)

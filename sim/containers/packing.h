@@ -79,6 +79,7 @@ public:
         std::memcpy(bytes_.data() + used_, &value, sizeof value);
         used_ += sizeof value;
     }
+    void text(std::string const& value);
     // It stays as it is; may be null.
     void thing(Shared const* kept);
 
@@ -129,6 +130,7 @@ public:
         at_ += sizeof value;
         return value;
     }
+    std::string text();
     Shared const* thing() { return (*things_)[static_cast<std::size_t>(number())].get(); }
 
 private:
