@@ -29,7 +29,29 @@ bool is_in_time(RecordBatch const& batch, TopicConfig const& topic, Instant wall
     return to_millis(wall) - first <= topic.message_timestamp_before_max.ms();
 }
 
+Error check_appended_records(RecordBatch const& batch, TopicConfig const& topic, Instant wall)
+{
+    if (batch.external())
+        return record_rules(topic, wall).check(batch);
+    if (!is_in_time(batch, topic, wall))
+        return Error::invalid_timestamp;
+    // LogValidator: compaction needs a key. In a synthetic batch, all records have one or none has.
+    if (topic.cleanup_policy.compacts && batch.synthetic() && batch.record_count != 0 &&
+        !batch.key(0))
+        return Error::invalid_record;
+    return Error::none;
+}
+
 }  // namespace
+
+RecordRules record_rules(TopicConfig const& topic, Instant wall)
+{
+    auto const ms = [](Duration limit) {
+        return limit == Duration::forever() ? INT64_MAX : limit.ms();
+    };
+    return {topic.cleanup_policy.compacts, topic.message_timestamp_type, to_millis(wall),
+            ms(topic.message_timestamp_before_max), ms(topic.message_timestamp_after_max)};
+}
 
 static std::string path_in(std::string_view directory, std::string_view name)
 {
@@ -170,23 +192,17 @@ Log::Appended Log::append_as_leader(Env const& env, RecordBatch const& sent, Epo
     // LogValidator: a topic's own codec is applied before sizes are judged once more.
     sim::Ref<RecordBatch> converted;
     bool const fits = static_cast<std::int64_t>(sent.size_bytes) <= topic.max_message_bytes;
-    if (fits && topic.compression_type && *topic.compression_type != sent.codec && sent.synthetic())
+    if (fits && topic.compression_type && *topic.compression_type != sent.codec &&
+        sent.from_producer())
         converted = sent.recompressed(*topic.compression_type);
     RecordBatch const& batch = converted ? *converted : sent;
     if (static_cast<std::int64_t>(batch.size_bytes) > topic.max_message_bytes) {
         result.error = Error::message_too_large;
         return result;
     }
-    if (!is_in_time(batch, topic, env.wall)) {
-        result.error = Error::invalid_timestamp;
+    result.error = check_appended_records(sent, topic, env.wall);
+    if (result.error != Error::none)
         return result;
-    }
-    // LogValidator: nobody could ever say that such a record is out of date.
-    if (topic.cleanup_policy.compacts && batch.synthetic() && batch.record_count != 0 &&
-        !batch.key(0)) {
-        result.error = Error::invalid_record;
-        return result;
-    }
     if (static_cast<std::int64_t>(batch.size_bytes) > topic.segment_bytes) {
         result.error = Error::record_list_too_large;
         return result;
@@ -248,7 +264,7 @@ void Log::append(Env const& env, BatchRef batch, TopicConfig const& topic, Out& 
 {
     if (epochs_.assign(batch->leader_epoch, batch->base_offset))
         write_epochs(out);
-    if (char const* const full = active().full_for(*batch, topic))
+    if (char const* const full = active().full_for(*batch, topic, env.wall))
         roll(env, topic, full, out);
     note_producer(env, *batch, active(), out);
     end_ = batch->end_offset();
@@ -445,7 +461,8 @@ std::uint64_t Log::bytes_between(Offset from, Offset bound, std::uint64_t enough
 std::optional<TimestampAndOffset> Log::offset_by_time(std::int64_t timestamp_ms) const
 {
     for (LogSegment const& segment : segments_)
-        if (to_millis(segment.largest_timestamp()) >= timestamp_ms)
+        if (std::max(to_millis(segment.largest_timestamp()), segment.max_record_ms()) >=
+            timestamp_ms)
             return segment.find_by_time(timestamp_ms, start_);
     return std::nullopt;
 }
@@ -454,8 +471,8 @@ std::optional<TimestampAndOffset> Log::offset_of_latest_time() const
 {
     LogSegment const* latest = nullptr;
     for (LogSegment const& segment : segments_)
-        if (!segment.empty() && (latest == nullptr || to_millis(segment.largest_timestamp()) >
-                                                          to_millis(latest->largest_timestamp())))
+        if (!segment.empty() &&
+            (latest == nullptr || segment.max_record_ms() > latest->max_record_ms()))
             latest = &segment;
     return latest != nullptr ? latest->find_latest_time() : std::nullopt;
 }

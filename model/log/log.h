@@ -21,11 +21,15 @@
 #include "model/observations/replicas.h"
 #include "model/process/out.h"
 #include "model/protocol/types.h"
+#include "model/record/external_records.h"
 #include "model/record/record.h"
 #include "model/switches/switches.h"
 #include "model/words/log.h"
 
 namespace odradek::kafka {
+
+// The rules for the records of an external batch that is appended at `wall`.
+RecordRules record_rules(TopicConfig const& topic, Instant wall);
 
 // How the broker's last life ended, as its .kafka_cleanshutdown file tells.
 enum class LastShutdown : std::uint8_t { clean, unclean };

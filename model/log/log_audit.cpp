@@ -57,11 +57,11 @@ struct TimeWalk : IndexWalk<TimeIndexEntry> {
         TimeIndexEntry const& entry = entries[agreed];
         Offset const offset{base.value + std::int64_t{entry.relative_offset}};
         if (stored != nullptr && stored->batch->last_offset() <= offset) {
-            Instant const time = stored->batch->max_timestamp;
+            std::int64_t const time = stored->batch->max_timestamp_ms();
             newest = batch++ == 0 ? time : std::max(newest, time);
             return;
         }
-        std::int64_t const latest = batch == 0 ? -1 : to_millis(newest);
+        std::int64_t const latest = batch == 0 ? -1 : newest;
         if (latest == entry.timestamp_ms)
             ++agreed;
         else
@@ -70,7 +70,7 @@ struct TimeWalk : IndexWalk<TimeIndexEntry> {
                                 offset_name(base), offset.value, entry.timestamp_ms, latest);
     }
 
-    Instant newest;  // Of the batches that it has passed.
+    std::int64_t newest{0};  // Of the batches that it has passed.
 };
 
 // Who is behind goes on, so that a batch is unpacked once for both.

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "model/protocol/types.h"
+#include "model/record/external_records.h"
 #include "model/record/record.h"
 #include "sim/random/ratio.h"
 #include "sim/wide.h"
@@ -35,7 +36,8 @@ inline std::optional<CompactionKey> compaction_key(RecordBatch const& batch, std
         return CompactionKey{0, static_cast<std::int32_t>(bytes.size()), std::move(bytes)};
     };
     if (!batch.synthetic()) {
-        auto key = batch.contents->key(batch.offset_delta(place));
+        auto key = batch.external() ? external_records_of(batch).key_at(place)
+                                    : batch.contents->key(batch.offset_delta(place));
         return key ? std::optional(spelled(std::move(*key))) : std::nullopt;
     }
     std::optional<std::uint64_t> const number = batch.key(place);

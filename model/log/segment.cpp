@@ -70,7 +70,8 @@ bool LogSegment::index_full(TopicConfig const& topic) const
            times_.entries().size() + 1 >= times_max;
 }
 
-char const* LogSegment::full_for(RecordBatch const& batch, TopicConfig const& topic) const
+char const* LogSegment::full_for(RecordBatch const& batch, TopicConfig const& topic,
+                                 Instant wall) const
 {
     if (static_cast<std::int64_t>(size_) > topic.segment_bytes - std::int64_t{batch.size_bytes})
         return "segment.bytes";
@@ -80,7 +81,9 @@ char const* LogSegment::full_for(RecordBatch const& batch, TopicConfig const& to
     Duration const longest = by_lag ? topic.max_compaction_lag : topic.segment;
     if (!empty() && longest != Duration::forever()) {
         // By the times of records: of its first batch and of this one.
-        Duration const waited = batch.max_timestamp - first_timestamp_;
+        Duration const waited = first_timestamp_ == clamped_timestamp(no_record_timestamp)
+                                    ? wall - created_
+                                    : batch.max_timestamp - first_timestamp_;
         if (waited > longest - jitter_)
             return by_lag ? "max.compaction.lag.ms" : "segment.ms";
     }
@@ -95,8 +98,8 @@ char const* LogSegment::full_for(RecordBatch const& batch, TopicConfig const& to
 void LogSegment::note_time(RecordBatch const& batch)
 {
     // By milliseconds: of equals the first.
-    if (offset_of_largest_timestamp_ == no_offset ||
-        to_millis(batch.max_timestamp) > to_millis(largest_timestamp_)) {
+    if (offset_of_largest_timestamp_ == no_offset || batch.max_timestamp_ms() > max_record_ms_) {
+        max_record_ms_ = batch.max_timestamp_ms();
         largest_timestamp_ = batch.max_timestamp;
         offset_of_largest_timestamp_ = batch.last_offset();
     }
@@ -124,7 +127,7 @@ void LogSegment::append_time(Env const& env, Out& out)
     if (offset_of_largest_timestamp_ == no_offset)
         return;
     TimeIndexEntry const entry{
-        to_millis(largest_timestamp_),
+        max_record_ms_,
         static_cast<std::uint32_t>(offset_of_largest_timestamp_.value - base_.value)};
     if (!times_.entries().empty() && entry.timestamp_ms <= times_.entries().back().timestamp_ms)
         return;
@@ -142,6 +145,7 @@ void LogSegment::append(Env const& env, BatchRef batch, TopicConfig const& topic
 {
     auto const position = static_cast<std::uint32_t>(size_);
     note_time(*batch);
+    modified_ = env.wall;
     out.append(file_, batch);
     if (since_index_entry_ > static_cast<std::uint64_t>(topic.index_interval_bytes)) {
         offsets_.push(

@@ -15,6 +15,7 @@
 #include "model/log/txn_index.h"
 #include "model/process/out.h"
 #include "model/protocol/types.h"
+#include "model/record/external_records.h"
 #include "model/record/record.h"
 #include "sim/containers/long_list.h"
 #include "sim/trace/describe.h"
@@ -74,7 +75,15 @@ public:
     // Behind its last batch; its base when there is none.
     Offset end() const { return empty() ? base_ : batches_.back().batch->end_offset(); }
     // The latest time of any of its records; when it was made, if it has none.
-    Instant largest_timestamp() const { return empty() ? created_ : largest_timestamp_; }
+    // If no record has a timestamp: the time of the last append (LogSegment.largestTimestamp).
+    Instant largest_timestamp() const
+    {
+        if (empty())
+            return created_;
+        return max_record_ms_ == no_record_timestamp ? modified_ : largest_timestamp_;
+    }
+    // The largest record timestamp, even if it is beyond the range of an Instant.
+    std::int64_t max_record_ms() const { return empty() ? no_record_timestamp : max_record_ms_; }
     Offset offset_of_largest_timestamp() const { return offset_of_largest_timestamp_; }
     // Something in it is no whole batch.
     bool torn() const { return !torn_.empty(); }
@@ -88,7 +97,7 @@ public:
     BatchRef as_read(sim::Disk const& disk, std::size_t index, BatchRef const& batch) const;
 
     // Why it does not take that batch; null: it does.
-    char const* full_for(RecordBatch const& batch, TopicConfig const& topic) const;
+    char const* full_for(RecordBatch const& batch, TopicConfig const& topic, Instant wall) const;
 
     // -- Changes; what is written is a wish ----------------------------------------------------
     // The files of its indexes are there from here on, empty; that of aborted transactions comes
@@ -112,7 +121,7 @@ public:
     // -- In place of others (LocalLog.replaceSegments).
     void rename(SegmentSuffix suffix, Out& out);
     // As old as the one whose place it takes: for retention, should it have no records.
-    void set_age_of(LogSegment const& other) { created_ = other.largest_timestamp(); }
+    void set_age_of(LogSegment const& other) { created_ = modified_ = other.largest_timestamp(); }
     // Its files go at once.
     void discard(Out& out) const;
 
@@ -158,6 +167,7 @@ private:
     Offset base_;
     sim::FileId file_;
     Instant created_;  // By the wall clock.
+    Instant modified_{created_};
     Duration jitter_;
     SegmentSuffix suffix_{SegmentSuffix::none};
     std::uint64_t size_{0};
@@ -169,6 +179,7 @@ private:
     std::uint64_t since_index_entry_{0};  // Bytes.
     Instant first_timestamp_;             // The latest of its first batch.
     Instant largest_timestamp_;
+    std::int64_t max_record_ms_{no_record_timestamp};
     Offset offset_of_largest_timestamp_{no_offset};
 };
 

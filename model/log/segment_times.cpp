@@ -35,7 +35,7 @@ std::optional<TimestampAndOffset> LogSegment::find_by_time(std::int64_t timestam
                                     : base_ + std::int64_t{std::prev(behind)->relative_offset};
     for (std::size_t i = indexed_batch(std::max(at_or_before, from)); i < batches_.size(); ++i) {
         RecordBatch const& batch = *batches_[i].batch;
-        if (to_millis(batch.max_timestamp) < timestamp_ms)
+        if (batch.max_timestamp_ms() < timestamp_ms)
             continue;
         for (std::int32_t place = 0; place < batch.record_count; ++place)
             if (batch.timestamp_ms(place) >= timestamp_ms && batch.offset(place) >= from)
@@ -49,10 +49,10 @@ std::optional<TimestampAndOffset> LogSegment::find_latest_time() const
 {
     if (offset_of_largest_timestamp_ == no_offset)
         return std::nullopt;
-    std::int64_t const latest = to_millis(largest_timestamp_);
+    std::int64_t const latest = max_record_ms_;
     for (std::size_t i = indexed_batch(offset_of_largest_timestamp_); i < batches_.size(); ++i) {
         RecordBatch const& batch = *batches_[i].batch;
-        if (to_millis(batch.max_timestamp) != latest)
+        if (batch.max_timestamp_ms() != latest)
             continue;
         for (std::int32_t place = 0; place < batch.record_count; ++place)
             if (batch.timestamp_ms(place) == latest)

@@ -11,6 +11,8 @@ namespace odradek::kafka {
 // Of its records, before they were compressed.
 inline std::int64_t raw_bytes(RecordBatch const& batch)
 {
+    if (batch.external() && batch.codec != Codec::none)
+        return static_cast<std::int64_t>(batch.contents->size());
     if (batch.codec == Codec::none || batch.record_count == 0 || !batch.synthetic())
         return batch.size_bytes;
     return std::int64_t{batch.record_size(0)} * batch.record_count;

@@ -162,7 +162,7 @@ std::int64_t FetchRequestManager::give_out(ReaderTurn const& at, AssignedPartiti
         std::int64_t const left = batch.record_count - first;
         std::int64_t const count = std::min(left, room - records);
         consumed.batches.push_back(fetched.batches.front());
-        if (batch.synthetic() && count != 0)
+        if (batch.from_producer() && count != 0)
             at.statistics.bytes += static_cast<std::uint64_t>(
                 static_cast<std::int64_t>(batch.size_bytes) * count / batch.record_count);
         fetched.next = count == left ? batch.end_offset()
