@@ -37,7 +37,7 @@ void IsrLaws::see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts
             return;
         BatchRef const& last = consumed->batches.back();
         if (!partition.read || partition.read->base_offset < last->base_offset) {
-            partition.read = last;
+            partition.read = without_payload(last);
             partition.read_at = {fact.time, fact.event};
             partition.reader = consumed->client;
         }

@@ -105,7 +105,7 @@ void Ledger::recover(LogRecovered const& recovered, Moment at)
     auto const place = [&] { return static_cast<std::size_t>(known - mirror.log.begin()); };
     for (; known != mirror.log.end() && found != recovered.batches.end() && same(*known, *found);
          ++known, ++found)
-        mirror.log.change(place()).batch = *found;
+        mirror.log.change(place()).batch = without_payload(*found);
     // Where a compaction had not come to its end the batches from before it are there again, and
     // where its end was not told yet they are there no more.
     if (ledger.compacted && known != mirror.log.end() && found != recovered.batches.end()) {
@@ -115,8 +115,8 @@ void Ledger::recover(LogRecovered const& recovered, Moment at)
             while (next != mirror.log.end() && next->base < (*it)->base_offset)
                 ++next;
             bool const was_there = next != mirror.log.end() && same(*next, *it);
-            merged.push_back(
-                {(*it)->base_offset, (*it)->end_offset(), *it, was_there ? next->appended : at});
+            merged.push_back({(*it)->base_offset, (*it)->end_offset(), without_payload(*it),
+                              was_there ? next->appended : at});
         }
         Offset const end = recovered.log_end;
         mirror.kept = known == mirror.log.begin() ? start : (known - 1)->end;
@@ -137,7 +137,8 @@ void Ledger::recover(LogRecovered const& recovered, Moment at)
     }
     mirror.log.truncate(place());
     for (; found != recovered.batches.end(); ++found)
-        mirror.log.push_back({(*found)->base_offset, (*found)->end_offset(), *found, at});
+        mirror.log.push_back(
+            {(*found)->base_offset, (*found)->end_offset(), without_payload(*found), at});
     mirror.end = recovered.log_end;
 }
 
@@ -155,7 +156,7 @@ void Ledger::compact(LogCompacted const& compacted)
     for (BatchRef const& batch : compacted.batches) {
         while (known != last && known->base < batch->base_offset)
             ++known;
-        left.push_back({batch->base_offset, batch->end_offset(), batch,
+        left.push_back({batch->base_offset, batch->end_offset(), without_payload(batch),
                         known != last ? known->appended : Moment{}});
     }
     mirror.log.replace(static_cast<std::size_t>(first - mirror.log.begin()),
@@ -177,7 +178,8 @@ void Ledger::see(Fact const& fact)
     if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
         Mirror& mirror = partitions_[appended->partition].mirror(appended->broker);
         mirror.end = appended->batch->end_offset();
-        mirror.log.push_back({appended->batch->base_offset, mirror.end, appended->batch, at});
+        mirror.log.push_back(
+            {appended->batch->base_offset, mirror.end, without_payload(appended->batch), at});
     } else if (auto const* truncated = get_if<LogTruncated>(&fact.is)) {
         // Forward: all that was there is gone, and the log begins anew where its leader's does.
         bool const anew = truncated->to > truncated->from;
@@ -240,7 +242,7 @@ BatchRef Ledger::as_logged(BatchRef const& batch, TopicPartition partition, Offs
             BatchIdentity(*entry->batch) == BatchIdentity(*batch) &&
             entry->batch->record_count == batch->record_count && !entry->batch->damaged)
             return entry->batch;
-    return batch;
+    return without_payload(batch);
 }
 
 std::optional<Proof> Ledger::first_append(RecordBatch const& batch, TopicPartition partition,

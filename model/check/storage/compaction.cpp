@@ -32,7 +32,7 @@ struct Gone {
     }
     std::vector<RecordId> named() const
     {
-        return batch->synthetic() ? std::vector{batch->record(place)} : std::vector<RecordId>{};
+        return batch->from_producer() ? std::vector{batch->record(place)} : std::vector<RecordId>{};
     }
 };
 
@@ -166,6 +166,7 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
     std::map<CompactionKey, std::vector<Gone>> gone;  // By offset.
     Stretch stretch(mirror, compacted);
     std::uint64_t looked = 0;
+    bool tombstone_gone = false;
     for (auto entry = stretch.first; entry != stretch.last; ++entry) {
         RecordBatch const& before = *entry->batch;
         RecordBatch const* const after = stretch.after(*entry);
@@ -186,6 +187,7 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
             }
             if (!stays[static_cast<std::size_t>(entry - mirror.log.begin())])
                 continue;
+            tombstone_gone = tombstone_gone || (before.delete_horizon && before.tombstone(place));
             if (auto const key = compaction_key(before, place))
                 gone[*key].push_back({before.offset(place), entry->batch, place});
         }
@@ -202,7 +204,12 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
     // What the whole log has of those keys: the latest committed record, and the oldest that stays.
     std::map<CompactionKey, Offset> latest;
     std::map<CompactionKey, Offset> oldest_left;
-    for (std::size_t i = 0; i < mirror.log.size() && !gone.empty(); ++i) {
+    // Earlier records matter only for tombstones, and later ones only until every key is
+    // superseded.
+    std::size_t unresolved = gone.size();
+    auto const scan_from = tombstone_gone ? 0 : stretch.first - mirror.log.begin();
+    for (auto i = static_cast<std::size_t>(scan_from); i < mirror.log.size() && unresolved != 0;
+         ++i) {
         RecordBatch const& batch = *mirror.log[i].batch;
         if (batch.control || !stays[i] || batch.end_offset() <= replica.first)
             continue;
@@ -212,8 +219,13 @@ void CompactionLaws::check_records(Fact const& fact, LogCompacted const& compact
             if (is_gone == gone.end())
                 continue;
             Offset const offset = batch.offset(place);
-            if (offset < committed_to)
-                latest[*key] = offset;
+            if (offset < committed_to) {
+                Offset& newest = latest.try_emplace(*key, no_offset).first->second;
+                Offset const last_gone = is_gone->second.back().offset;
+                if (newest <= last_gone && offset > last_gone)
+                    --unresolved;
+                newest = offset;
+            }
             auto const same = std::lower_bound(
                 is_gone->second.begin(), is_gone->second.end(), offset,
                 [](Gone const& record, Offset wanted) { return record.offset < wanted; });
