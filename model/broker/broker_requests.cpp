@@ -82,9 +82,16 @@ void Broker::answer_within_quota(Message const& message, Answers const& answers)
     if (asked == nullptr)
         return BrokerRequests::answer(message, answers);
     FetchRequest fetch = *asked;
-    fetch.max_bytes = quotas_.max_fetch_bytes(answers.request.client, fetch.max_bytes);
+    fetch.max_bytes = quotas_.max_fetch_bytes(answers.request, fetch.max_bytes);
     fetch.min_bytes = std::min(fetch.min_bytes, fetch.max_bytes);
     answers(fetch);
+}
+
+void Broker::identify_client(RequestId request, std::string const& user,
+                             std::string const& client_id)
+{
+    if (quotas_.enabled())
+        quotas_.identify(request, user, client_id);
 }
 
 void Broker::on_request(Env const& env, RequestId request, Message const& message, Out& out)

@@ -115,27 +115,58 @@ void ClientQuotaManager::configure(MetadataImage const& image)
 
 // -- Who counts together --------------------------------------------------------------------------
 
-ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(NodeId client, Type type)
+void ClientQuotaManager::identify(RequestId request, std::string const& user,
+                                  std::string const& client_id)
+{
+    bool const continues_call = identified_ && identified_->request == request;
+    ExternalSender& sender = sim::own(identified_);
+    sender.request = request;
+    sender.user = user;
+    sender.client_id = client_id;
+    sender.continues_call = continues_call;
+}
+
+// External clients can use any number of client IDs. Unlike Kafka, which waits for an hour, this
+// removes a sensor soon after its last sample has expired.
+void ClientQuotaManager::expire_sensors(Env const& env)
+{
+    auto const is_idle = [&](Sensor const& one) {
+        return env.now - std::max(one.last_used, one.paid_until) > window() * 2;
+    };
+    if (std::erase_if(sensors_, is_idle) != 0)
+        found_.assign(found_.size(), not_found);
+}
+
+ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(Asked const& asked, Type type)
+{
+    if (asked.external)
+        return sensors_[find_or_add_sensor(asked.external->user, asked.external->client_id, type)];
+    auto const client =
+        static_cast<std::size_t>(asked.request.client.value - clients_->first.value);
+    std::size_t& found = found_[client * types + static_cast<std::size_t>(type)];
+    if (found == not_found) {
+        ClientDirectory::Client const& who = clients_->clients[client];
+        found =
+            find_or_add_sensor(who.user, type == Type::produce ? who.producer : who.consumer, type);
+    }
+    return sensors_[found];
+}
+
+std::size_t ClientQuotaManager::find_or_add_sensor(std::string const& user,
+                                                   std::string const& client_id, Type type)
 {
     auto const number = static_cast<std::size_t>(type);
-    std::size_t& found =
-        found_[static_cast<std::size_t>(client.value - clients_->first.value) * types + number];
-    if (found != not_found)
-        return sensors_[found];
-    ClientDirectory::Client const& who = *clients_->find(client);
-    std::string const& client_id = type == Type::produce ? who.producer : who.consumer;
     // A client without a quota is metered at the only level in use, or else by client id.
     ClientQuotaEntity counts{{}, client_id};
     if (levels_[number] == user_level)
-        counts = {who.user, {}};
+        counts = {user, {}};
     else if (levels_[number] == user_and_client_id_level)
-        counts = {who.user, client_id};
+        counts = {user, client_id};
     std::int64_t limit = unlimited;
-    for (ClientQuotaEntity const& entity : entities_of(who.user, client_id))
+    for (ClientQuotaEntity const& entity : entities_of(user, client_id))
         if (auto const at = limits_[number].find(resource_of(entity));
             at != limits_[number].end()) {
-            counts = {entity.user.empty() ? "" : who.user,
-                      entity.client_id.empty() ? "" : client_id};
+            counts = {entity.user.empty() ? "" : user, entity.client_id.empty() ? "" : client_id};
             limit = at->second;
             break;
         }
@@ -143,17 +174,18 @@ ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(NodeId client, Type ty
     auto const known = std::find_if(sensors_.begin(), sensors_.end(), [&](Sensor const& one) {
         return one.type == type && one.owner == owner;
     });
-    found = static_cast<std::size_t>(known - sensors_.begin());
+    auto const found = static_cast<std::size_t>(known - sensors_.begin());
     if (known == sensors_.end())
         sensors_.push_back({type, std::move(owner), SampledSum(samples_, sample_)});
     sensors_[found].per_second = limit;
-    return sensors_[found];
+    return found;
 }
 
 // -- How much it was ------------------------------------------------------------------------------
 
 Duration ClientQuotaManager::record(Env const& env, Sensor& sensor, std::int64_t used) const
 {
+    sensor.last_used = env.now;
     if (levels_[static_cast<std::size_t>(sensor.type)] == 0)
         return {};
     sensor.used.record(env.wall, used);
@@ -174,11 +206,11 @@ Duration ClientQuotaManager::owe(Env const& env, Sensor& sensor, std::int64_t by
 
 Duration ClientQuotaManager::window() const { return sample_ * samples_; }
 
-std::int32_t ClientQuotaManager::max_fetch_bytes(NodeId client, std::int32_t asked)
+std::int32_t ClientQuotaManager::max_fetch_bytes(RequestId request, std::int32_t asked)
 {
-    if (clients_->find(client) == nullptr)
+    if (asked_.empty() || asked_.back().request != request)
         return asked;
-    Sensor const& sensor = sensor_of(client, Type::fetch);
+    Sensor const& sensor = sensor_of(asked_.back(), Type::fetch);
     if (sensor.per_second == unlimited)
         return asked;
     Wide const most = Wide{sensor.per_second} * (samples_ - 1) * (sample_.ns / 1'000'000'000);
@@ -198,6 +230,12 @@ void ClientQuotaManager::on_request(Env const& env, RequestId request, Message c
     asked.request = request;
     asked.bytes = static_cast<std::int64_t>(wire_size(message));
     asked.worked_ns = env.worked.ns;
+    if (identified_ && identified_->request == request) {
+        asked.external = identified_;
+        if (identified_->continues_call)
+            asked.worked_ns = 0;
+        expire_sensors(env);
+    }
     if (holds_alternative<ProduceRequest>(message))
         asked.type = Type::produce;
     else if (holds_alternative<FetchRequest>(message))
@@ -239,9 +277,9 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
         beyond = &sensor;
     };
     // Found first: a new one moves the others.
-    sensor_of(client, Type::request);
-    Sensor* const of_bytes = asked.type != Type::request ? &sensor_of(client, asked.type) : nullptr;
-    Sensor& of_time = sensor_of(client, Type::request);
+    sensor_of(asked, Type::request);
+    Sensor* const of_bytes = asked.type != Type::request ? &sensor_of(asked, asked.type) : nullptr;
+    Sensor& of_time = sensor_of(asked, Type::request);
     std::int64_t bytes = asked.bytes;
     if (asked.type == Type::fetch && answer != nullptr)
         bytes = static_cast<std::int64_t>(wire_size(*answer));
@@ -258,7 +296,7 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
         bytes = 0;
     }
     if (of_bytes != nullptr && of_bytes->per_second != unlimited)
-        observe(env, client, *of_bytes, bytes, out);
+        observe(env, asked, *of_bytes, bytes, out);
     if (beyond == nullptr)
         return;
     if (fetched != nullptr)
@@ -276,13 +314,18 @@ static std::string quota_text(std::string_view key, std::string_view owner)
     return fmt::format("{} of {}", key, owner);
 }
 
-void ClientQuotaManager::observe(Env const& env, NodeId client, Sensor const& sensor,
+void ClientQuotaManager::observe(Env const& env, Asked const& asked, Sensor const& sensor,
                                  std::int64_t bytes, Out& out) const
 {
-    out.observe(ClientQuotaUsed{
-        broker_, static_cast<std::uint32_t>(client.value - clients_->first.value), env.incarnation,
-        quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner), bytes,
-        sensor.per_second, sample_ * (samples_ + 1), env.wall});
+    // Throttling mutes one connection, so each external connection counts as a separate client.
+    RequestId const request = asked.request;
+    std::uint32_t const client =
+        asked.external ? 1U << 31 | (request.connection << 16 ^ request.generation)
+                       : static_cast<std::uint32_t>(request.client.value - clients_->first.value);
+    out.observe(
+        ClientQuotaUsed{broker_, client, env.incarnation,
+                        quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner),
+                        bytes, sensor.per_second, sample_ * (samples_ + 1), env.wall});
 }
 
 void ClientQuotaManager::tell(Env const& env, NodeId client, Sensor& sensor, Duration throttle,

@@ -4,7 +4,8 @@
 // ClientRequestQuotaManager, QuotaUtils}, metrics.stats.Rate; what is counted when: KafkaApis.
 //
 // Unlike Kafka: a fetch that is answered without records for it still tells what else is new. Only
-// the answers to Produce and Fetch say the time; after the others, too, nobody listens.
+// the answers to Produce and Fetch say the time; after the others, too, nobody listens. External
+// clients get the time in every response that has the field.
 #pragma once
 
 #include <array>
@@ -39,9 +40,11 @@ public:
     // True once any quota type has been metered in this process.
     bool enabled() const { return enabled_; }
 
+    // Names the sender of the next request. An external client sends its client.id in each request.
+    void identify(RequestId request, std::string const& user, std::string const& client_id);
     void on_request(Env const& env, RequestId request, Message const& message);
-    // More than that a consumer is not given at once.
-    std::int32_t max_fetch_bytes(NodeId client, std::int32_t asked);
+    // More than that a consumer is not given at once. Call on_request() first.
+    std::int32_t max_fetch_bytes(RequestId request, std::int32_t asked);
     // Looks at what was answered in this call.
     void on_answers(Env const& env, Out& out);
 
@@ -58,22 +61,33 @@ private:
         std::int64_t per_second{unlimited};
         std::optional<Instant> throttled_until;
         Instant paid_until{};  // By then the quota has allowed all that was used.
+        Instant last_used{};
+    };
+    struct ExternalSender : sim::Shared {
+        RequestId request;
+        std::string user;
+        std::string client_id;
+        bool continues_call{false};  // One wire request can become several model requests.
     };
     struct Asked {
         RequestId request;
         Type type{Type::request};  // produce, fetch; or neither.
         std::int64_t bytes{0};
         std::int64_t worked_ns{0};
+        sim::Ref<ExternalSender> external;
     };
 
-    Sensor& sensor_of(NodeId client, Type type);
+    Sensor& sensor_of(Asked const& asked, Type type);
+    std::size_t find_or_add_sensor(std::string const& user, std::string const& client_id,
+                                   Type type);
+    void expire_sensors(Env const& env);
     // How long the client has to wait now that it has used so much more.
     Duration record(Env const& env, Sensor& sensor, std::int64_t used) const;
     Duration owe(Env const& env, Sensor& sensor, std::int64_t bytes) const;
     Duration window() const;
     void answer(Env const& env, Asked const& asked, Message* answer, Out& out);
     void tell(Env const& env, NodeId client, Sensor& sensor, Duration throttle, Out& out) const;
-    void observe(Env const& env, NodeId client, Sensor const& sensor, std::int64_t bytes,
+    void observe(Env const& env, Asked const& asked, Sensor const& sensor, std::int64_t bytes,
                  Out& out) const;
 
     BrokerId broker_;
@@ -91,6 +105,7 @@ private:
     // By client and type: its place among the sensors, found again after each change.
     std::vector<std::size_t> found_;
     std::vector<Asked> asked_;  // One for each connection at most.
+    sim::Ref<ExternalSender> identified_;
 };
 
 }  // namespace odradek::kafka
