@@ -108,6 +108,21 @@ struct SessionContent {
 DESCRIBE(SessionContent, sum)
 constexpr std::uint64_t wire_size_of(SessionContent const&) { return 0; }
 
+// The properties of a fetch from an external client. A session keeps those of its latest request.
+// The wire handler extends this with the topic names of the session.
+struct ExternalFetch : sim::Shared {
+    bool uses_topic_ids{false};          // Since v13.
+    bool leader_only{false};             // Before v11 (KIP-392).
+    bool has_unknown_partitions{false};  // They keep an otherwise empty session open.
+};
+template <class Visit>
+constexpr void describe_fields(ExternalFetch const& fetch, Visit&& visit)
+{
+    visit("uses_topic_ids", fetch.uses_topic_ids);
+    visit("leader_only", fetch.leader_only);
+    visit("has_unknown_partitions", fetch.has_unknown_partitions);
+}
+
 struct FetchRequest {
     using Response = FetchResponse;
     static constexpr int api_key = 1;
@@ -128,11 +143,16 @@ struct FetchRequest {
     std::vector<TopicPartition> forgotten;  // Of the session.
     ClusterId cluster{any_cluster};         // Of the metadata log only.
     SessionContent session_content;
+    Tagged<sim::Ref<ExternalFetch>> external{};
 
+    bool leader_only() const
+    {
+        return replica != no_broker || (external.value && external.value->leader_only);
+    }
     bool operator==(FetchRequest const&) const = default;
 };
 DESCRIBE(FetchRequest, replica, replica_epoch, max_wait, min_bytes, max_bytes, read_committed,
-         session, session_epoch, rack, partitions, forgotten, cluster, session_content)
+         session, session_epoch, rack, partitions, forgotten, cluster, session_content, external)
 
 inline constexpr std::int32_t no_fetch_session = 0;
 inline constexpr std::int32_t initial_session_epoch = 0;

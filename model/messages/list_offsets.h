@@ -26,6 +26,9 @@ inline constexpr std::int64_t latest_tiered_timestamp = -5;   // Without tiers: 
 
 inline constexpr std::int64_t no_timestamp = -1;
 
+// With this replica ID, followers respond too.
+inline constexpr BrokerId debugging_replica{-2};
+
 struct ListOffsetsPartitionResponse {
     TopicPartition partition;
     Error error{Error::none};

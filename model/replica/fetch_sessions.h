@@ -50,6 +50,7 @@ struct FetchSession {
     std::uint64_t turns{0};
     std::uint64_t content{0};  // Sum of the fingerprints of what is asked.
     std::size_t size{0};
+    sim::Ref<ExternalFetch> external;
 
     // Its last fetch: when it came, by both of the broker's clocks.
     Instant fetched;
@@ -95,6 +96,7 @@ public:
     // Ids in use, ascending, with their places.
     using Ids = std::vector<std::pair<std::int32_t, Index>>;
     Ids const& by_id() const { return by_id_; }
+    Index index_of(std::int32_t id) const;
     FetchSession const& at(Index index) const { return sessions_[index]; }
 
     // -- Attention ----------------------------------------------------------------------------
@@ -137,7 +139,6 @@ public:
 private:
     // Where that id is, or would be.
     Ids::const_iterator place_of(std::int32_t id) const;
-    Index index_of(std::int32_t id) const;
     void put(Index index, FetchPartition const& asked, PartitionTable const& partitions);
     void drop(Env const& env, Index index, std::uint32_t part, PartitionTable& partitions);
     void remove(Env const& env, Index index, PartitionTable& partitions);

@@ -60,7 +60,7 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
     if (Error const error = check_epoch(wanted.current_leader_epoch); error != Error::none)
         return refuse(error);
     // KIP-392: a consumer may read from a follower, up to the follower's own high watermark.
-    if (leading == nullptr && (from_follower || follower_role() == nullptr))
+    if (leading == nullptr && (request.leader_only() || follower_role() == nullptr))
         return refuse(Error::not_leader_or_follower);
     if (from_follower && leading->find(request.replica) == nullptr)
         return refuse(wanted.current_leader_epoch == no_epoch ? Error::not_leader_or_follower
@@ -168,7 +168,7 @@ bool Partition::must_answer(FetchRequest const& request, FetchPartition const& w
 {
     if (check_epoch(wanted.current_leader_epoch) != Error::none)
         return true;
-    if (!is_leader() && (request.replica != no_broker || follower_role() == nullptr))
+    if (!is_leader() && (request.leader_only() || follower_role() == nullptr))
         return true;
     if (read_bound(request) < wanted.fetch_offset)
         return true;

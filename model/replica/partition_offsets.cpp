@@ -24,7 +24,7 @@ void Partition::list_offsets(ReplicaContext const& at, ListOffsetsRequest const&
         return;
     }
     response.error = check_epoch(wanted.current_leader_epoch);
-    if (response.error == Error::none && !is_leader())
+    if (response.error == Error::none && !is_leader() && request.replica != debugging_replica)
         response.error = Error::not_leader_or_follower;
     if (response.error != Error::none)
         return;

@@ -56,6 +56,7 @@ struct WaitingProduce {
     ProduceRequest message;
     std::vector<VerificationGuard> guards;  // By partition of the request.
     std::vector<Error> errors;
+    Error coordinator_error{Error::none};  // Before its translation into `errors`.
     Instant begun;
     Instant again_at{Instant::never()};  // The transaction before was still ending: ask again.
 };

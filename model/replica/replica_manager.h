@@ -210,7 +210,8 @@ private:
     // none.
     void append_produce(ReplicaContext const& at, RequestId request, ProduceRequest const& message,
                         std::vector<VerificationGuard> const& guards,
-                        std::vector<Error> const& errors, Leaders const& leaders);
+                        std::vector<Error> const& errors, Leaders const& leaders,
+                        Error coordinator_error = Error::none);
     void append_all(ReplicaContext const& at, AppendAsker asker, Duration timeout,
                     std::vector<ProduceStatus> statuses);
     void check_isrs(ReplicaContext const& at);

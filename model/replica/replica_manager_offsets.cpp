@@ -8,20 +8,10 @@
 #include "model/messages/describe_log_dirs.h"
 #include "model/messages/list_offsets.h"
 #include "model/messages/offsets_for_leader_epoch.h"
+#include "model/protocol/internal_topics.h"
 #include "model/replica/replica_manager.h"
 
 namespace odradek::kafka {
-
-namespace {
-
-// Topic.isInternal.
-bool is_internal(std::string_view topic)
-{
-    return topic == "__consumer_offsets" || topic == "__transaction_state" ||
-           topic == "__share_group_state";
-}
-
-}  // namespace
 
 // -- ListOffsets ------------------------------------------------------------------------------
 void ReplicaManager::on_list_offsets(Env const& env, RequestId request,
@@ -99,7 +89,7 @@ DeleteRecordsStatus ReplicaManager::delete_records(ReplicaContext const& at,
     }
     Partition& partition = *partitions_.at(slot);
     std::string_view const name = partition.name();
-    if (is_internal(name.substr(0, name.rfind('-')))) {
+    if (is_internal_topic_name(name.substr(0, name.rfind('-')))) {
         status.response.error = Error::invalid_topic_exception;
         return status;
     }

@@ -24,13 +24,14 @@ void ReplicaManager::on_produce(Env const& env, RequestId request, ProduceReques
 void ReplicaManager::append_produce(ReplicaContext const& at, RequestId request,
                                     ProduceRequest const& message,
                                     std::vector<VerificationGuard> const& guards,
-                                    std::vector<Error> const& errors, Leaders const& leaders)
+                                    std::vector<Error> const& errors, Leaders const& leaders,
+                                    Error coordinator_error)
 {
     Env const& env = at.env;
     Out& out = at.out;
     bool const known_acks = message.acks >= -1 && message.acks <= 1;
     std::vector<ProduceStatus> statuses(message.partitions.size());
-    bool any_error = false;
+    bool any_error = message.partly_refused.value;
     bool any_appended = false;
     for (std::size_t i = 0; i < statuses.size(); ++i) {
         ProduceStatus& status = statuses[i];
@@ -44,6 +45,9 @@ void ReplicaManager::append_produce(ReplicaContext const& at, RequestId request,
             status.response.error = errors[i];
         else
             produce_one(at, message.partitions[i], message.acks, leaders, status, origin);
+        if (message.external.value && known_acks && !errors.empty())
+            status.response.verification_error.value =
+                errors[i] == Error::not_enough_replicas ? coordinator_error : errors[i];
         any_error |= status.response.error != Error::none;
         any_appended |= status.response.error == Error::none;
     }

@@ -113,7 +113,8 @@ void ReplicaManager::on_verified(Env const& env, std::uint64_t number,
                                           .producer = {batch.producer_id, batch.producer_epoch},
                                           .error = done->errors[i]});
     }
-    append_produce(at, done->request, done->message, done->guards, done->errors, leaders);
+    append_produce(at, done->request, done->message, done->guards, done->errors, leaders,
+                   done->coordinator_error);
 }
 
 }  // namespace odradek::kafka

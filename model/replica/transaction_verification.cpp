@@ -129,6 +129,8 @@ TransactionVerification::on_verified(ReplicaContext const& at, std::uint64_t num
     bool ending = false;
     for (AddedPartition const& answer : said) {
         ending = ending || answer.error == Error::concurrent_transactions;
+        if (answer.error != Error::none)
+            waiting.coordinator_error = answer.error;
         for (std::size_t i = 0; i < waiting.errors.size(); ++i)
             if (waiting.message.partitions[i].partition == answer.partition)
                 waiting.errors[i] =
