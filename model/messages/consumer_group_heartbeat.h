@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/external_fields.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/containers/ref.h"
@@ -63,10 +64,12 @@ struct ConsumerGroupHeartbeatRequest {
     std::string client_id;                             // Of the request's header.
     sim::Ref<MembershipWish> wish;                     // Empty: all is as before.
     std::optional<std::vector<TopicPartition>> owned;  // Ascending; nothing: as before.
+    Tagged<bool> owns_unknown{};  // It also claims partitions that never existed.
+    WireVersion version{};
 
     bool operator==(ConsumerGroupHeartbeatRequest const&) const = default;
 };
 DESCRIBE(ConsumerGroupHeartbeatRequest, group, member_id, member_epoch, instance_id, client_id,
-         wish, owned)
+         wish, owned, owns_unknown, version)
 
 }  // namespace odradek::kafka

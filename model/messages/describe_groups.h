@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/join_group.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/group_state.h"
 #include "model/protocol/types.h"
@@ -45,10 +46,14 @@ struct DescribedMember {
     std::string client_id;
     std::string host;
     std::vector<TopicPartition> assignment;
+    // Only for an external request about a stable group.
+    Tagged<ConsumerSubscription> subscription{};
+    OriginalBytes original_assignment{};
 
     bool operator==(DescribedMember const&) const = default;
 };
-DESCRIBE(DescribedMember, member_id, instance_id, client_id, host, assignment)
+DESCRIBE(DescribedMember, member_id, instance_id, client_id, host, assignment, subscription,
+         original_assignment)
 
 struct DescribeGroupsResponse {
     Error error{Error::none};
@@ -67,10 +72,11 @@ struct DescribeGroupsRequest {
     static constexpr int api_key = 15;
 
     std::string group;
+    WireVersion version{};
 
     bool operator==(DescribeGroupsRequest const&) const = default;
 };
-DESCRIBE(DescribeGroupsRequest, group)
+DESCRIBE(DescribeGroupsRequest, group, version)
 
 struct DeleteGroupsResponse {
     Error error{Error::none};

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/external_fields.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/time.h"
@@ -23,10 +24,17 @@ struct ConsumerSubscription {
     std::vector<TopicPartition> owned;       // Ascending.
     std::int32_t generation{no_generation};  // Since which it owns them.
     std::string rack;
+    OriginalBytes original{};
 
-    bool operator==(ConsumerSubscription const&) const = default;
+    bool operator==(ConsumerSubscription const& other) const
+    {
+        if (original.value && other.original.value)
+            return original.value->data == other.original.value->data;
+        return original == other.original && topics == other.topics && owned == other.owned &&
+               generation == other.generation && rack == other.rack;
+    }
 };
-DESCRIBE(ConsumerSubscription, topics, owned, generation, rack)
+DESCRIBE(ConsumerSubscription, topics, owned, generation, rack, original)
 
 struct GroupProtocol {
     std::string name;  // Of an assignor.
@@ -71,10 +79,11 @@ struct JoinGroupRequest {
     std::string client_id;    // Of the request's header.
     std::string protocol_type{consumer_protocol_type};
     std::vector<GroupProtocol> protocols;  // The one that it likes best first.
+    WireVersion version{};
 
     bool operator==(JoinGroupRequest const&) const = default;
 };
 DESCRIBE(JoinGroupRequest, group, session_timeout, rebalance_timeout, member_id, instance_id,
-         client_id, protocol_type, protocols)
+         client_id, protocol_type, protocols, version)
 
 }  // namespace odradek::kafka

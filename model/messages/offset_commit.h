@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/external_fields.h"
 #include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
@@ -50,10 +51,14 @@ struct OffsetCommitRequest {
     // Not Kafka's, with the switch commits-in-order: which of its member's commits it is; 0: it
     // does not say.
     Tagged<std::int64_t> number{};
+    WireVersion version{};
+    Tagged<std::optional<sim::Instant>> expires_at{};  // Versions 2 to 4.
+    Tagged<std::vector<sim::Instant>> commit_times{};  // Version 1: one for each partition.
 
     bool operator==(OffsetCommitRequest const&) const = default;
 };
-DESCRIBE(OffsetCommitRequest, group, generation, member_id, instance_id, partitions, number)
+DESCRIBE(OffsetCommitRequest, group, generation, member_id, instance_id, partitions, number,
+         version, expires_at, commit_times)
 
 struct TxnOffsetCommitResponse {
     std::vector<CommittedPartition> partitions;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/external_fields.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -15,18 +16,20 @@ namespace odradek::kafka {
 struct MemberAssignment {
     std::string member_id;
     std::vector<TopicPartition> partitions;  // Ascending.
+    OriginalBytes original{};
 
     bool operator==(MemberAssignment const&) const = default;
 };
-DESCRIBE(MemberAssignment, member_id, partitions)
+DESCRIBE(MemberAssignment, member_id, partitions, original)
 
 struct SyncGroupResponse {
     Error error{Error::none};
     std::vector<TopicPartition> assignment;  // Ascending.
+    OriginalBytes original{};
 
     bool operator==(SyncGroupResponse const&) const = default;
 };
-DESCRIBE(SyncGroupResponse, error, assignment)
+DESCRIBE(SyncGroupResponse, error, assignment, original)
 
 struct SyncGroupRequest {
     using Response = SyncGroupResponse;
@@ -38,9 +41,12 @@ struct SyncGroupRequest {
     std::string instance_id;
     std::string protocol;                       // The assignor (KIP-559).
     std::vector<MemberAssignment> assignments;  // Of the leader.
+    Tagged<std::string> protocol_type{};        // External requests, since version 5.
+    WireVersion version{};
 
     bool operator==(SyncGroupRequest const&) const = default;
 };
-DESCRIBE(SyncGroupRequest, group, generation, member_id, instance_id, protocol, assignments)
+DESCRIBE(SyncGroupRequest, group, generation, member_id, instance_id, protocol, assignments,
+         protocol_type, version)
 
 }  // namespace odradek::kafka

@@ -1,0 +1,40 @@
+// Fields of group messages that only external clients set.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/messages/tagged.h"
+#include "sim/containers/ref.h"
+
+namespace odradek::kafka {
+
+// The API version of an external request. Simulated clients send none.
+using WireVersion = Tagged<std::optional<std::int16_t>>;
+
+inline bool is_before(WireVersion version, int limit)
+{
+    return version.value && *version.value < limit;
+}
+
+// A classic member's subscription or assignment, exactly as it is on the wire.
+struct ProtocolBytes : sim::Shared {
+    // The part of the data that is valid in the consumer protocol.
+    enum class Parsed : std::uint8_t { nothing, version_0_fields, everything };
+
+    std::string data;
+    Parsed parsed{Parsed::everything};
+    bool has_user_data{false};
+};
+template <class Visit>
+constexpr void describe_fields(ProtocolBytes const& bytes, Visit&& visit)
+{
+    visit("data", bytes.data);
+}
+
+// If present, the typed fields beside it are only a decoded view. The view omits partitions that
+// the coordinator did not know, and is empty for protocol types other than "consumer".
+using OriginalBytes = Tagged<sim::Ref<ProtocolBytes>>;
+
+}  // namespace odradek::kafka
