@@ -34,8 +34,9 @@ std::string ClassicGroup::static_member(std::string const& instance) const
     return at == static_members_.end() ? std::string{} : at->second;
 }
 
-ClassicMember& ClassicGroup::add(ClassicMember member)
+ClassicMember& ClassicGroup::add(ClassicMember member, std::string const& type)
 {
+    protocol_type_ = type;
     if (leader_.empty())
         leader_ = member.id;
     if (member.is_static())
@@ -44,8 +45,6 @@ ClassicMember& ClassicGroup::add(ClassicMember member)
     std::string const id = member.id;
     ClassicMember& mine = members_[id];
     mine = std::move(member);
-    if (protocol_type_.empty())
-        protocol_type_ = consumer_protocol_type;
     return mine;
 }
 
@@ -252,13 +251,14 @@ bool ClassicGroup::is_expired(OldOffset const& offset, ProtocolSwitches const& s
     // KAFKA-13636: while members come together nobody knows what they subscribe to.
     bool const may =
         !by_group || simple || empty || settled || !switches.rebalancing_groups_keep_offsets;
-    if (!may || (by_group && !simple && settled && subscribes_to(offset.topic)))
+    if (!may || (by_group && !simple && settled &&
+                 (protocol_type_ != consumer_protocol_type || subscribes_to(offset.topic))))
         return false;
     // KAFKA-8069: without an expiration of its own it does not expire at once.
     if (!switches.loaded_offsets_keep_retention && offset.loaded)
         return true;
     Instant const since = empty && !simple && by_group ? state_since_ : offset.committed_at;
-    return offset.now - since >= offset.retention;
+    return offset.has_expired(since);
 }
 
 std::optional<std::set<std::string>> ClassicGroup::subscribed_topics() const
@@ -271,8 +271,12 @@ std::optional<std::set<std::string>> ClassicGroup::subscribed_topics() const
     if (protocol_.empty())
         return std::nullopt;
     for (auto const& [id, member] : members_)
-        if (ConsumerSubscription const* const metadata = member.metadata(protocol_))
+        if (ConsumerSubscription const* const metadata = member.metadata(protocol_)) {
+            auto const& bytes = metadata->original.value;
+            if (bytes && bytes->parsed == ProtocolBytes::Parsed::nothing)
+                return std::nullopt;
             topics.insert(metadata->topics.begin(), metadata->topics.end());
+        }
     return topics;
 }
 
@@ -282,17 +286,24 @@ bool ClassicGroup::subscribes_to(std::string const& topic) const
     return topics ? topics->count(topic) != 0 : protocol_type_ == consumer_protocol_type;
 }
 
-DescribeGroupsResponse ClassicGroup::describe() const
+DescribeGroupsResponse ClassicGroup::describe(WireVersion version) const
 {
     DescribeGroupsResponse description;
     description.group = id();
     description.state = state_;
     description.protocol_type = protocol_type_;
     description.protocol = state_ == GroupState::stable ? protocol_ : std::string{};
-    for (auto const& [id, member] : members_)
-        description.members.push_back(
-            {id, member.instance, member.client_id, member.host,
-             state_ == GroupState::stable ? member.assignment : std::vector<TopicPartition>{}});
+    for (auto const& [id, member] : members_) {
+        description.members.push_back({id, member.instance, member.client_id, member.host, {}});
+        DescribedMember& described = description.members.back();
+        if (state_ == GroupState::stable || version.value)
+            described.assignment = member.assignment;
+        if (!version.value)
+            continue;
+        described.original_assignment = member.original_assignment;
+        if (ConsumerSubscription const* const metadata = member.metadata(protocol_))
+            described.subscription.value = *metadata;
+    }
     return description;
 }
 

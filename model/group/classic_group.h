@@ -14,6 +14,7 @@
 #include "model/group/group.h"
 #include "model/messages/describe_groups.h"
 #include "model/messages/join_group.h"
+#include "model/messages/sync_group.h"
 #include "model/process/out.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/group_state.h"
@@ -29,6 +30,7 @@ struct ClassicMember {
     Duration session_timeout{};
     std::vector<GroupProtocol> protocols;
     std::vector<TopicPartition> assignment;
+    OriginalBytes original_assignment;
     std::optional<RequestId> awaiting_join;
     std::optional<RequestId> awaiting_sync;
     bool is_new{false};           // Waits in its first rebalance: it may be given up there.
@@ -40,6 +42,11 @@ struct ClassicMember {
     // Who waits for a rebalance need not send heartbeats, unless it never was a member before.
     bool heartbeat_satisfied() const { return !is_new && (awaiting_join || awaiting_sync); }
     ConsumerSubscription const* metadata(std::string const& protocol) const;
+    void assign(MemberAssignment const& share)
+    {
+        assignment = share.partitions;
+        original_assignment = share.original;
+    }
 };
 
 class ClassicGroup final : public Group {
@@ -69,7 +76,7 @@ public:
     void add_pending(std::string const& id) { pending_joins_.insert(id); }
     // Empty: nobody has that instance id.
     std::string static_member(std::string const& instance) const;
-    ClassicMember& add(ClassicMember member);
+    ClassicMember& add(ClassicMember member, std::string const& type = consumer_protocol_type);
     // Of a member, or of one that was given an id but has not come back with it.
     void remove(std::string const& id);
     // The instance goes on under another id (KIP-345): what its former id asked for is refused with
@@ -107,7 +114,7 @@ public:
     // All topics that members subscribe to; nothing: not a group of consumers.
     std::optional<std::set<std::string>> subscribed_topics() const;
 
-    DescribeGroupsResponse describe() const;
+    DescribeGroupsResponse describe(WireVersion version = {}) const;
 
     // -- From the log
     struct Loaded {

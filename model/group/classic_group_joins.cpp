@@ -43,6 +43,20 @@ void ClassicGroups::refuse_join(RequestId request, Error error, std::string memb
     at_.out.reply(request, std::move(response));
 }
 
+bool ClassicGroups::refuses_session_timeout(RequestId request, JoinGroupRequest const& message)
+{
+    if (message.session_timeout >= at_.config.group_min_session_timeout &&
+        message.session_timeout <= at_.config.group_max_session_timeout)
+        return false;
+    at_.out.note(words::SessionTimeoutRefused{.group = message.group,
+                                              .member = message.client_id,
+                                              .asked = message.session_timeout,
+                                              .least = at_.config.group_min_session_timeout,
+                                              .most = at_.config.group_max_session_timeout});
+    refuse_join(request, Error::invalid_session_timeout, message.member_id);
+    return true;
+}
+
 void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
 {
     auto const [entry, error] = find(message.group);
@@ -50,15 +64,8 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
         return refuse_join(request, error, message.member_id);
     if (message.group.empty())
         return refuse_join(request, Error::invalid_group_id, message.member_id);
-    if (message.session_timeout < at_.config.group_min_session_timeout ||
-        message.session_timeout > at_.config.group_max_session_timeout) {
-        at_.out.note(words::SessionTimeoutRefused{.group = message.group,
-                                                  .member = message.client_id,
-                                                  .asked = message.session_timeout,
-                                                  .least = at_.config.group_min_session_timeout,
-                                                  .most = at_.config.group_max_session_timeout});
-        return refuse_join(request, Error::invalid_session_timeout, message.member_id);
-    }
+    if (refuses_session_timeout(request, message))
+        return;
     bool const unknown = message.member_id.empty();
     bool const is_new = entry->shard.find(message.group) == nullptr;
     if (is_new && !unknown)
@@ -84,8 +91,12 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
     } else {
         join_known(*entry, group, request, message);
     }
-    if (is_new)
-        append(*entry, {group_record(group, {}, {})}, deferred(NewGroup{message.group}));
+    if (!is_new)
+        return;
+    // Unlike Kafka, the first record includes a simulated member that joined in one request.
+    ClassicGroup const empty(message.group);
+    append(*entry, {group_record(message.version.value ? empty : group, {}, {})},
+           deferred(NewGroup{message.group}));
 }
 
 void ClassicGroups::join_new(Entry& entry, ClassicGroup& group, RequestId request,
@@ -105,7 +116,7 @@ void ClassicGroups::join_new(Entry& entry, ClassicGroup& group, RequestId reques
             return rejoin_static(entry, group, request, message, id);
         return add_member(entry, group, request, message, id);
     }
-    if (!at_.switches.member_id_required)
+    if (!at_.switches.member_id_required || is_before(message.version, 4))
         return add_member(entry, group, request, message, id);
     // KIP-394: an answer that is lost leaves no member behind, only a name.
     expect_join(group, id, message.session_timeout);
@@ -122,6 +133,8 @@ void ClassicGroups::join_known(Entry& entry, ClassicGroup& group, RequestId requ
         return refuse_join(request, Error::coordinator_not_available, id);
     if (!group.supports(message.protocol_type, message.protocols))
         return refuse_join(request, Error::inconsistent_group_protocol, id);
+    if (group.is_pending(id) && !message.instance_id.empty())
+        return refuse_join(request, Error::unknown_server_error);
     if (group.is_pending(id))
         return add_member(entry, group, request, message, id);
     if (Error const error = group.validate(id, message.instance_id); error != Error::none) {
@@ -164,7 +177,7 @@ void ClassicGroups::add_member(Entry& entry, ClassicGroup& group, RequestId requ
     member.is_new = true;
     if (group.is(GroupState::preparing_rebalance) && group.previous_state() == GroupState::empty)
         group.new_member_added = true;
-    ClassicMember& mine = group.add(std::move(member));
+    ClassicMember& mine = group.add(std::move(member), message.protocol_type);
     expect(group, mine, new_member_join_timeout);
     rebalance_or_complete(entry, group, message.client_id + " joins");
 }
@@ -194,6 +207,7 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
     before.new_member = new_id;
     before.former_leader = group.leader();
     before.request = request;
+    before.version = message.version;
     ClassicMember& old = *group.member(before.old_member);
     before.rebalance_timeout = old.rebalance_timeout;
     before.session_timeout = old.session_timeout;
@@ -231,11 +245,11 @@ void ClassicGroups::rejoin_static(Entry& entry, ClassicGroup& group, RequestId r
         // No rebalance: it goes on with what it had. KAFKA-10284: the log must know its new id.
         if (!at_.switches.static_member_id_written) {
             mine.awaiting_join.reset();
-            return answer_join(group, request, new_id, group.is_leader(new_id));
+            return answer_static_rejoin(group, before);
         }
         Assignments assignments;
         for (auto const& [id, member] : group.members())
-            assignments.emplace_back(id, member.assignment);
+            assignments.push_back({id, member.assignment, member.original_assignment});
         append(entry, {group_record(group, assignments, names_of(at_, assignments))},
                deferred(std::move(before)));
         return;
@@ -267,6 +281,21 @@ void ClassicGroups::answer_join(ClassicGroup const& group, RequestId request,
     at_.out.reply(request, std::move(response));
 }
 
+void ClassicGroups::answer_static_rejoin(ClassicGroup const& group, StaticRejoin const& rejoin)
+{
+    if (!is_before(rejoin.version, 9))
+        return answer_join(group, rejoin.request, rejoin.new_member,
+                           group.is_leader(rejoin.new_member));
+    // Before KIP-814, a returning leader must not recognize itself, or it would assign again.
+    at_.out.reply(rejoin.request, JoinGroupResponse{Error::none,
+                                                    group.generation(),
+                                                    group.protocol(),
+                                                    rejoin.former_leader,
+                                                    false,
+                                                    rejoin.new_member,
+                                                    {}});
+}
+
 void ClassicGroups::sync(RequestId request, SyncGroupRequest const& message)
 {
     auto const [entry, error] = find(message.group);
@@ -286,6 +315,9 @@ void ClassicGroups::sync(RequestId request, SyncGroupRequest const& message)
     if (!message.protocol.empty() && message.protocol != group->protocol() &&
         !group->is(GroupState::preparing_rebalance))
         return refuse_sync(Error::inconsistent_group_protocol);
+    if (!group->protocol().empty() &&
+        message.contradicts(group->protocol_type(), group->protocol()))
+        return refuse_sync(Error::inconsistent_group_protocol);
     ClassicMember& member = *group->member(message.member_id);
     switch (group->state()) {
     case GroupState::preparing_rebalance:
@@ -295,30 +327,15 @@ void ClassicGroups::sync(RequestId request, SyncGroupRequest const& message)
             at_.out.hang_up(*member.awaiting_sync);
         member.awaiting_sync = request;
         group->pending_syncs.erase(member.id);
-        if (!group->is_leader(member.id))
-            return;
-        {
-            Assignments assignments;
-            std::size_t partitions = 0;
-            for (MemberAssignment const& assigned : message.assignments) {
-                assignments.emplace_back(assigned.member_id, assigned.partitions);
-                partitions += assigned.partitions.size();
-            }
-            at_.out.note(words::PartitionsSharedByLeader{.group = group->id(),
-                                                         .member = member.client_id,
-                                                         .partitions = partitions,
-                                                         .members = group->members().size(),
-                                                         .generation = group->generation()});
-            append(
-                *entry, {group_record(*group, assignments, names_of(at_, assignments))},
-                deferred(AssignmentWritten{group->id(), group->generation(), message.assignments}));
-        }
+        if (group->is_leader(member.id))
+            write_assignment(*entry, *group, message);
         return;
     case GroupState::stable:
         group->pending_syncs.erase(member.id);
         if (group->pending_syncs.empty())
             group->sync_due = Instant::never();
-        at_.out.reply(request, SyncGroupResponse{Error::none, member.assignment});
+        at_.out.reply(
+            request, SyncGroupResponse{Error::none, member.assignment, member.original_assignment});
         return;
     default:
         return refuse_sync(Error::unknown_member_id);

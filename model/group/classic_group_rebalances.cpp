@@ -7,6 +7,7 @@
 
 #include "model/group/classic_groups.h"
 #include "model/observations/groups.h"
+#include "model/record_bytes/byte_reader.h"
 #include "model/words/group.h"
 #include "sim/ensure.h"
 
@@ -15,8 +16,8 @@ namespace odradek::kafka {
 TopicNames names_of(CoordinatorContext const& at, Assignments const& assignments)
 {
     TopicNames names;
-    for (auto const& [member, partitions] : assignments)
-        for (TopicPartition const partition : partitions) {
+    for (MemberAssignment const& share : assignments)
+        for (TopicPartition const partition : share.partitions) {
             bool const known = std::any_of(names.begin(), names.end(), [&](auto const& entry) {
                 return entry.first == partition.topic;
             });
@@ -24,6 +25,22 @@ TopicNames names_of(CoordinatorContext const& at, Assignments const& assignments
                 names.emplace_back(partition.topic, at.topic_name(partition.topic));
         }
     return names;
+}
+
+OriginalBytes encode_assignment_for(CoordinatorContext const& at,
+                                    std::vector<GroupProtocol> const& protocols,
+                                    std::vector<TopicPartition> const& partitions)
+{
+    OriginalBytes encoded;
+    if (protocols.empty() || !protocols.front().metadata.original.value)
+        return encoded;
+    std::int16_t const version =
+        std::clamp<std::int16_t>(ByteReader(protocols.front().metadata.original.value->data).i16(),
+                                 0, consumer_protocol_version);
+    std::vector<TopicPartition> known = partitions;
+    std::erase_if(known, [&at](TopicPartition one) { return !at.image.topic(one.topic); });
+    sim::own(encoded.value).data = assignment_bytes(known, names_of(at, {{"", known}}), version);
+    return encoded;
 }
 
 void ClassicGroups::change_state(ClassicGroup const& group, GroupState before,
@@ -74,7 +91,7 @@ void ClassicGroups::prepare_rebalance(Entry& entry, ClassicGroup& group, std::st
     GroupState const before = group.state();
     if (before == GroupState::completing_rebalance) {
         for (auto const& [id, known] : group.members())
-            group.member(id)->assignment.clear();
+            group.member(id)->assign({});
         propagate_assignment(group, Error::rebalance_in_progress);
     }
     group.pending_syncs.clear();
@@ -123,8 +140,9 @@ void ClassicGroups::complete_join(Entry& entry, ClassicGroup& group)
     if (group.is(GroupState::dead))
         return;
     if (!group.elect_joined_leader() && !group.members().empty()) {
-        // Only static members are left, and none of them has come.
-        return join_due(group, group.rebalance_timeout());
+        // Only static members are left, and none of them has come. Time must advance even if
+        // their rebalance timeouts are zero.
+        return join_due(group, std::max(group.rebalance_timeout(), Duration{1'000'000}));
     }
     GroupState const before = group.state();
     group.begin_next_generation(at_.env.wall);
@@ -147,6 +165,28 @@ void ClassicGroups::complete_join(Entry& entry, ClassicGroup& group)
     sync_due(group, group.rebalance_timeout());
 }
 
+void ClassicGroups::write_assignment(Entry& entry, ClassicGroup const& group,
+                                     SyncGroupRequest const& message)
+{
+    Assignments assignments = message.assignments;
+    std::size_t partitions = 0;
+    for (MemberAssignment& share : assignments) {
+        partitions += share.partitions.size();
+        auto const member = group.members().find(share.member_id);
+        if (!share.original.value && member != group.members().end())
+            share.original = encode_assignment_for(at_, member->second.protocols, share.partitions);
+    }
+    at_.out.note(
+        words::PartitionsSharedByLeader{.group = group.id(),
+                                        .member = group.members().at(message.member_id).client_id,
+                                        .partitions = partitions,
+                                        .members = group.members().size(),
+                                        .generation = group.generation()});
+    CoordinatorRecord record = group_record(group, assignments, names_of(at_, assignments));
+    append(entry, {std::move(record)},
+           deferred(AssignmentWritten{group.id(), group.generation(), std::move(assignments)}));
+}
+
 void ClassicGroups::propagate_assignment(ClassicGroup& group, Error error)
 {
     for (auto const& [id, known] : group.members()) {
@@ -154,9 +194,9 @@ void ClassicGroups::propagate_assignment(ClassicGroup& group, Error error)
         if (!member.awaiting_sync)
             continue;
         at_.out.reply(*std::exchange(member.awaiting_sync, std::nullopt),
-                      SyncGroupResponse{error, error == Error::none
-                                                   ? member.assignment
-                                                   : std::vector<TopicPartition>{}});
+                      error == Error::none
+                          ? SyncGroupResponse{error, member.assignment, member.original_assignment}
+                          : SyncGroupResponse{error, {}});
         expect(group, member, member.session_timeout);
     }
 }
@@ -205,7 +245,7 @@ void ClassicGroups::on_assignment_written(Entry& entry, ClassicGroup& group,
         return;
     if (error != Error::none) {
         for (auto const& [member_id, known] : group.members())
-            group.member(member_id)->assignment.clear();
+            group.member(member_id)->assign({});
         propagate_assignment(group, error);
         rebalance_or_complete(entry, group, "its assignment could not be written");
         return;
@@ -215,9 +255,9 @@ void ClassicGroups::on_assignment_written(Entry& entry, ClassicGroup& group,
         auto const at_member =
             std::find_if(written.assignments.begin(), written.assignments.end(),
                          [&](MemberAssignment const& a) { return a.member_id == member_id; });
-        group.member(member_id)->assignment = at_member == written.assignments.end()
-                                                  ? std::vector<TopicPartition>{}
-                                                  : at_member->partitions;
+        MemberAssignment const omitted;
+        group.member(member_id)->assign(at_member == written.assignments.end() ? omitted
+                                                                               : *at_member);
     }
     propagate_assignment(group, Error::none);
     group.transition_to(GroupState::stable, at_.env.wall);
@@ -234,8 +274,7 @@ void ClassicGroups::on_static_rejoin(ClassicGroup& group, StaticRejoin const& re
     if (error == Error::none) {
         if (waits) {
             member->awaiting_join.reset();
-            answer_join(group, rejoin.request, rejoin.new_member,
-                        group.is_leader(rejoin.new_member));
+            answer_static_rejoin(group, rejoin);
         }
         return;
     }

@@ -22,8 +22,13 @@
 namespace odradek::kafka {
 
 // Who is to have what, by member.
-using Assignments = std::vector<std::pair<std::string, std::vector<TopicPartition>>>;
+using Assignments = std::vector<MemberAssignment>;
 TopicNames names_of(CoordinatorContext const& at, Assignments const& assignments);
+// The bytes of an assignment that no external leader wrote, in the version of the member's
+// subscription. A simulated member needs none.
+OriginalBytes encode_assignment_for(CoordinatorContext const& at,
+                                    std::vector<GroupProtocol> const& protocols,
+                                    std::vector<TopicPartition> const& partitions);
 // "clientId-" or "instanceId-", and a random UUID.
 std::string make_member_id(Env const& env, JoinGroupRequest const& message);
 
@@ -33,6 +38,8 @@ public:
 
     // -- Joining (classic_group_joins.cpp)
     void join(RequestId request, JoinGroupRequest const& message) override;
+    // Responds with INVALID_SESSION_TIMEOUT if it returns true.
+    bool refuses_session_timeout(RequestId request, JoinGroupRequest const& message);
     void sync(RequestId request, SyncGroupRequest const& message) override;
     void heartbeat(RequestId request, HeartbeatRequest const& message) override;
     void leave(RequestId request, LeaveGroupRequest const& message) override;
@@ -71,6 +78,7 @@ private:
         Duration session_timeout{};
         std::vector<GroupProtocol> protocols;
         RequestId request;
+        WireVersion version;
     };
 
     // -- Joining
@@ -87,11 +95,13 @@ private:
                        JoinGroupRequest const& message, std::string const& new_id);
     void answer_join(ClassicGroup const& group, RequestId request, std::string const& member,
                      bool skip_assignment = false);
+    void answer_static_rejoin(ClassicGroup const& group, StaticRejoin const& rejoin);
 
     // -- Rebalances
     void rebalance_or_complete(Entry& entry, ClassicGroup& group, std::string const& why);
     void complete_join_if_all_came(Entry& entry, ClassicGroup& group);
     void complete_join(Entry& entry, ClassicGroup& group);
+    void write_assignment(Entry& entry, ClassicGroup const& group, SyncGroupRequest const& message);
     void propagate_assignment(ClassicGroup& group, Error error);
     void remove_member(Entry& entry, ClassicGroup& group, std::string const& id,
                        std::string const& why);

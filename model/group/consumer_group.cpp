@@ -132,6 +132,9 @@ Error ConsumerGroup::validate_commit(Commit const& commit, ProtocolSwitches cons
     if (commit.transactional && commit.generation == no_generation && commit.member.empty() &&
         commit.instance.empty())
         return Error::none;
+    if (is_before(commit.version, 9))
+        if (auto const* const known = member(commit.member); known && !known->wants.classic)
+            return Error::unsupported_version;
     Error const refused = validate_fetch(commit.member, commit.generation);
     bool const of_other_epoch =
         refused == Error::stale_member_epoch || refused == Error::illegal_generation;
@@ -147,7 +150,7 @@ Error ConsumerGroup::validate_commit(Commit const& commit, ProtocolSwitches cons
 
 bool ConsumerGroup::is_expired(OldOffset const& offset, ProtocolSwitches const& /*switches*/) const
 {
-    return !subscribes_to(offset.topic) && offset.now - offset.committed_at >= offset.retention;
+    return !subscribes_to(offset.topic) && offset.has_expired(offset.committed_at);
 }
 
 Error ConsumerGroup::validate_fetch(std::string const& id, std::int32_t epoch) const

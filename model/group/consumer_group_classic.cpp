@@ -36,6 +36,18 @@ std::int32_t due_epoch(CoordinatorContext const& at, ConsumerGroup const& group)
     return at.switches.assignments_wait ? group.assignment_epoch() : group.epoch();
 }
 
+Partitions owned_by_joining_member(ConsumerSubscription const& subscription)
+{
+    auto const& bytes = subscription.original.value;
+    return !bytes || bytes->has_owned_partitions ? subscription.owned : Partitions{};
+}
+
+bool names_other_protocol(SyncGroupRequest const& message, std::vector<GroupProtocol> const& known)
+{
+    return known.empty() || message.contradicts(consumer_protocol_type, known.front().name) ||
+           (!message.protocol.empty() && message.protocol != known.front().name);
+}
+
 }  // namespace
 
 std::pair<ConsumerGroups::Entry*, ConsumerGroup*>
@@ -63,6 +75,8 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     JoinGroupResponse response;
     auto const refuse = [&](Error error) {
         response.error = error;
+        if (message.version.value && error != Error::member_id_required)
+            response.member_id.clear();
         at_.out.reply(request, std::move(response));
     };
     if (at_.switches.classic_join_needs_migration && !at_.config.group_consumer_upgrade &&
@@ -75,13 +89,17 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
         return refuse(Error::group_max_size_reached);
     if (!group.supports(message.protocol_type, message.protocols))
         return refuse(Error::inconsistent_group_protocol);
-    if (unknown && message.instance_id.empty() && at_.switches.member_id_required)
+    if (unknown && message.instance_id.empty() && at_.switches.member_id_required &&
+        !is_before(message.version, 4))
         return refuse(Error::member_id_required);
     ConsumerSubscription const& says = message.protocols.front().metadata;
+    if (is_malformed(says.original))
+        return refuse(at_.version >= KafkaVersion{4, 4} ? Error::inconsistent_group_protocol
+                                                        : Error::unknown_server_error);
     // getOrMaybeSubscribeDynamicConsumerGroupMember takes whoever has an id; a classic group tells
     // whom it has put out that it does not know it, and it gives everything up.
     if (at_.switches.forgotten_member_owns_nothing && message.instance_id.empty() &&
-        group.member(id) == nullptr && !says.owned.empty())
+        group.member(id) == nullptr && !owned_by_joining_member(says).empty())
         return refuse(Error::unknown_member_id);
     ConsumerGroupChange change(at_, group);
     Error error = change.identify({id, message.client_id, message.instance_id, no_generation,
@@ -92,6 +110,9 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     wants.client_id = message.client_id;
     wants.host = fmt::format("/{}", message.client_id);
     wants.topics = says.topics;
+    wants.external = message.version.value.has_value();
+    if (wants.external && at_.version >= KafkaVersion{4, 3})
+        wants.topic_regex.clear();
     wants.rebalance_timeout = message.rebalance_timeout;
     wants.classic = {message.session_timeout, message.protocols};
     if (error == Error::none)
@@ -107,7 +128,7 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
                             at_.switches.downgrade_heeds_subscription;
     if (!rebalances) {
         change.assign();
-        change.reconcile(says.owned);
+        change.reconcile(owned_by_joining_member(says));
     }
     response.generation = change.now.has.epoch;
     response.protocol = message.protocols.front().name;
@@ -149,8 +170,7 @@ void ConsumerGroups::sync(RequestId request, SyncGroupRequest const& message)
                             member->has.state != MemberState::unrevoked_partitions;
         error = !member->wants.classic                    ? Error::unknown_member_id
                 : member->has.epoch != message.generation ? Error::illegal_generation
-                : !message.protocol.empty() &&
-                        message.protocol != member->wants.classic->protocols.front().name
+                : names_other_protocol(message, member->wants.classic->protocols)
                     ? Error::inconsistent_group_protocol
                 : behind ? Error::rebalance_in_progress
                          : Error::none;
@@ -163,8 +183,10 @@ void ConsumerGroups::sync(RequestId request, SyncGroupRequest const& message)
     }
     group.deadlines[member->id].sync = Instant::never();
     expect(group, member->id, member->wants.classic->session_timeout);
-    answer(*entry,
-           answer_of(message.group, request, SyncGroupResponse{Error::none, member->has.assigned}));
+    SyncGroupResponse response{Error::none, member->has.assigned};
+    response.original =
+        encode_assignment_for(at_, member->wants.classic->protocols, response.assignment);
+    answer(*entry, answer_of(message.group, request, std::move(response)));
 }
 
 void ConsumerGroups::expect_join(ConsumerGroup& group, ConsumerGroupMember const& member)

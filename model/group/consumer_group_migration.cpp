@@ -14,20 +14,43 @@
 
 namespace odradek::kafka {
 
+std::optional<UpgradeObstacle> upgrade_obstacle(ClassicGroup const& group,
+                                                BrokerConfig const& config)
+{
+    if (!config.group_consumer_upgrade)
+        return {{"group.consumer.migration.policy does not allow upgrading a classic group",
+                 "online upgrade is disabled"}};
+    if (group.protocol_type() != consumer_protocol_type)
+        return {{"the classic group cannot be upgraded, because its protocol type is not consumer",
+                 "the group does not use the consumer embedded protocol"}};
+    if (group.members().size() > static_cast<std::size_t>(config.group_consumer_max_size))
+        return {{"the classic group cannot be upgraded, because it has too many members",
+                 "the group size exceeds the consumer group maximum size"}};
+    for (auto const& [id, member] : group.members()) {
+        auto const& assignment = member.original_assignment.value;
+        if (assignment && assignment->has_user_data)
+            return {{"the classic group cannot be upgraded, because an assignment has user data",
+                     "an unsupported custom assignor is in use. Please refer to the documentation "
+                     "or switch to a default assignor before re-attempting the upgrade"}};
+        ConsumerSubscription const* const subscription = member.metadata(group.protocol());
+        if ((is_malformed(member.original_assignment) && !assignment->data.empty()) ||
+            (subscription != nullptr && is_malformed(subscription->original)))
+            return {{"the classic group cannot be upgraded, because a subscription or assignment "
+                     "is malformed",
+                     "the embedded consumer protocol is malformed"}};
+    }
+    return std::nullopt;
+}
+
 Error ConsumerGroups::may_upgrade(ClassicGroup const& group, std::string const& client) const
 {
-    char const* const why =
-        !at_.config.group_consumer_upgrade
-            ? "group.consumer.migration.policy does not allow upgrading a classic group"
-        : group.protocol_type() != consumer_protocol_type
-            ? "the classic group cannot be upgraded, because its protocol type is not consumer"
-        : group.members().size() > static_cast<std::size_t>(at_.config.group_consumer_max_size)
-            ? "the classic group cannot be upgraded, because it has too many members"
-            : nullptr;
-    if (why == nullptr)
+    auto const obstacle = upgrade_obstacle(group, at_.config);
+    if (!obstacle)
         return Error::none;
-    at_.out.note(words::JoinRefused{
-        .group = group.id(), .member = client, .error = Error::group_id_not_found, .reason = why});
+    at_.out.note(words::JoinRefused{.group = group.id(),
+                                    .member = client,
+                                    .error = Error::group_id_not_found,
+                                    .reason = obstacle->story});
     return Error::group_id_not_found;
 }
 
@@ -38,6 +61,7 @@ ConsumerGroup ConsumerGroups::upgraded(ClassicGroup const& group) const
     now.set_epoch(group.generation());
     now.set_assignment_epoch(group.generation());
     std::map<std::string, SubscribedTopic> topics;
+    std::set<TopicPartition> targeted;
     for (auto const& [id, member] : group.members()) {
         ConsumerSubscription const* const says = member.metadata(group.protocol());
         MemberSubscription wants;
@@ -47,6 +71,7 @@ ConsumerGroup ConsumerGroups::upgraded(ClassicGroup const& group) const
         if (says != nullptr) {
             wants.rack = says->rack;
             wants.topics = says->topics;
+            wants.external = static_cast<bool>(says->original.value);
         }
         wants.rebalance_timeout = member.rebalance_timeout;
         wants.classic = {member.session_timeout, member.protocols};
@@ -56,7 +81,13 @@ ConsumerGroup ConsumerGroups::upgraded(ClassicGroup const& group) const
         Partitions assigned = member.assignment;
         std::sort(assigned.begin(), assigned.end());
         now.set_subscription(id, std::move(wants));
-        now.set_target(id, assigned);
+        // An external leader may have assigned a partition twice, but the server-side assignors
+        // need disjoint targets. Unlike Kafka, the later member then has to revoke it.
+        Partitions target;
+        for (TopicPartition const partition : assigned)
+            if (!member.original_assignment.value || targeted.insert(partition).second)
+                target.push_back(partition);
+        now.set_target(id, std::move(target));
         now.set_progress(
             id,
             {group.generation(), group.generation(), MemberState::stable, std::move(assigned), {}});
@@ -94,6 +125,7 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
     now.generation = group.epoch();
     now.state_since = at_.env.wall;
     Assignments assignments;
+    bool has_external_member = false;
     auto const add = [&](ConsumerGroupMember const& member, std::string const& known_as) {
         ClassicMember& one = now.members.emplace_back();
         one.id = member.id;
@@ -104,7 +136,9 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
         one.session_timeout = member.wants.classic->session_timeout;
         one.protocols = member.wants.classic->protocols;
         one.assignment = group.target(known_as);
-        assignments.emplace_back(one.id, one.assignment);
+        one.original_assignment = encode_assignment_for(at_, one.protocols, one.assignment);
+        has_external_member |= static_cast<bool>(one.original_assignment.value);
+        assignments.push_back({one.id, one.assignment, one.original_assignment});
     };
     for (auto const& [member, is] : group.members())
         if (without.count(member) == 0)
@@ -125,6 +159,8 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
         append(entry, std::move(records), std::move(*answer));
     else
         append(entry, std::move(records));
+    if (has_external_member && entry.shard.find_consumer(id) != nullptr)
+        return;  // The log refused the records: external subscriptions can exceed its batch size.
     for (Observation& fact : facts)
         at_.out.observe(std::move(fact));
     // Not only what the chosen assignor needs, which is all that the log keeps.

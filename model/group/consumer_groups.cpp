@@ -26,6 +26,7 @@ MemberSubscription updated(MemberSubscription wants, ConsumerGroupHeartbeatReque
     wants.client_id = message.client_id;
     wants.host = fmt::format("/{}", message.client_id);
     wants.classic.reset();
+    wants.external = message.version.value.has_value();
     if (!message.wish)
         return wants;
     MembershipWish const& wish = *message.wish;
@@ -51,7 +52,8 @@ bool is_whole(ConsumerGroupHeartbeatRequest const& message)
 void ConsumerGroups::heartbeat(RequestId request, ConsumerGroupHeartbeatRequest const& message)
 {
     auto const [entry, error] = find(message.group);
-    Error const refused = !has_consumer_protocol(at_)     ? Error::unsupported_version
+    bool const enabled = has_consumer_protocol(at_.version, at_.config, at_.image);
+    Error const refused = !enabled                        ? Error::unsupported_version
                           : check(message) != Error::none ? check(message)
                                                           : error;
     ConsumerGroupHeartbeatResponse response;
@@ -90,6 +92,30 @@ bool ConsumerGroups::is_full_for(ConsumerGroup const& group, std::string const& 
            group.members().size() >= static_cast<std::size_t>(at_.config.group_consumer_max_size);
 }
 
+Error ConsumerGroups::create(Entry& entry, ConsumerGroupHeartbeatRequest const& message,
+                             ConsumerGroup& group, std::vector<CoordinatorRecord>& records) const
+{
+    if (ClassicGroup const* const classic = entry.shard.find(message.group)) {
+        records.push_back(group_tombstone(message.group));
+        if (!classic->members().empty()) {
+            if (Error const error = may_upgrade(*classic, message.client_id); error != Error::none)
+                return error;
+            group = upgraded(*classic);
+            write_group(group, records);
+            return Error::none;
+        }
+    }
+    // Since 4.3, epochs start at 1. Unlike Kafka, the log records that, because the groups that
+    // simulated members create still start at 0.
+    if (message.version.value && at_.version >= KafkaVersion{4, 3} &&
+        entry.shard.find_consumer(message.group) == nullptr) {
+        group.set_epoch(1);
+        group.set_assignment_epoch(1);
+        write_group(group, records);
+    }
+    return Error::none;
+}
+
 void ConsumerGroups::beat(RequestId request, Entry& entry,
                           ConsumerGroupHeartbeatRequest const& message)
 {
@@ -104,16 +130,8 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
     ConsumerGroup const* group = entry.shard.find_consumer(message.group);
     if (group == nullptr && !joins)
         return refuse(Error::group_id_not_found);
-    if (ClassicGroup* const classic = entry.shard.find(message.group); classic != nullptr) {
-        if (!classic->members().empty()) {
-            if (Error const error = may_upgrade(*classic, message.client_id); error != Error::none)
-                return refuse(error);
-            made = upgraded(*classic);
-        }
-        first.push_back(group_tombstone(message.group));
-        if (!made.members().empty())
-            write_group(made, first);
-    }
+    if (Error const error = create(entry, message, made, first); error != Error::none)
+        return refuse(error);
     group = group == nullptr ? &made : group;
     std::string const id =
         message.member_id.empty() ? draw_uuid(at_.env, consumer_member_id_site) : message.member_id;
@@ -121,8 +139,9 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
         return refuse(Error::group_max_size_reached);
     ConsumerGroupChange change(at_, *group);
     change.records = std::move(first);
-    Error error = change.identify({id, message.client_id, message.instance_id, message.member_epoch,
-                                   message.owned, joins, false});
+    Error error =
+        change.identify({id, message.client_id, message.instance_id, message.member_epoch,
+                         message.owns_unknown.value ? std::nullopt : message.owned, joins, false});
     if (error == Error::none)
         error = change.subscribe(updated(change.now.wants, message));
     if (error != Error::none)
@@ -144,12 +163,15 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
     write(entry, message.group, std::move(change.records), std::move(change.facts),
           answer_of(message.group, request, std::move(response)),
           joins ? message.client_id + " joins" : "it is to be assigned anew");
-    ConsumerGroup& now = *entry.shard.find_consumer(message.group);
+    ConsumerGroup* const written = entry.shard.find_consumer(message.group);
+    if (written == nullptr)
+        return;  // The log refused the records, for example because they are too large.
+    ConsumerGroup& now = *written;
     now.seen_topics = at_.image.next_topic_id();
     for (auto const& [member, is] : made.members())
         expect(now, member, is.wants.classic->session_timeout);
     expect(now, id, config.consumer_session_timeout);
-    if (moved)
+    if (moved && now.member(id) != nullptr)
         expect_revocation(now, *now.member(id));
     if (change.wants_regexes_resolved && now.resolve_at == Instant::never())
         look_at(now, now.resolve_at = at_.env.now);
@@ -186,6 +208,10 @@ void ConsumerGroups::leave(RequestId request, Entry& entry,
     MemberProgress away = member->has;
     away.epoch = leave_group_static_epoch;
     away.revoking.clear();
+    // Unlike Kafka, a simulated member keeps its assignment epochs (KIP-1251).
+    if (member->wants.external)
+        for (auto& [partition, epoch] : away.given_in)
+            epoch = 0;
     write(entry, message.group, {progress_record(message.group, member->id, std::move(away))}, {},
           answer_of(message.group, request, std::move(response)), "a static member is away");
 }
@@ -202,6 +228,14 @@ void ConsumerGroups::describe(RequestId request, ConsumerGroupDescribeRequest co
         else
             response.error = Error::group_id_not_found;
     }
+    // Since 4.3, the assignment includes the partitions that are pending revocation.
+    if (entry != nullptr && message.version.value && at_.version >= KafkaVersion{4, 3})
+        for (DescribedConsumer& one : response.members) {
+            Partitions const& revoking =
+                entry->shard.find_consumer(message.group)->member(one.member_id)->has.revoking;
+            one.assignment.insert(one.assignment.end(), revoking.begin(), revoking.end());
+            std::sort(one.assignment.begin(), one.assignment.end());
+        }
     at_.out.reply(request, std::move(response));
 }
 

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,6 +22,14 @@
 #include "model/words/group.h"
 
 namespace odradek::kafka {
+
+// The reason why a classic group with members cannot become a consumer group.
+struct UpgradeObstacle {
+    char const* story;
+    char const* kafka_reason;  // The end of Kafka's error message.
+};
+std::optional<UpgradeObstacle> upgrade_obstacle(ClassicGroup const& group,
+                                                BrokerConfig const& config);
 
 class ConsumerGroups final : public GroupKind {
 public:
@@ -59,6 +68,9 @@ private:
     Error check(ConsumerGroupHeartbeatRequest const& message) const;
     bool is_full_for(ConsumerGroup const& group, std::string const& member,
                      std::string const& instance) const;
+    // Fills a new group, from the classic group of that name if there is one.
+    Error create(Entry& entry, ConsumerGroupHeartbeatRequest const& message, ConsumerGroup& group,
+                 std::vector<CoordinatorRecord>& records) const;
     void beat(RequestId request, Entry& entry, ConsumerGroupHeartbeatRequest const& message);
     void leave(RequestId request, Entry& entry, ConsumerGroupHeartbeatRequest const& message);
 

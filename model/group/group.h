@@ -34,6 +34,7 @@ public:
         std::int32_t generation{-1};  // Or the member's epoch.
         std::vector<OffsetCommitPartition> const& partitions;
         bool transactional{false};
+        WireVersion version{};  // Only for OffsetCommit.
     };
     virtual Error validate_commit(Commit const& commit, ProtocolSwitches const& switches) const = 0;
     virtual Error validate_fetch(std::string const& member, std::int32_t epoch) const = 0;
@@ -49,6 +50,13 @@ public:
         bool loaded{false};  // By an earlier coordinator: this one has found it in the log.
         sim::Instant now;
         sim::Duration retention;
+        sim::Instant expires_at{sim::Instant::never()};  // If set, it overrides the retention.
+
+        bool has_expired(sim::Instant since) const
+        {
+            return expires_at != sim::Instant::never() ? now >= expires_at
+                                                       : now - since >= retention;
+        }
     };
     virtual bool is_expired(OldOffset const& offset, ProtocolSwitches const& switches) const = 0;
     // What must be written for the log to forget the group.

@@ -37,10 +37,11 @@ std::uint64_t racks_of(MetadataImage const& image, TopicView const& topic)
 }  // namespace
 
 // Before 4.0 it was a preview that the configuration alone decides on.
-bool has_consumer_protocol(CoordinatorContext const& at)
+bool has_consumer_protocol(KafkaVersion version, BrokerConfig const& config,
+                           MetadataImage const& image)
 {
-    return at.config.group_consumer_protocol &&
-           (at.version < KafkaVersion{4, 0} || at.image.feature(group_version_feature) > 0);
+    return config.group_consumer_protocol &&
+           (version < KafkaVersion{4, 0} || image.feature(group_version_feature) > 0);
 }
 
 GroupConfig group_config(CoordinatorContext const& at, std::string const& group)

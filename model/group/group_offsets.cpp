@@ -1,6 +1,7 @@
 #include "model/group/group_offsets.h"
 
 #include <algorithm>
+#include <type_traits>
 
 #include <fmt/format.h>
 
@@ -43,6 +44,17 @@ Message refuse_fetch(Message const&, Error error)
     return refused;
 }
 
+// Despite its name, offset.metadata.max.bytes limits the length of a Java string.
+std::int64_t commit_metadata_length(std::string const& metadata)
+{
+    std::int64_t utf16_units = 0;
+    for (char const character : metadata) {
+        auto const byte = static_cast<unsigned char>(character);
+        utf16_units += byte >= 0xf0 ? 2 : (byte & 0xc0U) == 0x80 ? 0 : 1;
+    }
+    return utf16_units;
+}
+
 // The records of a commit; what each partition is answered goes into `answers`.
 template <class Request>
 std::vector<CoordinatorRecord> offsets_to_write(CoordinatorContext const& at,
@@ -56,24 +68,29 @@ std::vector<CoordinatorRecord> offsets_to_write(CoordinatorContext const& at,
         answer.partition = wanted.partition;
         if (topic.empty() || at.image.partition(wanted.partition) == nullptr) {
             answer.error = Error::unknown_topic_or_partition;
-        } else if (static_cast<std::int64_t>(wanted.metadata.size()) >
-                   at.config.offset_metadata_max_bytes) {
+        } else if (commit_metadata_length(wanted.metadata) > at.config.offset_metadata_max_bytes) {
             answer.error = Error::offset_metadata_too_large;
         } else {
+            OffsetAndMetadata value{wanted.offset, wanted.leader_epoch, wanted.metadata,
+                                    at.env.wall,   message.member_id,   message.generation};
+            if constexpr (std::is_same_v<Request, OffsetCommitRequest>) {
+                value.expires_at = message.expires_at.value.value_or(Instant::never());
+                value.client_timestamp = !message.commit_times.value.empty();
+                if (value.client_timestamp)
+                    value.committed_at = message.commit_times.value[answers.size() - 1];
+            }
             records.push_back(offset_record(message.group, topic, wanted.partition.partition,
-                                            {wanted.offset, wanted.leader_epoch, wanted.metadata,
-                                             at.env.wall, message.member_id, message.generation},
-                                            at.version >= KafkaVersion{4, 1}));
+                                            std::move(value), at.version >= KafkaVersion{4, 1}));
         }
     }
     return records;
 }
 
 template <class Request>
-Group::Commit commit_of(Request const& message, bool transactional)
+Group::Commit commit_of(Request const& message, bool transactional, WireVersion version = {})
 {
-    return {message.member_id, message.instance_id, message.generation, message.partitions,
-            transactional};
+    return {message.member_id,  message.instance_id, message.generation,
+            message.partitions, transactional,       version};
 }
 
 }  // namespace
@@ -94,10 +111,10 @@ void GroupOffsets::commit(RequestId request, OffsetCommitRequest const& message)
     Group* const group = entry->shard.any(message.group);
     Error refused = Error::none;
     if (group != nullptr)
-        refused = group->validate_commit(commit_of(message, false), at_.switches);
+        refused = group->validate_commit(commit_of(message, false, message.version), at_.switches);
     else if (message.generation >= 0)
         refused = Error::group_id_not_found;
-    else if (!message.member_id.empty())
+    else if (!message.member_id.empty() && !message.version.value)
         refused = Error::unknown_member_id;
     else  // Somebody who keeps only offsets here makes a group by it.
         entry->shard.groups.try_emplace(message.group, message.group);
@@ -248,7 +265,8 @@ void GroupOffsets::fetch(RequestId request, OffsetFetchRequest const& message)
         return;
     }
     Group const* const group = entry->shard.any(message.group);
-    if (FetchingMember const& who = message.member.value; group != nullptr && !who.id.empty())
+    if (FetchingMember const& who = message.member.value;
+        group != nullptr && who != FetchingMember{})
         response.error = group->validate_fetch(who.id, who.epoch);
     if (response.error != Error::none) {
         at_.out.reply(request, std::move(response));
@@ -373,17 +391,24 @@ void GroupOffsets::expire_of(Entry& in, Group const& group)
     std::size_t kept = 0;
     if (OffsetStore::OfGroup const* const all = offsets.of(id))
         for (auto const& [partition, committed] : *all) {
-            Group::OldOffset const old{partition.topic, committed.is.committed_at,
-                                       committed.position <= in.shard.loaded, at_.env.wall,
-                                       at_.config.offsets_retention};
+            Group::OldOffset const old{partition.topic,
+                                       committed.is.committed_at,
+                                       committed.position <= in.shard.loaded,
+                                       at_.env.wall,
+                                       at_.config.offsets_retention,
+                                       committed.is.expires_at};
             if (!group.is_expired(old, at_.switches) || offsets.has_pending(id, partition)) {
                 ++kept;
                 continue;
             }
             records.push_back(offset_tombstone(id, partition.topic, partition.partition));
+            // The broker's retention is not promised to a client that chose its own times.
+            bool const custom = committed.is.client_timestamp || old.expires_at != Instant::never();
             if (auto const topic = at_.topic_id(partition.topic))
-                at_.out.observe(OffsetExpired{
-                    at_.self, id, {*topic, partition.partition}, at_.config.offsets_retention});
+                at_.out.observe(OffsetExpired{at_.self,
+                                              id,
+                                              {*topic, partition.partition},
+                                              custom ? Duration{} : old.retention});
         }
     if (!records.empty())
         at_.out.note(words::OffsetsExpired{id, records.size(), kept});

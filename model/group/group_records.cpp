@@ -13,7 +13,6 @@ namespace {
 constexpr std::int16_t offset_key_version = 1;
 constexpr std::int16_t group_key_version = 2;
 constexpr std::int16_t group_value_version = 3;
-constexpr std::int16_t subscription_version = 3;
 constexpr std::int16_t assignment_version = 0;
 
 void put_nullable(std::string& bytes, std::string const& text)
@@ -35,36 +34,6 @@ std::string name_in(TopicNames const& names, TopicId id)
         if (known == id)
             return name;
     return {};
-}
-
-// Partitions by topic, as both messages of the consumer protocol have them.
-void put_partitions(std::string& bytes, std::vector<TopicPartition> const& partitions,
-                    TopicNames const& names)
-{
-    std::vector<std::pair<TopicId, std::vector<std::int32_t>>> topics;
-    for (TopicPartition const partition : partitions) {
-        if (topics.empty() || topics.back().first != partition.topic)
-            topics.emplace_back(partition.topic, std::vector<std::int32_t>{});
-        topics.back().second.push_back(partition.partition);
-    }
-    put_i32(bytes, static_cast<std::int32_t>(topics.size()));
-    for (auto const& [id, numbers] : topics) {
-        put_string(bytes, name_in(names, id));
-        put_i32(bytes, static_cast<std::int32_t>(numbers.size()));
-        for (std::int32_t const number : numbers)
-            put_i32(bytes, number);
-    }
-}
-
-std::string assignment_bytes(std::vector<TopicPartition> const& partitions, TopicNames const& names)
-{
-    if (partitions.empty())
-        return {};
-    std::string bytes;
-    put_i16(bytes, assignment_version);
-    put_partitions(bytes, partitions, names);
-    put_i32(bytes, -1);  // UserData
-    return bytes;
 }
 
 std::string offset_key(std::string const& group, std::string const& topic, std::int32_t partition)
@@ -95,15 +64,49 @@ std::uint32_t number_at(std::string const& bytes, std::size_t at, std::size_t co
 
 }  // namespace
 
-std::string subscription_bytes(ConsumerSubscription const& subscription, TopicNames const& names)
+void put_consumer_partitions(std::string& bytes, std::vector<TopicPartition> const& partitions,
+                             TopicNames const& names)
+{
+    std::vector<std::pair<TopicId, std::vector<std::int32_t>>> topics;
+    for (TopicPartition const partition : partitions) {
+        if (topics.empty() || topics.back().first != partition.topic)
+            topics.emplace_back(partition.topic, std::vector<std::int32_t>{});
+        topics.back().second.push_back(partition.partition);
+    }
+    put_i32(bytes, static_cast<std::int32_t>(topics.size()));
+    for (auto const& [id, numbers] : topics) {
+        put_string(bytes, name_in(names, id));
+        put_i32(bytes, static_cast<std::int32_t>(numbers.size()));
+        for (std::int32_t const number : numbers)
+            put_i32(bytes, number);
+    }
+}
+
+std::string assignment_bytes(std::vector<TopicPartition> const& partitions, TopicNames const& names,
+                             std::int16_t version)
 {
     std::string bytes;
-    put_i16(bytes, subscription_version);
+    put_i16(bytes, version);
+    put_consumer_partitions(bytes, partitions, names);
+    put_i32(bytes, -1);  // UserData
+    return bytes;
+}
+
+std::string subscription_bytes(ConsumerSubscription const& subscription, TopicNames const& names,
+                               std::optional<std::string> const& user_data)
+{
+    if (subscription.original.value)
+        return subscription.original.value->data;
+    std::string bytes;
+    put_i16(bytes, consumer_protocol_version);
     put_i32(bytes, static_cast<std::int32_t>(subscription.topics.size()));
     for (std::string const& topic : subscription.topics)
         put_string(bytes, topic);
-    put_i32(bytes, -1);  // UserData
-    put_partitions(bytes, subscription.owned, names);
+    if (user_data)
+        put_content(bytes, *user_data);
+    else
+        put_i32(bytes, -1);
+    put_consumer_partitions(bytes, subscription.owned, names);
     put_i32(bytes, subscription.generation);
     put_nullable(bytes, subscription.rack);
     return bytes;
@@ -112,6 +115,14 @@ std::string subscription_bytes(ConsumerSubscription const& subscription, TopicNa
 std::string OffsetCommitValue::bytes() const
 {
     std::string bytes;
+    if (is.expires_at != Instant::never()) {  // Only version 1 has that field.
+        put_i16(bytes, 1);
+        put_i64(bytes, is.offset.value);
+        put_string(bytes, is.metadata);
+        put_i64(bytes, is.committed_at.ms());
+        put_i64(bytes, is.expires_at.ms());
+        return bytes;
+    }
     put_i16(bytes, flexible_ ? 4 : 3);
     FieldWriter to(bytes);
     to.int64(is.offset.value);
@@ -152,7 +163,12 @@ std::string GroupMetadataValue::bytes() const
         ConsumerSubscription const* const metadata = member.metadata(is.protocol);
         put_content(bytes,
                     metadata == nullptr ? std::string{} : subscription_bytes(*metadata, names));
-        put_content(bytes, assignment_bytes(member.assignment, names));
+        if (member.original_assignment.value)
+            put_content(bytes, member.original_assignment.value->data);
+        else if (member.assignment.empty())
+            put_content(bytes, {});
+        else
+            put_content(bytes, assignment_bytes(member.assignment, names, assignment_version));
     }
     return bytes;
 }
@@ -176,10 +192,8 @@ CoordinatorRecord offset_tombstone(std::string const& group, std::string const& 
     return {group, offset_key(group, topic, partition), {}};
 }
 
-CoordinatorRecord
-group_record(ClassicGroup const& group,
-             std::vector<std::pair<std::string, std::vector<TopicPartition>>> const& assignments,
-             TopicNames names)
+CoordinatorRecord group_record(ClassicGroup const& group,
+                               std::vector<MemberAssignment> const& assignments, TopicNames names)
 {
     ClassicGroup::Loaded is;
     is.protocol_type = group.protocol_type();
@@ -198,10 +212,10 @@ group_record(ClassicGroup const& group,
         written.is_new = false;
         written.last_commit = 0;
         written.expires = written.looked_at = Instant::never();
-        written.assignment.clear();
-        for (auto const& [member_id, partitions] : assignments)
-            if (member_id == id)
-                written.assignment = partitions;
+        written.assign({});
+        for (MemberAssignment const& share : assignments)
+            if (share.member_id == id)
+                written.assign(share);
     }
     return {group.id(), group_key(group.id()),
             sim::share<GroupMetadataValue>(std::move(is), std::move(names))};

@@ -24,6 +24,8 @@ struct OffsetAndMetadata {
     // Who committed it, for judges: not among the record's bytes.
     std::string member{};
     std::int32_t generation{no_generation};
+    bool client_timestamp{false};          // OffsetCommit v1 has set `committed_at`.
+    Instant expires_at{Instant::never()};  // Set by OffsetCommit v2 to v4.
 
     bool operator==(OffsetAndMetadata const&) const = default;
 };
@@ -59,18 +61,24 @@ public:
     std::string text() const override;
 };
 
+inline constexpr std::int16_t consumer_protocol_version = 3;
 // ConsumerProtocolSubscription, as a member of the classic protocol sends it.
-std::string subscription_bytes(ConsumerSubscription const& subscription, TopicNames const& names);
+std::string subscription_bytes(ConsumerSubscription const& subscription, TopicNames const& names,
+                               std::optional<std::string> const& user_data = {});
+// ConsumerProtocolAssignment.
+std::string assignment_bytes(std::vector<TopicPartition> const& partitions, TopicNames const& names,
+                             std::int16_t version);
+// Appends partitions by topic, as both of these messages have them.
+void put_consumer_partitions(std::string& bytes, std::vector<TopicPartition> const& partitions,
+                             TopicNames const& names);
 
 CoordinatorRecord offset_record(std::string const& group, std::string const& topic,
                                 std::int32_t partition, OffsetAndMetadata value,
                                 bool flexible = false);
 CoordinatorRecord offset_tombstone(std::string const& group, std::string const& topic,
                                    std::int32_t partition);
-CoordinatorRecord
-group_record(ClassicGroup const& group,
-             std::vector<std::pair<std::string, std::vector<TopicPartition>>> const& assignments,
-             TopicNames names);
+CoordinatorRecord group_record(ClassicGroup const& group,
+                               std::vector<MemberAssignment> const& assignments, TopicNames names);
 CoordinatorRecord group_tombstone(std::string const& group);
 
 // Null: not of that kind, or a tombstone.

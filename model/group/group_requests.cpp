@@ -3,6 +3,7 @@
 #include <string>
 
 #include "model/group/group_kinds.h"
+#include "model/group/group_metadata.h"
 #include "model/group/group_offsets.h"
 #include "model/messages/any.h"
 
@@ -13,7 +14,14 @@ struct GroupCoordinator::Answers {
     CoordinatorContext const& at;
     RequestId request;
 
-    void operator()(JoinGroupRequest const& asked) const { ask(&GroupKind::join, asked); }
+    void operator()(JoinGroupRequest const& asked) const
+    {
+        // GroupCoordinatorService checks the timeout before it looks up the group.
+        if (asked.version.value && !has_legacy_coordinator(at.version, at.config) &&
+            ClassicGroups(groups, at).refuses_session_timeout(request, asked))
+            return;
+        ask(&GroupKind::join, asked);
+    }
     void operator()(SyncGroupRequest const& asked) const { ask(&GroupKind::sync, asked); }
     void operator()(HeartbeatRequest const& asked) const { ask(&GroupKind::heartbeat, asked); }
     void operator()(LeaveGroupRequest const& asked) const { ask(&GroupKind::leave, asked); }
@@ -89,7 +97,7 @@ void GroupCoordinator::describe(CoordinatorContext const& at, RequestId request,
     response.error = error;
     if (known != nullptr)
         if (ClassicGroup* const group = shard_of(*known).find(message.group))
-            response = group->describe();
+            response = group->describe(message.version);
     at.out.reply(request, std::move(response));
 }
 

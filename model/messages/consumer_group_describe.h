@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/external_fields.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/group_state.h"
 #include "model/protocol/types.h"
@@ -50,9 +51,10 @@ struct ConsumerGroupDescribeRequest {
     static constexpr int api_key = 69;
 
     std::string group;
+    WireVersion version{};
 
     bool operator==(ConsumerGroupDescribeRequest const&) const = default;
 };
-DESCRIBE(ConsumerGroupDescribeRequest, group)
+DESCRIBE(ConsumerGroupDescribeRequest, group, version)
 
 }  // namespace odradek::kafka

@@ -46,7 +46,7 @@ struct DescribedMember {
     std::string client_id;
     std::string host;
     std::vector<TopicPartition> assignment;
-    // Only for an external request about a stable group.
+    // Only for an external request, which also gets the assignment during a rebalance.
     Tagged<ConsumerSubscription> subscription{};
     OriginalBytes original_assignment{};
 

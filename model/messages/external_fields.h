@@ -26,6 +26,9 @@ struct ProtocolBytes : sim::Shared {
     std::string data;
     Parsed parsed{Parsed::everything};
     bool has_user_data{false};
+    // If false, the view's `owned` is only the previous assignment in a sticky assignor's user
+    // data.
+    bool has_owned_partitions{false};
 };
 template <class Visit>
 constexpr void describe_fields(ProtocolBytes const& bytes, Visit&& visit)
@@ -36,5 +39,10 @@ constexpr void describe_fields(ProtocolBytes const& bytes, Visit&& visit)
 // If present, the typed fields beside it are only a decoded view. The view omits partitions that
 // the coordinator did not know, and is empty for protocol types other than "consumer".
 using OriginalBytes = Tagged<sim::Ref<ProtocolBytes>>;
+
+inline bool is_malformed(OriginalBytes const& bytes)
+{
+    return bytes.value && bytes.value->parsed != ProtocolBytes::Parsed::everything;
+}
 
 }  // namespace odradek::kafka

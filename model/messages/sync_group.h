@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/messages/external_fields.h"
@@ -45,6 +46,11 @@ struct SyncGroupRequest {
     WireVersion version{};
 
     bool operator==(SyncGroupRequest const&) const = default;
+    // KIP-559, for an external request, in which an empty type or name also counts.
+    bool contradicts(std::string_view type, std::string_view name) const
+    {
+        return version.value >= 5 && (protocol_type.value != type || protocol != name);
+    }
 };
 DESCRIBE(SyncGroupRequest, group, generation, member_id, instance_id, protocol, assignments,
          protocol_type, version)
