@@ -1,0 +1,69 @@
+// FindCoordinator, for groups and transactions. Source: KafkaApis; KIP-699.
+#include "model/messages/find_coordinator.h"
+
+#include <algorithm>
+
+#include "model/wire/broker/call.h"
+#include "model/wire/handlers/error_messages.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr std::int8_t share_coordinator_type = 2;
+
+std::vector<std::string> coordinator_keys_of(Call const& call,
+                                             FindCoordinatorRequest const& request)
+{
+    return call.version() < 4 ? std::vector{request.key} : request.coordinator_keys;
+}
+
+void respond_with_coordinators(Call& call, FindCoordinatorRequest const& request,
+                               std::vector<kafka::FindCoordinatorResponse> const& results)
+{
+    FindCoordinatorResponse response;
+    std::vector<std::string> const keys = coordinator_keys_of(call, request);
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        FindCoordinatorResponse::Coordinator found{keys[i], -1, "", -1, results[i].error};
+        BrokerId const broker = results[i].coordinator;
+        if (found.error_code == Error::none && call.port(broker) < 0)
+            found.error_code = Error::coordinator_not_available;
+        if (found.error_code == Error::none)
+            found = {keys[i], broker.value, call.host(), call.port(broker)};
+        if (call.version() < 4 || request.key_type < 0 || request.key_type > share_coordinator_type)
+            found.error_message =
+                found.error_code == Error::none ? "NONE" : default_message(found.error_code);
+        if (call.version() < 4)
+            response = {0,          found.error_code, found.error_message, found.node_id,
+                        found.host, found.port};
+        response.coordinators.push_back(std::move(found));
+    }
+    call.respond(std::move(response));
+}
+
+}  // namespace
+
+void handle(Call& call, FindCoordinatorRequest const& request)
+{
+    std::vector<std::string> const keys = coordinator_keys_of(call, request);
+    if (request.key_type < 0 || request.key_type >= share_coordinator_type) {
+        // A share key has the form group:topic:partition.
+        if (request.key_type == share_coordinator_type && call.version() >= 6)
+            for (std::string const& key : keys)
+                if (std::count(key.begin(), key.end(), ':') >= 2)
+                    return call.reject(
+                        "share groups (KIP-932) are not simulated; use a consumer group");
+        kafka::FindCoordinatorResponse invalid;
+        invalid.error = Error::invalid_request;
+        return respond_with_coordinators(call, request, std::vector(keys.size(), invalid));
+    }
+    std::vector<kafka::FindCoordinatorRequest> lookups;
+    lookups.reserve(keys.size());
+    for (std::string const& key : keys)
+        lookups.push_back({static_cast<CoordinatorType>(request.key_type), key});
+    call.ask_each(std::move(lookups), [&request](Call& resumed, auto const& results) {
+        respond_with_coordinators(resumed, request, results);
+    });
+}
+
+}  // namespace odradek::kafka::wire
