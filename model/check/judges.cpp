@@ -35,6 +35,7 @@
 #include "model/observations/clients.h"
 #include "model/observations/quorum.h"
 #include "model/observations/replicas.h"
+#include "model/observations/wire.h"
 #include "model/observations/zookeeper.h"
 
 namespace odradek::kafka::check {
@@ -113,8 +114,9 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
 {
     if (holds_alternative<FetchSessionUsed>(fact.is)) {
         sessions.see(fact, verdicts);
-    } else if (holds_alternative<ClientQuotaUsed>(fact.is)) {
-        quotas.see(fact, verdicts);
+    } else if (auto const* used = get_if<ClientQuotaUsed>(&fact.is)) {
+        if (!names.is_external(used->client))
+            quotas.see(fact, verdicts);
     } else if (auto const* moved = get_if<HighWatermarkAdvanced>(&fact.is)) {
         compaction.see(*moved);
         replication.see(fact, ledger, names, verdicts);
@@ -136,11 +138,13 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         clients.see(fact, ledger, names, verdicts);
         transactions.see(fact, names, verdicts);
         transformations.see(fact, removals);
-    } else if (holds_alternative<RecordsConsumed>(fact.is)) {
+    } else if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
         polls.see(fact, removals, names, verdicts);
         isr.see(fact, ledger, names, verdicts);
         clients.see(fact, ledger, names, verdicts);
         transactions.see(fact, names, verdicts);
+        if (names.is_external(consumed->client))
+            return true;
         key_order.see(fact);
         resets.see(fact, names, verdicts);
         transformations.see(fact, removals);
@@ -152,7 +156,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         zookeeper.see(fact, names, verdicts);
         migration.see(fact, names, verdicts);
     } else {
-        return false;
+        return holds_alternative<ExternalRequest>(fact.is);
     }
     return true;
 }
@@ -160,7 +164,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
 void Judges::see(Fact const& fact, Names const& names)
 {
     if (bench_->run)
-        bench_->run->see(fact);
+        bench_->run->see(fact, names);
     if (bench_->see_frequent(fact, names))
         return;
     bench_->compaction.see(fact, bench_->ledger, names, bench_->verdicts);
@@ -221,6 +225,8 @@ void Judges::finish(ClusterEnd const& end, Names const& names)
     bench_->zookeeper.finish(end, names, bench_->verdicts);
     bench_->migration.finish(end, names, bench_->verdicts);
 }
+
+Verdicts& Judges::verdicts() { return bench_->verdicts; }
 
 std::vector<Violation> const& Judges::asides() const { return bench_->verdicts.asides(); }
 

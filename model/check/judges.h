@@ -17,6 +17,8 @@ class History;
 
 namespace odradek::kafka::check {
 
+class Verdicts;
+
 // A value: copied with the cluster, a copy judges on independently.
 class Judges {
 public:
@@ -54,6 +56,7 @@ public:
     // What came of each record that a group has made records of; by group.
     std::map<std::string, Delivery> deliveries() const;
 
+    Verdicts& verdicts();  // For checkers in other components.
     std::vector<Violation> const& violations() const;
     // Of laws that are judged on request, and nobody has asked for.
     std::vector<Violation> const& asides() const;

@@ -1,5 +1,7 @@
 #include "model/cluster/names.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 namespace odradek::kafka {
@@ -9,6 +11,23 @@ void Names::add_topic(TopicId id, std::string name)
     if (topics_.size() <= id.value)
         topics_.resize(id.value + 1);
     topics_[id.value] = std::move(name);
+}
+
+std::uint32_t Names::add_external_client(std::string name, std::uint32_t endpoint)
+{
+    endpoints_[client_count()] = endpoint;
+    add_client(std::move(name));
+    return client_count() - 1;
+}
+
+std::uint32_t Names::process_of(std::uint32_t client) const
+{
+    return is_external(client) ? endpoints_.at(client) : client;
+}
+
+bool Names::has_client(std::string const& name) const
+{
+    return std::find(clients_.begin(), clients_.end(), name) != clients_.end();
 }
 
 std::string Names::topic(TopicId id) const

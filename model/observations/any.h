@@ -34,7 +34,7 @@ using AllObservations = sim::Kinds<
     OffsetDeleted, OffsetExpired, PositionMoved, TargetAssigned, GroupMemberRemoved,
     MembershipChanged, RecordsTransformed, OffsetsInTransaction, EnsembleLeaderEstablished,
     EnsembleLeaderLost, ZnodesCommitted, ZnodesRead, ZooKeeperSessionBegan, ZooKeeperSessionExpired,
-    ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest>;
+    ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest, ExternalGroupUse>;
 
 // Calls `f` with the fact as what it is.
 template <class F>

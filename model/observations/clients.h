@@ -63,6 +63,7 @@ DESCRIBE(ClientError, client, call, name, fatal)
 
 // A poll returned these batches of one partition; of them, records from `from` on and before `to`
 // were given out (max.poll.records may cut a batch in two).
+// For an external client it means only that the batches were fetched.
 struct RecordsConsumed {
     std::uint32_t client{0};
     TopicPartition partition;

@@ -13,6 +13,12 @@
 
 namespace odradek::kafka {
 
+// An external client joins the group, or commits for it, for the first time.
+struct ExternalGroupUse {
+    std::string group;
+};
+DESCRIBE(ExternalGroupUse, group)
+
 // A coordinator has a group in another state.
 struct GroupStateChanged {
     BrokerId broker;

@@ -184,7 +184,7 @@ void ClientHistory::Hearing::poll(Partition& partition, TopicPartition id, Batch
 {
     Offset const begin = std::max(from, batch->base_offset);
     Offset const end = std::min(to, batch->end_offset());
-    if (!batch->synthetic() || begin >= end)
+    if (!batch->from_producer() || begin >= end)
         return;
     partition.highest_read = std::max(partition.highest_read, end - 1);
     // Reading goes on where it was; a search from elsewhere opens a dozen packs.
@@ -270,7 +270,7 @@ void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send
             {first_record(*known.batch), first_record(*batch)});
     }
     if (first_at_odds == nullptr)
-        partition.log.insert(place, {batch, at, offset, polled});
+        partition.log.insert(place, {without_payload(batch), at, offset, polled});
     partition.sighted = place + 1;
 
     verdicts.exercised(law("duplicate"));
@@ -363,6 +363,7 @@ void ClientHistory::Hearing::read_all(ReplicaEnd const& leader, Moment now, Send
                  batch->end_offset(), now);
         else if (leader.batches.put_away() != 0)
             let_go(partition, 16);
+        // The order in which an external application sent its records is unknown.
         if (is_deleted || !batch->synthetic() || batch->damaged ||
             batch->end_offset() > leader.high_watermark)
             continue;

@@ -9,6 +9,22 @@
 
 namespace odradek::kafka::check {
 
+static void check_below_high_watermark(Fact const& fact, RecordsConsumed const& fetched,
+                                       Names const& names, Verdicts& verdicts)
+{
+    verdicts.exercised(law("uncommitted-read"));
+    if (fetched.batches.empty() || fetched.batches.back()->base_offset < fetched.high_watermark)
+        return;
+    verdicts.violated(
+        law("uncommitted-read"),
+        violation_at(
+            fact, fetched.partition,
+            fmt::format("{} fetched offset {} of {} from broker-{}, whose high watermark was {}",
+                        names.client(fetched.client), fetched.batches.back()->base_offset.value,
+                        names.partition(fetched.partition), fetched.broker.value,
+                        fetched.high_watermark.value)));
+}
+
 void PollLaws::begin_anew(std::uint32_t client, TopicPartition partition)
 {
     if (auto const known = places_.find(client); known != places_.end())
@@ -19,6 +35,10 @@ void PollLaws::see(Fact const& fact, Removals const& removals, Names const& name
                    Verdicts& verdicts)
 {
     if (auto const* now = get_if<RecordsConsumed>(&fact.is)) {
+        if (names.is_external(now->client)) {
+            check_below_high_watermark(fact, *now, names, verdicts);
+            begin_anew(now->client, now->partition);  // It may fetch any offset.
+        }
         if (!in_groups_.contains(now->client))
             polled(fact, *now, removals, names, verdicts);
     } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {

@@ -54,17 +54,22 @@ std::vector<BatchRef> visible(ReplicaEnd const& leader)
     for (auto const& [batch, fate] : fates_of(leader))
         if (batch->damaged)
             break;  // No consumer gets past it.
-        else if (fate == Fate::committed && batch->synthetic())
+        else if (fate == Fate::committed && batch->from_producer())
             batches.push_back(batch);
     return batches;
 }
 
 }  // namespace
 
-void RunHistory::see(Fact const& fact)
+void RunHistory::see(Fact const& fact, Names const& names)
 {
     Moment const now{fact.time, fact.event};
     if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
+        // An external client may fetch any offset, so a jump counts as a seek.
+        if (names.is_external(consumed->client) &&
+            std::exchange(fetched_to_[{consumed->client, consumed->partition}], consumed->to) !=
+                consumed->from)
+            changes_.push_back({consumed->client, now, consumed->partition, false});
         polls_.push_back({consumed->client, now, consumed->partition, consumed->from, consumed->to,
                           consumed->batches, consumed->read_committed});
     } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
@@ -264,7 +269,7 @@ private:
                                                              : history::Outcome::info;
         bool const is_there = task.outcome == history::Outcome::ok && send.place != no_offset &&
                               is_at(id, send.identity, send.place);
-        if (is_there && send.place < latest.place) {
+        if (is_there && send.place < latest.place && !send.batch->external()) {
             Task& other = tasks[latest.task];
             for (Touch touch : task.account.sends) {
                 touch.step = static_cast<std::uint32_t>(other.account.sends.size());
@@ -307,6 +312,11 @@ private:
                              [&](When sent, std::size_t number) {
                                  return sent < begins_at(run_.transactions_[number].began);
                              });
+        // An external producer may commit although some of its sends did not succeed.
+        if (send.batch->external() && send.outcome != ClientHistory::Outcome::acknowledged &&
+            later != all->second.begin() &&
+            run_.transactions_[*(later - 1)].outcome == history::Outcome::ok)
+            return run_.transactions_.size();
         // One event can abort a transaction, fail its unsent records, and begin the next one.
         if (later - all->second.begin() >= 2 && send.outcome == ClientHistory::Outcome::failed &&
             run_.transactions_[*(later - 2)].outcome != history::Outcome::ok &&
@@ -398,7 +408,7 @@ private:
     void add_polled(Account& account, TopicPartition partition, RecordBatch const& batch,
                     Offset from, Offset to)
     {
-        if (batch.control || !batch.synthetic())
+        if (batch.control || !batch.from_producer())
             return;
         for (std::int32_t place = 0; place < batch.record_count; ++place)
             if (Offset const offset = batch.offset(place); offset >= from && offset < to)

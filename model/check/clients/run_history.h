@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <vector>
 
 #include "model/check/clients/client_history.h"
@@ -22,7 +23,7 @@ namespace odradek::kafka::check {
 
 class RunHistory {
 public:
-    void see(Fact const& fact);
+    void see(Fact const& fact, Names const& names);
     // `sent`: what became of every batch; `end`: the logs as they are now.
     history::History compose(ClientHistory const& sent, ClusterEnd const& end,
                              Names const& names) const;
@@ -55,6 +56,7 @@ private:
 
     std::vector<Poll> polls_;  // In order, as the others.
     std::vector<Change> changes_;
+    std::map<std::pair<std::uint32_t, TopicPartition>, Offset> fetched_to_;  // External clients.
     std::vector<Transaction> transactions_;
 };
 

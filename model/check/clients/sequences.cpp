@@ -19,7 +19,7 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
     // Of a batch; who kept the batch itself would have a copy made of each that is unpacked.
     struct Written {
         Offset base_offset;
-        std::int32_t base_sequence;
+        std::int64_t base_sequence;
         std::int32_t record_count;
         std::int16_t producer_epoch;
     };
@@ -29,7 +29,9 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
             continue;
         std::map<ProducerId, Written> last;
         for (BatchRef const& batch : leader->batches.one_by_one()) {
-            if (batch->base_sequence < 0 || batch->damaged)
+            // Some external clients send a sequence number without a producer ID or epoch.
+            if (batch->base_sequence < 0 || batch->damaged ||
+                (batch->external() && (batch->producer_id.value < 0 || batch->producer_epoch < 0)))
                 continue;
             Written const written{batch->base_offset, batch->base_sequence, batch->record_count,
                                   batch->producer_epoch};
@@ -38,9 +40,10 @@ void SequenceLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
                 continue;
             Written const before = std::exchange(known->second, written);
             verdicts.exercised(law("sequences-contiguous"));
-            std::int32_t const expected = batch->producer_epoch == before.producer_epoch
-                                              ? before.base_sequence + before.record_count
-                                              : 0;
+            std::int64_t const expected =
+                batch->producer_epoch == before.producer_epoch
+                    ? (before.base_sequence + before.record_count) & INT32_MAX
+                    : 0;
             if (batch->producer_epoch < before.producer_epoch || batch->base_sequence != expected)
                 verdicts.violated(
                     law("sequences-contiguous"),

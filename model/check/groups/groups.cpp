@@ -17,6 +17,10 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         return;
     if (auto const* now = get_if<PartitionsAssigned>(&fact.is)) {
         assigned(fact, *now, names, verdicts);
+    } else if (auto const* use = get_if<ExternalGroupUse>(&fact.is)) {
+        external_.insert(use->group);
+        for (auto& [partition, progress] : progress_[use->group])
+            progress.acknowledged = -1;
     } else if (auto const* revoked = get_if<PartitionsRevoked>(&fact.is)) {
         gave_back(fact, *revoked, names, verdicts);
     } else if (auto const* lost = get_if<PartitionsLost>(&fact.is)) {
@@ -24,10 +28,12 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
             gives_up(progress_[lost->group][partition], lost->client, fact);
     } else if (auto const* committed_now = get_if<OffsetCommitted>(&fact.is)) {
         // Who stood still sees late that it is replicated: others have gone on since.
-        if (!coordinators_.is_deposed(committed_now->broker, committed_now->group))
+        if (!coordinators_.is_deposed(committed_now->broker, committed_now->group) &&
+            !external_.contains(committed_now->group))
             committed(fact, *committed_now, names, verdicts);
     } else if (auto const* told = get_if<OffsetsAcknowledged>(&fact.is)) {
-        acknowledged(fact, *told);
+        if (!external_.contains(told->group))
+            acknowledged(fact, *told);
     } else if (auto const* goes_on = get_if<PositionFromCommitted>(&fact.is)) {
         went_on(fact, *goes_on, names, verdicts);
     } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
@@ -58,9 +64,11 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         Progress& progress = progress_[deleted->group][deleted->partition];
         progress.committed = progress.acknowledged = -1;
     } else if (auto const* expiry = get_if<OffsetExpired>(&fact.is)) {
-        expired(fact, *expiry, names, verdicts);
+        if (!external_.contains(expiry->group))
+            expired(fact, *expiry, names, verdicts);
     } else if (auto const* done = get_if<RecordsProcessed>(&fact.is)) {
-        processed(fact, *done, names, verdicts);
+        if (!external_.contains(done->group))
+            processed(fact, *done, names, verdicts);
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
         offsets_given_up_ |=
             change->unclean && names.topic(change->partition.topic) == consumer_offsets_topic_name;
@@ -153,6 +161,8 @@ void GroupLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verd
     for (auto const& [group, state] : states_) {
         if (end.settled_for < enough + enough)
             break;
+        if (external_.contains(group))
+            continue;
         verdicts.exercised(law("group-rebalance-ends"));
         if (end.time - state.since.time < enough || !rebalances(end, group, state.is))
             continue;
@@ -184,7 +194,8 @@ void GroupLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& verd
     }
     for (auto const& [group, partitions] : progress_) {
         State const state = states_[group];
-        if (state.is != GroupState::stable || end.time - state.since.time < enough)
+        if (state.is != GroupState::stable || end.time - state.since.time < enough ||
+            external_.contains(group))
             continue;
         for (auto const& [partition, progress] : partitions)
             is_read(end, group, partition, progress, names, verdicts);

@@ -107,6 +107,8 @@ private:
     // Groups of KIP-848: their members are in epochs of their own, and a partition has one owner at
     // any time.
     std::set<std::string> modern_;
+    // External clients may commit any offset, and do not report the partitions that they own.
+    std::set<std::string> external_;
     GroupCoordinators coordinators_;
     std::map<std::string, std::map<TopicPartition, Progress>> progress_;  // By group.
     bool offsets_given_up_{false};  // An unclean election in __consumer_offsets.

@@ -97,7 +97,7 @@ void PartitionAccount::find_latest_offsets()
 bool PartitionAccount::is_obsolete(BatchSend const& send, std::int32_t place) const
 {
     RecordBatch const& batch = *send.batch;
-    if (!removals.compacted() || !batch.synthetic())
+    if (!removals.compacted() || !batch.from_producer())
         return false;
     std::optional<CompactionKey> const key = compaction_key(batch, place);
     if (!key || batch.tombstone(place))

@@ -38,7 +38,7 @@ bool is_overwritten(PartitionLedger const& ledger, BrokerId broker, Offset offse
             log.log.let_go(packs_of_a_search);
             Entry const* const entry = PartitionLedger::find(log, offset);
             return entry != nullptr &&
-                   (!entry->batch->synthetic() || BatchIdentity(*entry->batch) != identity);
+                   (!entry->batch->from_producer() || BatchIdentity(*entry->batch) != identity);
         }
     return false;
 }
@@ -61,7 +61,7 @@ void for_each_surviving(Mirror const& log, Offset from, Offset to, PartitionLedg
             began_after(*era, *entry.batch, entry.appended) &&
             (entry.base >= era->log_end ||
              is_overwritten(ledger, era->broker, entry.base, BatchIdentity(*entry.batch)));
-        if (entry.batch->synthetic() && !stale)
+        if (entry.batch->from_producer() && !stale)
             visit(*entry.batch);
     }
 }
@@ -198,7 +198,7 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
             return era.begun.time <= at.time && began_after(era, batch, appended) &&
                    era.log_end <= batch.base_offset;
         };
-        if (!batch.synthetic())
+        if (!batch.from_producer())
             return;
         if (held_to_the_end && last != nullptr && broker == last->broker)
             kept.emplace(batch);

@@ -72,7 +72,7 @@ void SentBatches::mark(BatchIdentity const& identity, Marks with)
 
 void SentBatches::mark(RecordBatch const& copy, Offset from, Offset to, Marks with)
 {
-    if (!copy.synthetic())
+    if (!copy.from_producer())
         return;
     Client& client = of_client(copy.client);
     BatchSend const* const send = seek(client, BatchIdentity(copy));

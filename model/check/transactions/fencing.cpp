@@ -13,14 +13,17 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         if (names.topic(loaded->partition.topic) == transaction_state_topic_name)
             ++loads_[loaded->partition.partition];
     } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
+        if (names.is_external(ready->client))
+            return;  // It can provoke any error, so only its epochs and markers are checked.
         held_[ready->transactional_id] = {ready->client, false, {}, 0, false};
         ids_[ready->client] = ready->transactional_id;
         producers_[ready->producer_id] = ready->client;
-    } else if (held_.empty()) {
+    } else if (held_.empty() && !names.has_external_clients()) {
         return;
     } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
         // With transaction.version 2 it may have got the new epoch by aborting, too.
-        if (auto const held = held_.find(began->transactional_id); held != held_.end())
+        if (auto const held = held_.find(began->transactional_id);
+            held != held_.end() && !names.is_external(began->client))
             held->second = {held->second.client, false, {}, 0, held->second.given_away};
     } else if (auto const* ending = get_if<TransactionEnding>(&fact.is)) {
         auto const id = ids_.find(ending->client);
@@ -161,6 +164,8 @@ void FencingLaws::on_end_refused(Fact const& fact, EndRefused const& refused, Na
 void FencingLaws::on_refused(Fact const& fact, BatchRefused const& refused, Names const& names,
                              Verdicts& verdicts)
 {
+    if (names.has_external_clients() && !producers_.contains(refused.producer_id))
+        return;
     auto const known = markers_.find({refused.partition, refused.producer_id});
     if (known == markers_.end() || refused.producer_epoch >= known->second.producer_epoch)
         return;

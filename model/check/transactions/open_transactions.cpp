@@ -195,6 +195,8 @@ void OpenTransactionLaws::judge_open(ClusterEnd const& end, Ledger& ledger, Name
                 continue;
             if (listed && ending && end.settled_for < completion_bound)
                 continue;
+            if (listed && is_timing_out(*known, end, names))
+                continue;
             std::string const why =
                 known == nullptr ? std::string("no coordinator tracks the transaction")
                 : ending && listed
@@ -239,7 +241,7 @@ void OpenTransactionLaws::judge_coordinators(ClusterEnd const& end, Names const&
         using S = TransactionState;
         bool const ending =
             transaction.is.state == S::prepare_commit || transaction.is.state == S::prepare_abort;
-        if (!ending || end.settled_for < completion_bound)
+        if (!ending || end.settled_for < completion_bound || is_timing_out(transaction, end, names))
             continue;
         std::vector<Proof> story;
         tell_state(transaction, story);
@@ -297,6 +299,18 @@ void OpenTransactionLaws::judge_coordinators(ClusterEnd const& end, Names const&
                                          : difference(known, written->second->is, names)),
                          std::move(story)));
     }
+}
+
+bool OpenTransactionLaws::is_timing_out(TransactionEnd const& transaction, ClusterEnd const& end,
+                                        Names const& names) const
+{
+    if (!names.has_external_clients())
+        return false;
+    if (transaction.is.state == TransactionState::ongoing)
+        return transaction.pending;
+    auto const last = states_.find(transaction.transactional_id);
+    return transaction.is.state == TransactionState::prepare_abort && last != states_.end() &&
+           end.time - last->second.second.time < completion_bound;
 }
 
 void OpenTransactionLaws::tell_state(TransactionEnd const& is, std::vector<Proof>& story) const

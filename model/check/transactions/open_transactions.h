@@ -38,6 +38,9 @@ private:
     void judge_open(ClusterEnd const& end, Ledger& ledger, Names const& names,
                     Verdicts& verdicts) const;
     void judge_coordinators(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
+    // The transaction of a disconnected external producer can time out just before the run ends.
+    bool is_timing_out(TransactionEnd const& transaction, ClusterEnd const& end,
+                       Names const& names) const;
     // Since when its coordinator has it as it is.
     void tell_state(TransactionEnd const& is, std::vector<Proof>& story) const;
 

@@ -117,11 +117,16 @@ void TransactionLaws::see(Fact const& fact, Names const& names, Verdicts& verdic
         transaction->sent.push_back(
             {sent->partition, sent->batch, false, false, now, {}, false, 0});
     } else if (auto const* acknowledged = get_if<RecordsAcknowledged>(&fact.is)) {
-        if (Sent* const known = find(acknowledged->partition, *acknowledged->batch)) {
+        // After its transaction has ended, an external batch is acknowledged under another index.
+        Transaction* transaction = nullptr;
+        if (Sent* const known = find(acknowledged->partition, *acknowledged->batch, &transaction);
+            known != nullptr && transaction->client == acknowledged->client) {
             known->acknowledged = true;
             known->offset = acknowledged->base_offset;
         }
     } else if (auto const* failed = get_if<RecordsFailed>(&fact.is)) {
+        if (failed->batch->external())
+            return;  // Unlike the Java producer, other clients may commit the remaining records.
         if (Sent* const known = find(failed->partition, *failed->batch)) {
             known->failed = true;
         } else if (Transaction* const transaction = current(failed->client);
@@ -173,11 +178,11 @@ void TransactionLaws::on_read(Fact const& fact, RecordsConsumed const& consumed,
 {
     Moment const now{fact.time, fact.event};
     for (BatchRef const& batch : consumed.batches) {
-        if (!batch->transactional || batch->control || !batch->synthetic())
+        if (!batch->transactional || batch->control || !batch->from_producer())
             continue;
         Transaction* transaction = nullptr;
         Sent* const known = find(consumed.partition, *batch, &transaction);
-        if (known == nullptr)
+        if (known == nullptr || (batch->external() && transaction->outcome == Outcome::unknown))
             continue;
         verdicts.exercised(law("G1a"));
         verdicts.exercised(law("precommitted-read"));
