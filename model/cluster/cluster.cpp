@@ -71,6 +71,10 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
     result_.variant = scenario_->variant;
     result_.seed = seed;
     if (scenario_->external) {
+        for (std::uint32_t i = 0; i < clients().size(); ++i)
+            if (std::holds_alternative<ExternalWorkload>(
+                    situation().workload(roster_.plans()[i]).is))
+                names_.mark_external(i);
         gateway_ = scenario_->external->make_gateway(situation());
         parts_->inputs.emplace(scenario_->external->recording);
     }
@@ -195,10 +199,12 @@ void Cluster::begin()
     sim::Instant const zero;
     // Whoever creates the topics waits until the brokers are there, but not for ever.
     schedule(engine_->agenda(), zero + sim::Duration{30'000'000'000}, TickKind::start_admin);
-    if (has_group(*scenario_) || scenario_->cluster.has_machines())
+    if (gateway_)
+        parts_->figures.begin_open_ended_looks();
+    else if (has_group(*scenario_) || scenario_->cluster.has_machines())
         parts_->figures.begin_looks(end_ - zero);
     if (measures_reading(*scenario_))
-        parts_->figures.measure_reading();
+        parts_->figures.measure_reading(scenario_->start_date());
     for (std::uint32_t i = 0; i < roster_.plans().size(); ++i) {
         Roster::Client const& client = roster_.plans()[i];
         if (client.later)
@@ -233,9 +239,12 @@ bool Cluster::step()
         finish();
         return false;
     }
-    if (gateway_)
+    if (gateway_) {
         schedule_external_input();
-    look_before_next_event();
+        advance_through_samples(end_);
+    } else {
+        look_before_next_event(end_);
+    }
     if (!engine_->has_event_until(end_)) {
         engine_->advance_to(end_);
         finish();
@@ -267,6 +276,8 @@ void Cluster::run_until(sim::Instant time)
         step();
     if (over_)
         return;
+    if (gateway_ && time < end_)
+        advance_through_samples(time - sim::Duration{1});  // An input may still arrive at `time`.
     if (time >= end_)
         step();  // Nothing is left to happen: the run ends and is judged.
     else if (now() < time)
@@ -358,8 +369,11 @@ void Cluster::finish()
     };
     parts_->measures.end(now(), read);
     check::ClusterEnd const end = state();
-    if (result_.inconclusive_because.empty())
+    if (result_.inconclusive_because.empty()) {
         judges().finish(end, names_);
+        if (gateway_)
+            gateway_->check_end(end, names_, judges().verdicts());
+    }
     result_.digest = digest();
     result_.events = engine_->events_handled();
     result_.end = now();
@@ -373,16 +387,18 @@ void Cluster::finish()
             if (group.name == name)
                 group.delivery = delivery;
     result_.clients = client_results(cluster, parts_->figures.reading());
+    add_external_clients(parts_->figures.external(), cluster, result_.clients);
     for (auto const& [client, waited] : parts_->figures.throttled().clients()) {
         result_.clients[client].throttled = waited.all();
         result_.clients[client].quota = waited.most();
     }
-    result_.client_errors = parts_->figures.failures().results(result_.clients);
+    result_.client_errors = parts_->figures.failures().results(result_.clients, names_);
     result_.partitions = partition_results(end, names_);
     result_.availability = parts_->availability.result(now());
     parts_->figures.outages().sum_up(cluster, parts_->steps.script, parts_->steps.applied,
                                      result_.availability);
-    result_.machines = machine_results(cluster);
+    result_.machines =
+        machine_results(cluster, gateway_ ? std::min(settle_begin_, now()) : settle_begin_);
     for (AdminResult const& done : admin().results())
         if (auto const asked = parts_->operators.requests().find(done.request);
             asked != parts_->operators.requests().end())
@@ -394,6 +410,10 @@ void Cluster::finish()
         result_.notices = notices_of(
             {parts_->steps, parts_->operators, parts_->incidents, parts_->saturation, judges()},
             result_, cluster);
+    }
+    if (gateway_) {
+        result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};
+        gateway_->describe(*result_.external, result_.notices);
     }
     judge_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster, result_);
 }

@@ -185,7 +185,8 @@ private:
     void schedule_gateway_flush();
 
     // observation_dispatch.cpp: what processes say, and what follows from it.
-    void look_before_next_event();
+    void look_before_next_event(sim::Instant limit);
+    void advance_through_samples(sim::Instant limit);
     void after_event();
     bool may_change_metadata(NodeId node);
     void keep_halt(NodeId node);

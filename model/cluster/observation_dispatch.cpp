@@ -49,10 +49,10 @@ void Cluster::tell(std::string node, std::string what, std::vector<sim::Note> co
 }
 
 // Looking is no event: whoever wants to see how things are at a moment does so before the next one.
-void Cluster::look_before_next_event()
+void Cluster::look_before_next_event(sim::Instant limit)
 {
     auto const is_due = [&](std::optional<sim::Instant> at) {
-        return at && *at <= end_ && !engine_->has_event_until(*at);
+        return at && *at <= limit && !engine_->has_event_until(*at);
     };
     OutageFigures& outages = parts_->figures.outages();
     if (outages.has_news())
@@ -70,6 +70,24 @@ void Cluster::look_before_next_event()
     while (is_due(parts_->figures.next_look())) {
         parts_->saturation.sample(*parts_->figures.next_look(), situation());
         parts_->figures.look(*parts_->figures.next_look(), situation());
+    }
+}
+
+// A live run advances the clock between events, and its replay does not. Both take each sample with
+// the clock at the sample's time, so that they measure the same.
+void Cluster::advance_through_samples(sim::Instant limit)
+{
+    for (sim::Instant next = now(); next <= limit;) {
+        if (next > now())
+            engine_->advance_to(next);
+        look_before_next_event(next);
+        next = sim::Instant::never();
+        for (std::optional<sim::Instant> const at :
+             {parts_->figures.outages().next_expiry(), parts_->measures.next_look(),
+              parts_->steps.watches.next_look(), parts_->figures.next_look()})
+            next = std::min(next, at.value_or(next));
+        if (next >= engine_->next_time())
+            return;
     }
 }
 
@@ -202,7 +220,8 @@ void Cluster::give_observations(NodeId node)
             parts.incidents.lost_directory(node, failed->directory, situation());
         if (holds_alternative<ClientFinished>(observation) && parts.links.any())
             parts.figures.outages().disturbed(time);
-        parts.figures.see(time, observation, result_);
+        if (!gateway_ || !parts.figures.see_external(time, observation, names_))
+            parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);
         docket_.add(node, observation, *engine_, names_);
         if (ear_.of_facts)

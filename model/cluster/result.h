@@ -79,6 +79,8 @@ struct ClientResult {
     sim::Duration throttled{};
     std::string quota{};
     std::vector<std::string> perf_lines;  // As kafka-producer-perf-test prints them.
+    // Measured on the wire: `records_consumed` counts fetched records.
+    bool external{false};
 };
 
 // How often the clients of a workload met one error.
@@ -112,6 +114,8 @@ struct GroupResult {
     std::uint64_t repeated{0};  // of which somebody of the group had before.
     std::vector<Lag> lag;       // Over time.
     check::Delivery delivery;
+    // An external client used it. Only the rebalances and the lag include external members.
+    bool external{false};
 };
 
 // What a group, or a reader outside any, was given of the records that producers were told are
@@ -202,6 +206,19 @@ struct MachineResult {
     std::vector<Part> parts;  // The busiest first.
 };
 
+// A check that does not cover external clients, or covers them only in part.
+struct CoverageLimit {
+    std::string name;
+    std::string kind;  // "invariant", "metric" or "final"
+    std::string reason;
+    bool partial{false};
+};
+
+struct ExternalResult {
+    sim::Duration duration;  // Before the settle phase.
+    std::vector<CoverageLimit> limits;
+};
+
 struct RunResult {
     enum class Verdict : std::uint8_t {
         held,
@@ -229,6 +246,7 @@ struct RunResult {
     std::vector<GroupResult> groups;
     std::vector<ReceiptResult> receipts;
     std::vector<Notice> notices;  // Those that decide come first.
+    std::optional<ExternalResult> external;  // Only if the run served external clients.
     AvailabilityResult availability;
     std::vector<MachineResult> machines;  // Of processes that have one.
 

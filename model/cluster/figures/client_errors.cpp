@@ -21,12 +21,14 @@ void ClientErrors::see(Observation const& fact)
         ++counts_[{ended->client, "transaction", to_string(ended->error), false}];
 }
 
-std::vector<ClientErrorResult> ClientErrors::results(std::vector<ClientResult> const& clients) const
+std::vector<ClientErrorResult> ClientErrors::results(std::vector<ClientResult> const& clients,
+                                                     Names const& names) const
 {
     std::map<std::tuple<std::string, std::string, std::string, bool>, std::uint64_t> sums;
     for (auto const& [key, count] : counts_)
-        if (auto const& [client, call, error, fatal] = key; client < clients.size())
-            sums[{clients[client].workload, call, error, fatal}] += count;
+        if (auto const& [client, call, error, fatal] = key;
+            names.process_of(client) < clients.size())
+            sums[{clients[names.process_of(client)].workload, call, error, fatal}] += count;
     std::vector<ClientErrorResult> all;
     for (auto const& [key, count] : sums) {
         auto const& [workload, call, error, fatal] = key;

@@ -16,7 +16,8 @@ class ClientErrors {
 public:
     void see(Observation const& fact);
     // Summed by workload, the most frequent first. `clients` are in the order of their numbers.
-    std::vector<ClientErrorResult> results(std::vector<ClientResult> const& clients) const;
+    std::vector<ClientErrorResult> results(std::vector<ClientResult> const& clients,
+                                           Names const& names = {}) const;
 
 private:
     // By client, call, error, and whether it was fatal.

@@ -47,6 +47,20 @@ void Figures::see_seldom(sim::Instant now, Observation const& fact, RunResult& r
         result.truncations += truncated->to < truncated->from ? 1 : 0;
 }
 
+bool Figures::see_external(sim::Instant now, Observation const& fact, Names const& names)
+{
+    if (!external_.see(now, fact, names))
+        return false;
+    failures_.see(fact);
+    return true;
+}
+
+void Figures::begin_open_ended_looks()
+{
+    open_ended_ = true;
+    begin_looks({});
+}
+
 void Figures::begin_looks(sim::Duration length)
 {
     // Some sixty looks, whole seconds apart.
@@ -64,6 +78,11 @@ void Figures::look(sim::Instant time, Situation const& cluster)
         return leader != nullptr ? std::optional(leader->log().high_watermark().value)
                                  : std::nullopt;
     });
+    constexpr std::int64_t max_samples = 120;
+    if (open_ended_ && time.ns >= interval_.ns * max_samples) {
+        interval_ = interval_ * 2;
+        groups_.thin_lag_samples(interval_);
+    }
     look_at_ = time + interval_;
 }
 

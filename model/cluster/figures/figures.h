@@ -7,6 +7,7 @@
 
 #include "model/check/by_partition.h"
 #include "model/cluster/figures/client_errors.h"
+#include "model/cluster/figures/external_figures.h"
 #include "model/cluster/figures/group_figures.h"
 #include "model/cluster/figures/outage_figures.h"
 #include "model/cluster/figures/reading_figures.h"
@@ -22,14 +23,18 @@ class Figures {
 public:
     // Elections and the like are counted in `result`.
     void see(sim::Instant now, Observation const& fact, RunResult& result);
+    // True if the fact is about the records of an external client. Do not pass it to see() then.
+    bool see_external(sim::Instant now, Observation const& fact, Names const& names);
     // A client's process is gone, without having said so.
     void gone(sim::Instant now, std::uint32_t client) { groups_.gone(now, client); }
 
     // From now on it looks at each record that consumers are given.
-    void measure_reading() { reading_.emplace(); }
+    void measure_reading(sim::Instant start_date) { reading_.emplace(start_date); }
 
     // How far groups are behind is looked at now and then, before the next event.
     void begin_looks(sim::Duration length);
+    // The interval starts at 1 s and doubles as the run grows, which bounds the number of samples.
+    void begin_open_ended_looks();
     std::optional<sim::Instant> next_look() const { return look_at_; }
     void look(sim::Instant time, Situation const& cluster);
 
@@ -39,6 +44,7 @@ public:
     OutageFigures const& outages() const { return outages_; }
     TransactionFigures const& transactions() const { return transactions_; }
     ThrottleFigures const& throttled() const { return throttled_; }
+    ExternalFigures const& external() const { return external_; }
     Receipts const& receipts() const { return receipts_; }
     ClientErrors const& failures() const { return failures_; }
     // Null: not measured.
@@ -51,11 +57,13 @@ private:
     OutageFigures outages_;
     TransactionFigures transactions_;
     ThrottleFigures throttled_;
+    ExternalFigures external_;
     Receipts receipts_;
     ClientErrors failures_;
     std::optional<ReadingFigures> reading_;
     check::ByPartition<std::size_t> isr_sizes_;  // As the controller last had them.
     sim::Duration interval_{};
+    bool open_ended_{false};
     std::optional<sim::Instant> look_at_;
 };
 

@@ -15,6 +15,8 @@ void GroupFigures::see(sim::Instant now, Observation const& fact)
             settle(group.result, now - *group.unsettled_since);
         if (settled)
             group.unsettled_since.reset();
+    } else if (auto const* use = get_if<ExternalGroupUse>(&fact)) {
+        external_.insert(use->group);
     } else if (auto const* got = get_if<PartitionsAssigned>(&fact)) {
         assigned(now, *got);
     } else if (auto const* revoked = get_if<PartitionsRevoked>(&fact)) {
@@ -175,6 +177,14 @@ void GroupFigures::gone(sim::Instant now, std::uint32_t client)
     group.stopped.erase(client);
 }
 
+void GroupFigures::thin_lag_samples(sim::Duration interval)
+{
+    groups_.for_each([&](check::ReaderName const&, Group& group) {
+        std::erase_if(group.result.lag,
+                      [&](GroupResult::Lag const& lag) { return lag.at.ns % interval.ns != 0; });
+    });
+}
+
 void GroupFigures::look_at_lag(sim::Instant now, HighWatermark const& high_watermark)
 {
     groups_.for_each([&](check::ReaderName const&, Group& group) {
@@ -206,6 +216,7 @@ std::vector<GroupResult> GroupFigures::results(sim::Instant now) const
     groups_.for_each([&](check::ReaderName const& name, Group const& group) {
         GroupResult& result = results.emplace_back(group.result);
         result.name = name.group;
+        result.external = external_.contains(name.group);
         result.partitions = group.partitions.size();
         result.delivery = delivery_of(group);
         for (auto const& [id, partition] : group.partitions)

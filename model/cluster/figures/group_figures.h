@@ -28,6 +28,9 @@ public:
     // How far the groups are behind. `high_watermark`: of a partition; nothing while nobody leads.
     using HighWatermark = std::function<std::optional<std::int64_t>(TopicPartition)>;
     void look_at_lag(sim::Instant now, HighWatermark const& high_watermark);
+    // Keeps the samples at multiples of `interval`.
+    void thin_lag_samples(sim::Duration interval);
+    std::set<std::string> const& external_groups() const { return external_; }
     // The committed offset of each partition for which the group has one.
     std::map<TopicPartition, std::int64_t> committed_offsets(std::string const& group) const;
 
@@ -68,6 +71,7 @@ private:
                    std::vector<TopicPartition> const& partitions);
     static void settle(GroupResult& result, sim::Duration took);
 
+    std::set<std::string> external_;
     check::Readers<Group> groups_;  // And nobody outside one.
 };
 

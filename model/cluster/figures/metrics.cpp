@@ -16,6 +16,11 @@ bool names_it(Labels const& labels, std::string_view label, std::string const& v
     return found == labels.end() || found->second == value;
 }
 
+std::string const& workload_name_of(std::uint32_t client, Situation const& cluster)
+{
+    return cluster.workload(cluster.roster.plans()[cluster.names.process_of(client)]).name;
+}
+
 // Calls visit(TopicPartition, PartitionRegistration const&) for the partitions that the labels
 // name.
 template <class Visit>
@@ -104,6 +109,10 @@ std::optional<std::int64_t> consumer_lag(Labels const& labels, Situation const& 
                   std::max<std::int64_t>(leader->log().high_watermark() - position, 0);
     };
     std::map<std::string, std::map<TopicPartition, std::int64_t>> unassigned;  // By group.
+    if (groups != nullptr && !labels.contains("workload"))
+        for (std::string const& group : groups->external_groups())
+            if (names_it(labels, "group", group))
+                unassigned[group] = groups->committed_offsets(group);
     for (Roster::Client const& client : cluster.roster.plans()) {
         Reader const* reader = cluster.engine.process(client.node).as<Reader>();
         if (reader == nullptr || !names_it(labels, "client", reader->name()) ||
@@ -144,6 +153,8 @@ std::optional<std::int64_t> group_metric(std::string_view metric, Labels const& 
             sum = std::max(sum.value_or(0), group.longest_rebalance.ns);
             continue;
         }
+        if (group.external && metric != "group.rebalances")
+            continue;  // Not measured, which is not the same as zero.
         std::uint64_t const count = metric == "group.rebalances"         ? group.rebalances
                                     : metric == "group.partitions.moved" ? group.moved
                                     : metric == "group.idle.time"
@@ -179,8 +190,7 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
         sim::Duration sum;
         for (auto const& [client, waited] : figures.throttled().clients())
             if (names_it(labels, "client", cluster.names.client(client)) &&
-                names_it(labels, "workload",
-                         cluster.workload(cluster.roster.plans()[client]).name))
+                names_it(labels, "workload", workload_name_of(client, cluster)))
                 sum += waited.all();
         return sum.ns;
     }
@@ -199,6 +209,13 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
                                           : metric == "produce.records.failed" ? s.records_failed
                                                                                : s.records_unknown);
         }
+        for (auto const& [name, client] : figures.external().clients())
+            if (names_it(labels, "client", name) &&
+                names_it(labels, "workload", workload_name_of(client.index, cluster)))
+                sum += static_cast<std::int64_t>(
+                    metric == "produce.records.acked"    ? client.counts.records_acknowledged
+                    : metric == "produce.records.failed" ? client.counts.records_failed
+                                                         : client.counts.records_unknown);
         return sum;
     }
     // Of partitions: the smallest of those that the labels name.
@@ -237,7 +254,7 @@ Measure::Reading reading(MetricBound const& bound, Situation const& cluster, Fig
         return reading;
     }
     auto const is_wanted = [&](std::uint32_t client) {
-        std::string const& workload = cluster.workload(cluster.roster.plans()[client]).name;
+        std::string const& workload = workload_name_of(client, cluster);
         return (bound.workload.empty() || bound.workload == workload) &&
                names_it(bound.labels, "workload", workload) &&
                names_it(bound.labels, "client", cluster.names.client(client));
@@ -268,6 +285,9 @@ Measure::Reading reading(MetricBound const& bound, Situation const& cluster, Fig
             names_it(bound.labels, "client", producer->name()))
             reading.latency.add(producer->statistics().latency);
     }
+    for (auto const& [name, client] : figures.external().clients())
+        if (is_wanted(client.index))
+            reading.latency.add(client.latency);
     return reading;
 }
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/text/datetime.h"
+#include "model/record/external_records.h"
 
 namespace odradek::kafka {
 
@@ -22,10 +22,10 @@ void ReadingFigures::see(sim::Instant now, RecordsConsumed const& consumed)
                                                        std::max(batch->value_bytes(place), 0));
             // Kafka keeps milliseconds; where all records of a batch have the same one, more is
             // known.
-            sim::Instant const made = batch->times
-                                          ? sim::Instant{batch->create_time_ms(place) * 1'000'000}
+            sim::Instant const made = batch->times || batch->external()
+                                          ? clamped_timestamp(batch->create_time_ms(place))
                                           : batch->base_timestamp;
-            client.latency.record((now - sim::Instant{}) - (made - run_begins));
+            client.latency.record((now - sim::Instant{}) - (made - start_date_));
         }
 }
 

@@ -21,12 +21,15 @@ public:
         LatencyHistogram latency;  // From the timestamp of a record to the poll() that gave it.
     };
 
+    explicit ReadingFigures(sim::Instant start_date) : start_date_(start_date) {}
+
     void see(sim::Instant now, RecordsConsumed const& consumed);
 
     // By client.
     std::map<std::uint32_t, Client> const& clients() const { return clients_; }
 
 private:
+    sim::Instant start_date_;
     std::map<std::uint32_t, Client> clients_;
 };
 

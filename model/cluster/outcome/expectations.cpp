@@ -138,6 +138,22 @@ std::optional<Lack> unstable_group(Situation const& cluster)
     return std::nullopt;
 }
 
+// An external producer is disconnected before the settle phase, so its open transaction lasts until
+// its timeout. That is not a hanging transaction as long as the coordinator tracks it.
+bool waits_for_external_timeout(check::ReplicaEnd const& leader, check::ClusterEnd const& end)
+{
+    for (BatchRef const& batch : leader.batches.one_by_one())
+        if (batch->end_offset() > leader.last_stable_offset)
+            return batch->external() &&
+                   std::any_of(
+                       end.transactions.begin(), end.transactions.end(), [&](auto const& one) {
+                           return one.is.producer_id == batch->producer_id &&
+                                  std::binary_search(one.is.partitions.begin(),
+                                                     one.is.partitions.end(), leader.partition);
+                       });
+    return false;
+}
+
 // What an end state lacks in a partition; nothing: it is reached there.
 std::optional<std::string> missing_in(check::PartitionEnd const& partition,
                                       std::string const& final_state, check::ClusterEnd const& end,
@@ -162,7 +178,8 @@ std::optional<std::string> missing_in(check::PartitionEnd const& partition,
                            partition.leader.value, partition.replicas.front().value);
     if (final_state == "no-hanging-transactions") {
         check::ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
-        if (leader != nullptr && leader->last_stable_offset < leader->high_watermark)
+        if (leader != nullptr && leader->last_stable_offset < leader->high_watermark &&
+            !waits_for_external_timeout(*leader, end))
             return fmt::format("a transaction is open in {}: last stable offset {}, high "
                                "watermark {}",
                                name(), leader->last_stable_offset.value,
@@ -205,7 +222,12 @@ class SimulatedState final : public FinalState {
 public:
     explicit SimulatedState(Situation const& cluster) : cluster_(cluster) {}
     MetadataImage const& image() const override { return cluster_.image(); }
-    bool has_topic(std::string const& name) const override { return has_topics({name}, cluster_); }
+    bool has_topic(std::string const& name) const override
+    {
+        // An external client may have deleted it.
+        return has_topics({name}, cluster_) ||
+               (cluster_.scenario.external && cluster_.names.topic_id(name) != metadata_topic);
+    }
     bool has_controller() const override { return cluster_.controllers().active().has_value(); }
     std::optional<std::int64_t> lag() const override { return consumer_lag({}, cluster_); }
     Lack furthest_behind() const override { return kafka::lag(cluster_); }
@@ -293,11 +315,14 @@ void judge_expectations(Scenario const& scenario, Names const& names,
         for (std::string const& state : expect.final_states) {
             std::optional<Lack> const lacking =
                 missing(state, end, result, scenario, names, cluster);
-            std::string const nothing =
+            std::string nothing =
                 state == "lag-zero" && !cluster.lag()              ? "there is no consumer"
                 : state == "groups-stable" && !has_group(scenario) ? "there is no consumer group"
                 : state != "controller-present" && end.partitions.empty() ? "there is no partition"
                                                                           : "";
+            if (scenario.external && !nothing.empty() &&
+                (state == "lag-zero" || state == "groups-stable"))
+                nothing = "not checked for external clients";
             ExpectationResult reached{Kind::final_state, state, !lacking,
                                       nothing.empty() ? "reached" : nothing, !nothing.empty()};
             if (lacking) {

@@ -17,7 +17,7 @@ std::int64_t thousandths_of(std::int64_t part, std::int64_t whole)
 
 // From when the first client begins until the last producer has heard of its last record, or until
 // clients stop.
-sim::Duration time_of_load(Situation const& cluster)
+sim::Duration time_of_load(Situation const& cluster, sim::Instant settle_begin)
 {
     sim::Instant begin = sim::Instant::never();
     sim::Instant end;
@@ -25,9 +25,9 @@ sim::Duration time_of_load(Situation const& cluster)
         begin = std::min(begin, client.start);
         Producer const* const producer = cluster.engine.process(client.node).as<Producer>();
         end = std::max(end, producer != nullptr ? producer->statistics().last_acknowledged
-                                                : sim::Instant{} + cluster.scenario.run.duration);
+                                                : settle_begin);
     }
-    return begin < end ? end - begin : cluster.scenario.run.duration;
+    return begin < end ? end - begin : settle_begin - sim::Instant{};
 }
 
 MachineResult result_of(Situation const& cluster, NodeId node, MachineSpec const& spec,
@@ -69,10 +69,10 @@ std::vector<MachineResult::Part> work_of_broker(Situation const& cluster, NodeId
     return result_of(cluster, node, *spec, sim::Duration{1'000'000'000}).parts;
 }
 
-std::vector<MachineResult> machine_results(Situation const& cluster)
+std::vector<MachineResult> machine_results(Situation const& cluster, sim::Instant settle_begin)
 {
     std::vector<MachineResult> results;
-    sim::Duration const within = time_of_load(cluster);
+    sim::Duration const within = time_of_load(cluster, settle_begin);
     ClusterSpec const& spec = cluster.scenario.cluster;
     auto const add = [&](NodeId node, MachineSpec const* machine) {
         if (machine != nullptr && cluster.engine.machine(node) != nullptr)

@@ -9,7 +9,7 @@
 namespace odradek::kafka {
 
 // Of servers, then of clients.
-std::vector<MachineResult> machine_results(Situation const& cluster);
+std::vector<MachineResult> machine_results(Situation const& cluster, sim::Instant settle_begin);
 // For each resource of a broker, its work so far in thousandths of a second at full load. Empty
 // without a machine.
 std::vector<MachineResult::Part> work_of_broker(Situation const& cluster, NodeId node);

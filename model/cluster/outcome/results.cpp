@@ -83,6 +83,41 @@ static ReadingResult reading_result(ReadingFigures::Client const& client)
             static_cast<std::int64_t>(client.latency.max_us())};
 }
 
+static void set_latencies(ClientResult& client, LatencyHistogram const& latency)
+{
+    auto const percentile = [&](std::uint64_t numerator, std::uint64_t denominator) {
+        return static_cast<std::int64_t>(latency.percentile_us({numerator, denominator}));
+    };
+    if (latency.count() != 0)
+        client.latency_avg_us = static_cast<std::int64_t>(latency.sum_us() / latency.count());
+    client.latency_p50_us = percentile(50, 100);
+    client.latency_p95_us = percentile(95, 100);
+    client.latency_p99_us = percentile(99, 100);
+    client.latency_p999_us = percentile(999, 1000);
+    client.latency_max_us = static_cast<std::int64_t>(latency.max_us());
+}
+
+void add_external_clients(ExternalFigures const& figures, Situation const& cluster,
+                          std::vector<ClientResult>& results)
+{
+    for (auto const& [name, client] : figures.clients()) {
+        ClientResult& endpoint = results[cluster.names.process_of(client.index)];
+        ClientResult row = client.counts;
+        row.name = name;
+        row.workload = endpoint.workload;
+        row.external = true;
+        row.producer = row.records_sent != 0;
+        row.consumer = row.records_consumed != 0;
+        row.records_unsettled =
+            row.records_sent - row.records_acknowledged - row.records_failed - row.records_unknown;
+        set_latencies(row, client.latency);
+        if (name == endpoint.name)
+            endpoint = std::move(row);
+        else
+            results.push_back(std::move(row));
+    }
+}
+
 std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigures const* reading)
 {
     std::vector<ClientResult> results;
@@ -92,6 +127,7 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
         ClientResult client;
         client.name = cluster.name(life.node);
         client.workload = cluster.workload(life).name;
+        client.external = cluster.names.is_external(i);
         if (Producer const* producer = process.as<Producer>()) {
             ProducerStatistics const& statistics = producer->statistics();
             client.producer = true;
@@ -105,18 +141,7 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
             client.bytes_acknowledged = statistics.bytes_acknowledged;
             if (statistics.records_acknowledged != 0)
                 client.sending = statistics.last_acknowledged - statistics.started;
-            LatencyHistogram const& latency = statistics.latency;
-            auto const percentile = [&](std::uint64_t numerator, std::uint64_t denominator) {
-                return static_cast<std::int64_t>(latency.percentile_us({numerator, denominator}));
-            };
-            if (latency.count() != 0)
-                client.latency_avg_us =
-                    static_cast<std::int64_t>(latency.sum_us() / latency.count());
-            client.latency_p50_us = percentile(50, 100);
-            client.latency_p95_us = percentile(95, 100);
-            client.latency_p99_us = percentile(99, 100);
-            client.latency_p999_us = percentile(999, 1000);
-            client.latency_max_us = static_cast<std::int64_t>(latency.max_us());
+            set_latencies(client, statistics.latency);
             client.perf_lines = perf_lines(cluster.scenario.run.kafka, statistics);
         }
         if (Reader const* reader = process.as<Reader>()) {
@@ -293,7 +318,8 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
                 auto const place = static_cast<std::int32_t>(offset - from);
                 if (compacted)
                     reading.stale.add(id, batch, place, offset, why);
-                if (why == ReceiptResult::Why::compacted && batch.shape && batch.tombstone(place))
+                if (why == ReceiptResult::Why::compacted && (batch.shape || batch.external()) &&
+                    batch.tombstone(place))
                     ++result.missed_tombstones;
                 ++result.acknowledged;
                 if (why)

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/check/judges.h"
+#include "model/cluster/figures/external_figures.h"
 #include "model/cluster/figures/reading_figures.h"
 #include "model/cluster/figures/receipts.h"
 #include "model/cluster/result.h"
@@ -14,6 +15,9 @@ namespace odradek::kafka {
 
 // `reading`: null where it was not measured.
 std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigures const* reading);
+// Appends a row for each external client.id.
+void add_external_clients(ExternalFigures const& figures, Situation const& cluster,
+                          std::vector<ClientResult>& results);
 // The checkers' account, and as unknown the records that never left a producer's buffer. Only
 // records without a callback can be such, so a larger shortfall stays visible in the total.
 check::RecordAccount record_account(check::Judges const& judges,

@@ -1,0 +1,75 @@
+// Checks the offsets that external clients commit against the final __consumer_offsets log.
+//
+// A client may commit any offset, also a lower one. The final value must therefore come from the
+// last confirmed commit, from a concurrent one or from a later one, and not from an aborted
+// transaction. A commit is confirmed by its response, or by the commit of its transaction.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/check/verdicts.h"
+#include "model/messages/offset_commit.h"
+#include "model/observations/groups.h"
+#include "model/wire/observer/known_partitions.h"
+#include "model/wire/observer/transaction_observer.h"
+
+namespace odradek::kafka::wire {
+
+class CommitChecker {
+public:
+    void see(Observation const& observation);
+    // `transaction` is empty for OffsetCommit. Each call is followed by one of the next two.
+    void on_dispatched(ObserverContext const& context, std::string const& group,
+                       std::vector<OffsetCommitPartition> const& partitions,
+                       KnownPartitions const& known, std::optional<TransactionSerial> transaction);
+    // Returns the accepted offsets.
+    std::vector<CommitOffset> on_response(ObserverContext const& context, std::uint32_t client,
+                                          std::vector<CommittedPartition> const& results);
+    void on_closed(ConnectionId connection);
+    void on_transaction_end(TransactionSerial transaction, bool committed);
+
+    void finish(check::ClusterEnd const& end, KnownPartitions const& known, Names const& names,
+                check::Verdicts& verdicts) const;
+
+private:
+    using Key = std::pair<std::string, TopicPartition>;
+    struct Commit {
+        Offset offset;
+        bool transactional{false};
+        std::uint64_t ordered_by{UINT64_MAX};  // If it is in the log, it was by this clock value.
+        std::uint32_t client{0};
+        sim::Instant acknowledged{};
+    };
+    struct History {
+        std::multimap<std::uint64_t, Commit> candidates;  // By the clock value at dispatch.
+        std::optional<Commit> confirmed;
+        std::optional<Commit> aborted;
+        bool may_be_deleted{false};
+
+        bool allows(Offset offset) const;
+        void decide(std::uint64_t dispatched, bool committed);
+    };
+    struct Request {
+        std::uint64_t dispatched{0};
+        std::string group;
+        std::set<TopicPartition> partitions;
+        std::optional<TransactionSerial> transaction;
+    };
+
+    void allow_deletion(Key const& key);
+
+    std::uint64_t clock_{0};  // Counts requests.
+    std::map<Key, History> histories_;
+    std::multimap<ConnectionId, Request> in_flight_;
+    std::map<TransactionSerial, std::vector<Request>> undecided_;
+    std::set<std::string> simulated_groups_;
+    std::set<std::string> deleted_topics_;
+    std::set<TopicId> uncleanly_elected_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,20 @@
+// The request that is being observed, and the destination of the observations.
+#pragma once
+
+#include <vector>
+
+#include "model/cluster/names.h"
+#include "model/observations/observation.h"
+#include "model/wire/origin.h"
+#include "sim/time.h"
+
+namespace odradek::kafka::wire {
+
+struct ObserverContext {
+    Origin const& origin;
+    sim::Instant now;
+    Names& names;
+    std::vector<Observation>& observations;
+};
+
+}  // namespace odradek::kafka::wire

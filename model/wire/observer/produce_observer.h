@@ -1,0 +1,92 @@
+// Numbers the records of external producers, recognizes retries, and reports each batch's outcome.
+//
+// An error does not settle an idempotent batch, because the client may retry it. Such a batch is
+// reported as failed only when a retry is no longer expected.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "model/check/replication/ledger.h"
+#include "model/cluster/result.h"
+#include "model/messages/produce.h"
+#include "model/observations/replicas.h"
+#include "model/wire/observer/known_partitions.h"
+#include "model/wire/observer/transaction_observer.h"
+
+namespace odradek::kafka::wire {
+
+class ProduceObserver {
+public:
+    struct Context : ObserverContext {
+        KnownPartitions const& partitions;
+        TransactionObserver& transactions;
+    };
+
+    void identify(Context const& context, LogicalClient& sender, std::string const& topic,
+                  std::int32_t partition, RecordBatch& batch);
+    void on_dispatched(Context const& context, kafka::ProduceRequest const& request);
+    void on_appended(Context const& context, RecordsAppended const& appended);
+    void on_response(Context const& context, kafka::ProduceRequest const& request,
+                     kafka::ProduceResponse const& response);
+    void on_abandoned(Context const& context, kafka::ProduceRequest const& request);
+    // The wire handler has refused the batch without passing it to the replica manager.
+    void on_refused(Context const& context, RecordBatch const& batch, Error error);
+    // No further response or retry will arrive.
+    void on_settle(Context const& context);
+
+    void add_notices(std::vector<Notice>& notices) const;
+
+private:
+    using Identity = check::BatchIdentity;
+    struct Send {
+        BatchRef batch;           // Without its payload. Empty once the outcome has been reported.
+        std::uint32_t sender{0};  // LogicalClient::index
+        TransactionSerial transaction{0};
+        bool may_be_retried{false};
+        std::optional<TopicPartition> partition{};  // As reported in RecordsSent.
+        std::int16_t acks{-1};
+        std::int64_t in_flight{0};   // Attempts.
+        bool may_be_written{false};  // An attempt has ended without a definite rejection.
+        Error error{Error::network_exception};
+        Offset acknowledged{no_offset};
+    };
+    // Equal for a batch and its retries: transaction, producer epoch, sequence, count and checksum.
+    using Fingerprint =
+        std::tuple<TransactionSerial, std::int16_t, std::int32_t, std::int32_t, std::uint32_t>;
+    struct Append {
+        Identity identity;
+        Offset offset;
+        std::int16_t producer_epoch{-1};
+        std::int32_t sequence{-1};
+    };
+    struct Discarded {
+        std::uint64_t records{0};
+        std::string first;
+    };
+
+    static void report_sent(Context const& context, Send& send, TopicPartition partition);
+    static void report_acknowledged(Context const& context, Send& send, Offset offset);
+    static void report_failed(Context const& context, Send& send);
+    void on_success(Context const& context, Send& send, Offset offset);
+    std::optional<Identity> batch_with_same_sequence(RecordBatch const& batch,
+                                                     TopicPartition partition, Offset offset) const;
+    void end_attempt(Context const& context, BatchRef const& batch,
+                     ProducePartitionResponse const& result);
+    void erase_if_final(Context const& context, Identity identity);
+
+    std::map<std::string, std::uint64_t> next_records_;  // By client name.
+    std::map<Identity, Send> sends_;
+    // The latest batches of each idempotent producer, by topic name and partition.
+    std::map<std::tuple<ProducerId, std::int32_t, std::string>,
+             std::vector<std::pair<Fingerprint, Identity>>>
+        recent_sends_;
+    std::map<std::pair<ProducerId, TopicPartition>, std::vector<Append>> recent_appends_;
+    std::map<std::string, Discarded> discarded_;  // By client name.
+};
+
+}  // namespace odradek::kafka::wire
