@@ -62,6 +62,7 @@ struct WorkloadSum {
     bool producer{false};
     bool consumer{false};
     ClientSum of;
+    bool external{false};  // Then it is one client.id, and `consumed` counts fetched records.
 };
 
 // Workloads stand in the order in which they come up.
@@ -69,12 +70,14 @@ inline void add_clients(std::vector<WorkloadSum>& sums,
                         std::vector<kafka::ClientResult> const& clients)
 {
     for (kafka::ClientResult const& client : clients) {
+        std::string const& name = client.external ? client.name : client.workload;
         auto sum = std::find_if(sums.begin(), sums.end(), [&](WorkloadSum const& each) {
-            return each.name == client.workload;
+            return each.name == name && each.external == client.external;
         });
         if (sum == sums.end())
-            sum = sums.insert(sums.end(),
-                              WorkloadSum{client.workload, client.producer, client.consumer, {}});
+            sum = sums.insert(
+                sums.end(),
+                WorkloadSum{name, client.producer, client.consumer, {}, client.external});
         sum->of.add(client);
     }
 }

@@ -28,10 +28,12 @@ struct GroupSum {
     std::int64_t behind{0};  // At the end.
     std::uint64_t partitions{0};
     kafka::check::Delivery delivery;
+    bool external{false};
 
     void add(GroupResult const& group)
     {
         ++runs;
+        external |= group.external;
         rebalances += group.rebalances;
         longest = std::max(longest, group.longest_rebalance);
         idle = idle + group.idle;
@@ -84,6 +86,13 @@ std::string groups_text(std::vector<RunRecord const*> const& runs, bool verbose)
     std::string text;
     for (auto const& [given, sum] : sums_of(runs)) {
         std::string const name = sim::one_line(given);
+        if (sum.external) {
+            text += fmt::format(
+                "    group {}: {}, longest {}; lag of the committed offsets: max {}, final {}\n",
+                name, counted(sum.rebalances, "rebalance"), seconds(sum.longest), sum.most_behind,
+                sum.behind);
+            continue;
+        }
         text += fmt::format(
             "    group {}: {}, longest {}; {} moved; unassigned for {} in total across {}\n", name,
             counted(sum.rebalances, "rebalance"), seconds(sum.longest),

@@ -44,7 +44,8 @@ std::vector<Figure> counts_of(RunResult const& result)
             add(client.name + ": unknown", client.records_unknown);
         }
         if (client.consumer)
-            add(client.name + ": records consumed", client.records_consumed);
+            add(client.name + (client.external ? ": records fetched" : ": records consumed"),
+                client.records_consumed);
         if (client.producer && client.records_acknowledged != 0)
             figures.push_back({client.name + ": latency p99",
                                sim::to_string(sim::Duration{client.latency_p99_us * 1000})});

@@ -48,15 +48,18 @@ Json clients_json(RunResult const& result)
     for (kafka::ClientResult const& client : result.clients) {
         Json json{{"name", client.name}, {"workload", client.workload}};
         json["type"] = !client.consumer ? "producer" : client.producer ? "transform" : "reader";
+        if (client.external)
+            json["type"] = "external";
         if (client.consumer)
-            json["recordsConsumed"] = client.records_consumed;
+            json[client.external ? "recordsFetched" : "recordsConsumed"] = client.records_consumed;
         if (client.producer) {
             json["recordsSent"] = client.records_sent;
             json["recordsAcknowledged"] = client.records_acknowledged;
             json["recordsFailed"] = client.records_failed;
             json["recordsUnknown"] = client.records_unknown;
             json["recordsUnsettled"] = client.records_unsettled;
-            json["produceRequests"] = client.produce_requests;
+            if (!client.external)
+                json["produceRequests"] = client.produce_requests;
             json["latencyUs"] = {
                 {"avg", client.latency_avg_us},   {"p50", client.latency_p50_us},
                 {"p95", client.latency_p95_us},   {"p99", client.latency_p99_us},
@@ -98,6 +101,8 @@ Json groups_json(RunResult const& result)
             json["stoppedNs"][result.clients[client].name] = time.ns;
         for (kafka::GroupResult::Lag const& lag : group.lag)
             json["lag"].push_back({{"atNs", lag.at.ns}, {"records", lag.records}});
+        if (group.external)
+            json["external"] = true;
         groups.push_back(std::move(json));
     }
     return groups;
@@ -166,6 +171,21 @@ Json counts_json(RunResult const& result)
     for (RunCount const& count : run_counts)
         json[count.name] = result.*count.field;
     return json;
+}
+
+void add_external_json(kafka::ExternalResult const& external, Json& run)
+{
+    run["external"] = {{"durationNs", external.duration.ns}};
+    for (Json& law : run["laws"])
+        law["external"] = "checked";
+    for (kafka::CoverageLimit const& limit : external.limits) {
+        char const* const coverage = limit.partial ? "partlyChecked" : "notChecked";
+        run["external"][coverage].push_back(
+            {{"name", limit.name}, {"kind", limit.kind}, {"reason", limit.reason}});
+        for (Json& law : run["laws"])
+            if (law["name"] == limit.name)
+                law["external"] = coverage;
+    }
 }
 
 Json head_json(Sweep const& sweep, kafka::Scenario const& scenario, ExitCode code)
@@ -313,6 +333,8 @@ Json run_json(RunRecord const& run, std::string const& command)
         json["receipts"] = receipts_json(result);
     if (!result.machines.empty())
         json["machines"] = machines_json(result);
+    if (result.external)
+        add_external_json(*result.external, json);
     json["repeat"] = command;
     return json;
 }
@@ -321,6 +343,8 @@ std::string report_json(Report const& report)
 {
     Sweep const& sweep = *report.sweep;
     Json json = head_json(sweep, *sweep.variants.front().scenario, report.code);
+    if (!report.runs.empty() && report.runs.front().result.external)
+        json["durationNs"] = report.runs.front().result.external->duration.ns;
     json["variants"] = Json::array();
     for (Variant const& variant : sweep.variants)
         json["variants"].push_back(variant_json(variant));

@@ -25,7 +25,8 @@ std::string line_of(WorkloadSum const& workload, bool many_seeds)
     ClientSum const& sum = workload.of;
     std::string text;
     if (workload.consumer)
-        text = fmt::format("    {}: {} records consumed\n", workload.name, sum.consumed);
+        text = fmt::format("    {}: {} records {}\n", workload.name, sum.consumed,
+                           workload.external ? "fetched" : "consumed");
     if (sum.end_to_end_max_us != 0)
         text += fmt::format("    {}: end-to-end latency p99 {}, max {}\n", workload.name,
                             latency(sum.end_to_end_p99_us), latency(sum.end_to_end_max_us));
@@ -120,6 +121,10 @@ std::string vacuous_text(std::vector<RunRecord const*> const& runs, bool verbose
             fmt::format("    expectations with nothing to check: {}\n", fmt::join(states, ", "));
     if (!laws.empty())
         text += fmt::format("    invariants that did not apply: {}\n", fmt::join(laws, ", "));
+    if (auto const& external = runs.front()->result.external)
+        for (kafka::CoverageLimit const& limit : external->limits)
+            text += fmt::format("    {} is {} checked for external clients: {}\n", limit.name,
+                                limit.partial ? "partly" : "not", limit.reason);
     return text;
 }
 

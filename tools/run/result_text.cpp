@@ -112,7 +112,10 @@ std::string result_header(Report const& report, Paint const& paint)
             sweep.variants.size() == sweep.variants_in_file
                 ? fmt::format("  {} variants", sweep.variants.size())
                 : fmt::format("  {} of {} variants", sweep.variants.size(), sweep.variants_in_file);
-    text += fmt::format("  {} + {} to settle", sim::to_string(scenario.run.duration),
+    sim::Duration duration = scenario.run.duration;
+    if (!report.runs.empty() && report.runs.front().result.external)
+        duration = sim::Duration{report.runs.front().result.external->duration.ms() * 1'000'000};
+    text += fmt::format("  {} + {} to settle", sim::to_string(duration),
                         sim::to_string(scenario.run.settle));
     return text + "\n";
 }

@@ -154,7 +154,8 @@ bool is_essential_notice(NoticeKind const& kind)
     std::string const& name = kind.first.name;
     return kind.decides() || name == "protocol-differs" || name == "client-errors" ||
            name == "step-unfinished" || name == "server-halted" ||
-           name == "server-shutdown-failed" || name == "lost-work";
+           name == "server-shutdown-failed" || name == "lost-work" || name == "not-checked" ||
+           name == "transactions-not-checked" || name == "sequence-reused";
 }
 
 // The first essential notice of each kind is always printed. Omitted kinds are listed by name.

@@ -56,7 +56,9 @@ std::vector<std::string> workload_lines(Report const& report)
         columns[next++].push_back(workload.name);
         for (std::uint64_t const count : {sum.sent, sum.acknowledged, sum.failed, sum.unknown})
             columns[next++].push_back(workload.producer ? std::to_string(count) : "-");
-        columns[next++].push_back(workload.consumer ? std::to_string(sum.consumed) : "-");
+        columns[next++].push_back(workload.consumer ? std::to_string(sum.consumed) +
+                                                          (workload.external ? " fetched" : "")
+                                                    : "-");
         for (std::int64_t const us : {sum.p99_us, sum.max_us})
             columns[next++].push_back(sum.acknowledged != 0 ? rounded_duration(us * 1000) : "-");
     }
