@@ -26,6 +26,7 @@ constexpr EntryPoints entry_points{
     .run_reports = is_linked(Component::analysis) ? write_run_reports : nullptr,
     .real_run = is_linked(Component::real) ? run_beside_real : nullptr,
     .real_exhibits = is_linked(Component::real) ? run_real_exhibits : nullptr,
+    .recording = is_linked(Component::serve) ? with_recording : nullptr,
 };
 
 void remember_command_line(char** argv) { original_arguments = argv; }

@@ -7,6 +7,7 @@
 
 #include "sim/time.h"
 #include "tools/exit_code.h"
+#include "tools/serve/recording/recording.h"
 
 namespace odradek::cli {
 
@@ -29,6 +30,7 @@ struct EntryPoints {
     decltype(&write_run_reports) run_reports;
     decltype(&run_beside_real) real_run;
     decltype(&run_real_exhibits) real_exhibits;
+    decltype(&with_recording) recording;  // Component::serve
 };
 extern EntryPoints const entry_points;
 

@@ -14,6 +14,8 @@
 #include "model/check/history/writer.h"
 #include "model/scenario/reader.h"
 #include "tools/build_version.h"
+#include "tools/components/component.h"
+#include "tools/components/entry_points.h"
 #include "tools/run/folder_mark.h"
 #include "tools/text/json_text.h"
 #include "tools/text/path_part.h"
@@ -27,8 +29,9 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<char const*, 5> our_files{"history.ndjson", "result.json", "run.json",
-                                               "scenario.json", "story.txt"};
+constexpr std::array<char const*, 7> our_files{
+    "history.ndjson", "result.json",        "run.json",           "scenario.json",
+    "story.txt",      recording_setup_file, recording_inputs_file};
 // What the servers of a real run have left.
 constexpr char const* real_servers = "servers";
 
@@ -59,6 +62,13 @@ void make_empty(fs::path const& folder)
     fs::remove_all(folder / real_servers, error);
     if (error)
         fail(folder / real_servers, "cannot be removed", error);
+}
+
+std::uint64_t recorded_input_bytes(fs::path const& folder)
+{
+    std::error_code error;
+    std::uint64_t const size = fs::file_size(folder / recording_inputs_file, error);
+    return error ? 0 : size;
 }
 
 std::string run_name(std::uint64_t seed, RealOrigin const* real)
@@ -148,6 +158,8 @@ void RunFolder::write_run_json(RunRecord const* record)
                         {"servers", real_->servers},
                         {"zeroMs", real_->zero_ms},
                         {"metadataEnd", real_->metadata_end}};
+    if (scenario_.external)
+        json["recordingBytes"] = recorded_input_bytes(path_);
     json["complete"] = false;
     if (record != nullptr) {
         bool const ended = record->outcome != Outcome::broken &&
@@ -279,6 +291,11 @@ SavedRun read_run_folder(std::string const& path)
         saved.end = sim::Instant{json["endNs"].get<std::int64_t>()};
     saved.build = text_of(json, "build");
     saved.real = real_origin_in(json);
+    saved.served = json.contains("recordingBytes");
+    if (saved.served && json["recordingBytes"] == recorded_input_bytes(folder) &&
+        json.contains("endNs") && json["endNs"].is_number_integer() && saved.events != 0)
+        saved.recorded_until = sim::Instant{
+            std::clamp<std::int64_t>(json["endNs"].get<std::int64_t>(), 0, INT64_MAX - 1) + 1};
     saved.scenario_path = (folder / "scenario.json").string();
     if (!fs::exists(saved.scenario_path, error))
         throw UserError{ExitCode::io, path,
@@ -309,6 +326,35 @@ void refuse_real_run(SavedRun const& saved, std::string const& given)
                                       saved.real->release),
                           fmt::format("simulate its scenario, {}, or run that again with --real {}",
                                       saved.scenario_path, saved.real->release));
+}
+
+std::shared_ptr<kafka::Scenario const> scenario_to_replay(kafka::Scenario scenario, SavedRun& saved,
+                                                          std::string const& folder)
+{
+    if (!saved.served)
+        return std::make_shared<kafka::Scenario const>(std::move(scenario));
+    require_component(Component::serve);
+    // A run that was stopped before the end of its duration must have recorded its `settle` input.
+    bool const settled_early =
+        saved.complete &&
+        saved.recorded_until <= sim::Instant{} + scenario.run.duration + scenario.run.settle;
+    auto replayed = entry_points.recording(scenario, folder,
+                                           settled_early ? sim::Instant{} : saved.recorded_until);
+    if (std::string const& gap = replayed->external->recording_gap; !gap.empty()) {
+        fmt::print(stderr, "odradek: {}: {}\n", folder, gap);
+        saved.complete = false;
+        saved.digest.clear();
+        saved.end.reset();
+    }
+    return replayed;
+}
+
+void refuse_change_of_served_run(std::string_view change)
+{
+    throw usage_error(fmt::format("{} is not available for a served run, because its recording "
+                                  "cannot show how the clients would react to a change",
+                                  change),
+                      "make the change in `odradek serve`, and run the clients again");
 }
 
 bool is_of_this_build(SavedRun const& saved) { return saved.build == build; }

@@ -1,6 +1,7 @@
 // The folder that one run leaves behind: DIR/<name>/<variant or ->/<seed>/ with scenario.json
 // (nothing left to defaults), result.json, history.ndjson, story.txt and run.json. It alone repeats
 // the run, and two runs of one build leave equal folders: no wall time, no host, no path is in it.
+// A served run also has a recording, which does contain its date and addresses.
 #pragma once
 
 #include <cstdio>
@@ -20,6 +21,9 @@ class History;
 }
 
 namespace odradek::cli {
+
+inline constexpr char const* recording_setup_file = "recording.json";
+inline constexpr char const* recording_inputs_file = "inputs.bin";
 
 // Of a run on a real Kafka: what its folder has beside that of a simulated one. The files of its
 // servers are below `servers/`.
@@ -80,6 +84,9 @@ struct SavedRun {
     std::optional<sim::Instant> end;  // Where it was stopped, if it was.
     std::string build;
     std::optional<RealOrigin> real;
+    bool served{false};
+    // Its recording has all inputs before this time. Zero: unknown.
+    sim::Instant recorded_until{};
 };
 
 // UserError (74) that names what is missing or cut off.
@@ -88,6 +95,12 @@ SavedRun read_run_folder(std::string const& path);
 std::optional<std::string> newest_run(std::string const& out);
 // Throws a UserError (64) if it is a real run, which cannot be repeated: `given` is its folder.
 void refuse_real_run(SavedRun const& saved, std::string const& given);
+// Returns the scenario, with the recording if the run was served. If the recording is incomplete,
+// warns on stderr and clears the outcome in `saved`, which a replay cannot reach.
+std::shared_ptr<kafka::Scenario const> scenario_to_replay(kafka::Scenario scenario, SavedRun& saved,
+                                                          std::string const& folder);
+// Throws a UserError (64) that explains why `change` is impossible for a served run.
+[[noreturn]] void refuse_change_of_served_run(std::string_view change);
 bool is_of_this_build(SavedRun const& saved);
 // Who is to blame when a run does not repeat.
 std::string cause_of_difference(SavedRun const& saved);

@@ -134,7 +134,8 @@ void NamedRun::warn_of_other_build() const
 
 void NamedRun::warn_of_other_digest(std::string const& digest) const
 {
-    if (saved && saved->complete && is_of_this_build(*saved) && digest != saved->digest)
+    if (saved && saved->complete && (saved->served || is_of_this_build(*saved)) &&
+        digest != saved->digest)
         fmt::print(
             stderr,
             "odradek: {}: the replay differs from the saved run: digest {}, saved digest {}; {}\n",
@@ -154,6 +155,8 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     if (std::filesystem::is_directory(given, error)) {
         run.saved = read_run_folder(given);
         refuse_real_run(*run.saved, given);
+        if (run.saved->served && (!choice.seed.empty() || !choice.set.empty()))
+            refuse_change_of_served_run(choice.seed.empty() ? "--set" : "--seed");
         file = run.saved->scenario_path;
         arguments.seed = std::to_string(run.saved->seed);
         arguments.lenient_config = true;
@@ -182,8 +185,9 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     arguments.set.insert(arguments.set.end(), choice.set.begin(), choice.set.end());
     if (!choice.seed.empty() || !choice.set.empty())
         run.saved.reset();
-    run.scenario = std::make_shared<kafka::Scenario const>(
-        read_one(file, arguments, choice.quiet || run.saved, run.alone));
+    kafka::Scenario scenario = read_one(file, arguments, choice.quiet || run.saved, run.alone);
+    run.scenario = run.saved ? scenario_to_replay(std::move(scenario), *run.saved, given)
+                             : std::make_shared<kafka::Scenario const>(std::move(scenario));
     run.seed = seed_of(arguments, *run.scenario, file);
     run.alone.variants.front().scenario = run.scenario;
     run.alone.variants.front().first_seed = run.seed;

@@ -28,6 +28,7 @@ private:
 
 // The scenario, set up to replay the inputs that the folder contains at the time of this call. If
 // they do not include a `settle` input, the replay settles at `settle_at` or after the last input.
+// In the latter case the recording counts as incomplete. `scenario` excludes the steps added live.
 std::shared_ptr<kafka::Scenario const> with_recording(kafka::Scenario const& scenario,
                                                       std::string const& folder,
                                                       sim::Instant settle_at = {});
