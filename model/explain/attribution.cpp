@@ -10,6 +10,7 @@
 #include "model/explain/incidents.h"
 #include "model/explain/invariant_sets.h"
 #include "model/explain/suspects.h"
+#include "model/external/setup.h"
 #include "model/observations/quorum.h"
 
 namespace odradek::kafka::explain {
@@ -84,7 +85,7 @@ private:
     // Nothing: the run was cut short, so a missing violation proves nothing.
     std::optional<Violations> complete(Cluster& cluster) const
     {
-        while (!interrupted_() && (!run_.until || cluster.engine().has_event_until(*run_.until)) &&
+        while (!interrupted_() && (!run_.until || cluster.next_event_time() <= *run_.until) &&
                cluster.step()) {
         }
         if (interrupted_())
@@ -133,7 +134,8 @@ private:
     std::optional<Violations> const& rerun(Fixes const& fixes)
     {
         auto const [known, is_new] = reruns_.try_emplace(fixes);
-        if (is_new) {
+        // Recorded clients cannot react to a fix, so such a rerun would prove nothing.
+        if (is_new && !run_.scenario->external) {
             auto fixed = std::make_shared<Scenario>(*run_.scenario);
             for (std::size_t const index : fixes)
                 suspects_[index].fix(*fixed);
@@ -208,6 +210,18 @@ private:
                 outputs->second.contains(*incident.partition));
     }
 
+    // The bugs that reruns would have ruled out before the incident is named as the cause.
+    std::string untested_suspects(Incident const& incident, std::string const& invariant) const
+    {
+        std::string text;
+        for (Suspect const& suspect : suspects_)
+            if ((suspect.injected || lists_name(incident.suspects, suspect.cause.name)) &&
+                lists_name(suspect.invariants, invariant))
+                text +=
+                    (text.empty() ? "; a recording cannot rule out " : ", ") + suspect.cause.name;
+        return text;
+    }
+
     std::optional<Cause> cause_of(Located const& found)
     {
         if (auto bug = by_rerun(found, [](Suspect const& suspect) { return suspect.injected; }))
@@ -223,6 +237,8 @@ private:
             return bug;
         Cause cause = *incident->cause;
         cause.evidence = incident->evidence;
+        if (run_.scenario->external)
+            cause.evidence += untested_suspects(*incident, found.violation.name);
         return cause;
     }
 
@@ -240,7 +256,8 @@ std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,
                                               std::function<bool()> const& interrupted)
 {
-    if (invariants.empty())
+    // A served run cannot be repeated without its inputs.
+    if (invariants.empty() || (run.scenario->external && !run.scenario->external->recording))
         return {};
     return Attributor(run, interrupted).attribute(invariants);
 }

@@ -284,7 +284,7 @@ void Chronicle::take_deed()
 // Of one deed, or of all with the scenario's duration.
 void Chronicle::end_deeds()
 {
-    bool const is_all_over = cluster_.now() >= sim::Instant{} + cluster_.scenario().run.duration;
+    bool const is_all_over = cluster_.now() >= cluster_.settle_begin();
     std::vector<Felt const*> ended;
     for (Felt& deed : felt_)
         if (!deed.until && (is_all_over || cluster_.deeds()[deed.deed].undone)) {

@@ -10,6 +10,7 @@
 #include "model/protocol/client_quota_entity.h"
 #include "model/words/listed.h"
 #include "model/words/name.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::kafka::explain {
 
@@ -276,6 +277,23 @@ std::string with_version(Action const& action)
                : "";
 }
 
+std::string drop_sentence(Action const& action, std::string const& targets)
+{
+    auto const& drop = std::get<DropDetails>(action.with);
+    std::string text = fmt::format("a fault is set to drop {} {} {}{}", drop.count, drop.api,
+                                   action.verb == Verb::drop_request ? "request" : "response",
+                                   drop.count == 1 ? "" : "s");
+    if (!drop.topic.empty())
+        text += " for topic " + drop.topic;
+    if (!drop.client_id.empty())
+        text += " of client ID " + drop.client_id;
+    if (!targets.empty())
+        text += " at " + targets;
+    if (drop.skip != 0)
+        text += fmt::format(", after skipping {}", drop.skip);
+    return sim::one_line(text) + (drop.disconnect ? "" : ", without closing the connection");
+}
+
 std::string sentence(Action const& action, Cluster const& cluster)
 {
     std::vector<std::string> const targets = names_of(action.target, cluster);
@@ -338,6 +356,9 @@ std::string sentence(Action const& action, Cluster const& cluster)
         return "the disk of " + who + " is wiped";
     case Verb::clock:
         return "the clock of " + who + " is skewed";
+    case Verb::drop_request:
+    case Verb::drop_response:
+        return drop_sentence(action, who);
     case Verb::heal:
         return "the network is healed";
     case Verb::add_controller:
@@ -397,6 +418,10 @@ std::vector<std::string> processes_of(Deed const& deed, Cluster const& cluster)
     for (Selector const& side : deed.action.between)
         for (std::string& name : names_of(side, cluster))
             names.push_back(std::move(name));
+    if (names.empty() && std::holds_alternative<DropDetails>(deed.action.with))
+        for (NodeId const node : cluster.clients())
+            if (cluster.engine().process(node).as<ExternalClient>() != nullptr)
+                append_names({node}, cluster, names);
     std::sort(names.begin(), names.end());
     names.erase(std::unique(names.begin(), names.end()), names.end());
     return names;

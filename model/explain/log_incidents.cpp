@@ -86,7 +86,7 @@ void LogIncidents::on_append(RecordsAppended const& append)
         evidence_.incidents[replica.loss->incident].until = now_;
         replica.loss.reset();
     }
-    if (!append.as_leader || !batch.synthetic())
+    if (!append.as_leader || !batch.from_producer())
         return;
     replica.led_to[batch.client] = replica.end;
     Writer& writer = partition.writers[batch.client];

@@ -25,7 +25,7 @@ namespace {
 // The place of a record in a batch; nothing when it is not there, or not there any more.
 std::optional<std::int32_t> place_in(RecordBatch const& batch, RecordId record)
 {
-    if (!batch.synthetic() || batch.control || batch.client != record.client ||
+    if (!batch.from_producer() || batch.control || batch.client != record.client ||
         record.number < batch.first_number)
         return std::nullopt;
     for (std::int32_t place = 0; place < batch.record_count; ++place)
@@ -72,6 +72,7 @@ public:
             life_.sent = cluster_.now();
         add("sends {it} to {}, in a batch of {}", cluster_.names().partition(is.partition),
             is.batch->record_count);
+        attribute_to_producer(*is.batch);
     }
     void operator()(RecordsAppended const& is)
     {
@@ -120,12 +121,15 @@ public:
             life_.acknowledged = cluster_.now();
         add("receives the acknowledgement for {record} (acks={})",
             is.acks == -1 ? "all" : std::to_string(is.acks));
+        attribute_to_producer(*is.batch);
     }
     void operator()(RecordsFailed const& is)
     {
-        if (place_in(*is.batch, life_.record))
-            add("fails to send {it}: {}{}", to_string(is.error),
-                is.definite ? "" : "; it may still have been written");
+        if (!place_in(*is.batch, life_.record))
+            return;
+        add("fails to send {it}: {}{}", to_string(is.error),
+            is.definite ? "" : "; it may still have been written");
+        attribute_to_producer(*is.batch);
     }
     void operator()(RecordsConsumed const& is)
     {
@@ -190,6 +194,12 @@ public:
     }
 
 private:
+    // The gateway reports the actions of an external producer during events of other processes.
+    void attribute_to_producer(RecordBatch const& batch)
+    {
+        if (batch.external())
+            life_.events.back().process = cluster_.names().client(batch.client);
+    }
     // Where machines work, a request reaches a process in one event, and is handled in a later one.
     void remember_arrival()
     {
@@ -281,7 +291,7 @@ std::vector<RecordId> records_at(Cluster& cluster, std::string const& partition,
     std::vector<RecordId> found;
     for_each_fact(cluster, [&](Observation const& fact) {
         auto const* const appended = get_if<RecordsAppended>(&fact);
-        if (appended == nullptr || appended->batch->control || !appended->batch->synthetic() ||
+        if (appended == nullptr || appended->batch->control || !appended->batch->from_producer() ||
             offset < appended->batch->base_offset || offset >= appended->batch->end_offset() ||
             cluster.names().partition(appended->partition) != partition)
             return;
@@ -294,8 +304,24 @@ std::vector<RecordId> records_at(Cluster& cluster, std::string const& partition,
     return found;
 }
 
+std::optional<RecordId> find_sent_record(Cluster& cluster, std::string const& client,
+                                         std::uint64_t number)
+{
+    std::optional<RecordId> found;
+    for_each_fact(cluster, [&](Observation const& fact) {
+        auto const* const sent = get_if<RecordsSent>(&fact);
+        if (!found && sent != nullptr && cluster.names().client(sent->client) == client &&
+            place_in(*sent->batch, {sent->client, number}))
+            found = RecordId{sent->client, number};
+    });
+    return found;
+}
+
 std::optional<SlowRecord> slowest_record(Cluster& cluster)
 {
+    // The wire does not show when an external producer created a record.
+    if (cluster.scenario().external)
+        return std::nullopt;
     std::optional<SlowRecord> slowest;
     for_each_fact(cluster, [&](Observation const& fact) {
         auto const* const acknowledged = get_if<RecordsAcknowledged>(&fact);

@@ -42,6 +42,11 @@ struct RecordLife {
 // were written there. Runs the cluster to its end.
 std::vector<RecordId> records_at(Cluster& cluster, std::string const& partition, Offset offset);
 
+// Runs the cluster to its end. External clients are named during the run, and several client
+// indexes can share a name.
+std::optional<RecordId> find_sent_record(Cluster& cluster, std::string const& client,
+                                         std::uint64_t number);
+
 // Runs a cluster from its beginning to its end.
 RecordLife life_of(Cluster& cluster, RecordId record);
 
@@ -54,7 +59,7 @@ struct SlowRecord {
     RecordId record{};
     sim::Duration blocked{};  // The part of its latency before send() had put it into a batch.
 };
-// Runs a cluster to its end. Nothing: none was acknowledged.
+// Runs a cluster to its end. Nothing: none was acknowledged, or the run has external clients.
 std::optional<SlowRecord> slowest_record(Cluster& cluster);
 
 }  // namespace odradek::kafka::explain

@@ -106,6 +106,8 @@ ExplainedRun read_start(ExplainArguments const& arguments)
     }
     start.run =
         find_run(given, {arguments.seed, arguments.variant, arguments.set, arguments.quiet});
+    if (start.run.scenario->external && !arguments.likelihood.empty())
+        refuse_change_of_served_run("--likelihood");
     if (!arguments.quiet)
         start.run.warn_of_other_build();
     for (kafka::Require const& require : start.run.scenario->expect.require)
@@ -221,6 +223,24 @@ std::set<std::uint32_t> steps_of(std::vector<kafka::Deed> const& deeds)
     return steps;
 }
 
+// Only the causal chain: the other analyses rerun the scenario with changes.
+void explain_served_run(NamedRun const& served, ExplainReport& report)
+{
+    Complaint const& complaint = report.complaints[report.chosen];
+    kafka::explain::Prospect const run{
+        served.scenario, served.seed, complaint.name, complaint.partition, {}};
+    kafka::explain::Question question = question_about(complaint, run);
+    question.to_the_end = !kafka::explain::noticed_at(run);
+    Cluster cluster(served.scenario, served.seed);
+    report.chronicle = std::make_unique<Chronicle>(cluster, std::move(question));
+    report.steps = kafka::explain::explain(*report.chronicle);
+    for (kafka::explain::ToldStep& step : report.steps)
+        step.inevitable = false;
+    report.undecided = true;
+    if (cluster.over())
+        report.waits = kafka::explain::waits_in(cluster);
+}
+
 void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
                        RerunBudget& budget)
 {
@@ -228,6 +248,8 @@ void explain_complaint(ExplainedRun& start, ExplainWishes const& options, Explai
         !chosen.asked_for && !start.flaw)
         report.causes =
             causes_of({start.run.scenario, start.run.seed, start.run.until}, {chosen.name});
+    if (report.served)
+        return explain_served_run(start.run, report);
     write_out(start, report);
     Complaint const& complaint = report.complaints[report.chosen];
     kafka::explain::Prospect run{
@@ -302,6 +324,12 @@ std::vector<kafka::RecordId> read_records(std::string const& text, ExplainedRun 
                           "use a form such as orders-0@9812 or payments[0]#41");
     std::uint64_t const number = number_behind(hash);
     std::string const client = text.substr(0, hash);
+    if (start.run.scenario->external) {
+        if (auto const record = kafka::explain::find_sent_record(cluster, client, number))
+            return {*record};
+        throw usage_error(fmt::format("--record: {} was never sent", text),
+                          "an external client is named after its client ID");
+    }
     for (std::uint32_t i = 0; i < cluster.clients().size(); ++i)
         if (cluster.names().client(i) == client)
             return {{i, number}};
@@ -329,6 +357,7 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     ExplainedRun start = read_start(arguments);
     ExplainReport report;
     report.flaw = start.flaw;
+    report.served = start.run.scenario->external != nullptr;
     if (!arguments.record.empty())
         for (kafka::RecordId const record : read_records(arguments.record, start)) {
             Cluster cluster(start.run.scenario, start.run.seed);

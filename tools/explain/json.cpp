@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/trace/one_line.h"
 #include "tools/explain/report.h"
 #include "tools/run/record_numbers.h"
 #include "tools/run/violation_causes.h"
@@ -165,6 +166,8 @@ std::string in_quotes(std::string_view text)
 std::string explain_json(ExplainReport const& report)
 {
     Json json{{"schema", "odradek/explain/1"}, {"run", report.title}, {"repeat", report.repeat}};
+    if (report.served)
+        json["served"] = true;
     if (report.flaw)
         json["flaw"] =
             report.flaw->name + (report.flaw->flawed.empty() ? "" : ": ") + report.flaw->flawed;
@@ -215,13 +218,13 @@ std::string explain_dot(ExplainReport const& report)
                                         step.process.empty() ? "world" : step.process);
         for (std::string const& note :
              told.notes.empty() ? std::vector{step.what} : words_in(told.notes))
-            label += "\n" + note;
+            label += "\n" + sim::one_line(note);
         text += fmt::format("  s{} [label={}{}];\n", i, in_quotes(label),
                             told.inevitable ? ", penwidth=3" : "");
     }
     Complaint const& complaint = report.complaints[report.chosen];
     text += fmt::format("  s{} [label={}, shape=octagon];\n", report.steps.size(),
-                        in_quotes(complaint.name + "\n" + complaint.what));
+                        in_quotes(complaint.name + "\n" + sim::one_line(complaint.what)));
     for (auto const& [from, to] : arrows_of(report))
         text += fmt::format("  s{} -> s{};\n", from, to);
     return text + "}\n";

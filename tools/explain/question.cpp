@@ -35,6 +35,17 @@ Question question_of(Complaint const& complaint)
     return question;
 }
 
+// External clients use topics and groups that the scenario does not declare.
+void add_served_subjects(kafka::explain::Prospect const& run, Question& question)
+{
+    kafka::RunResult const result = Cluster(run.scenario, run.seed).run();
+    for (kafka::PartitionResult const& partition : result.partitions)
+        if (!partition.name.starts_with("__"))
+            question.about.insert(subject(MatterKind::partition, partition.name));
+    for (kafka::GroupResult const& group : result.groups)
+        question.about.insert(subject(MatterKind::group, group.name));
+}
+
 // A bound names no partition. Of a latency it is that of the slowest record, of repeated work the
 // first in which it came to that, else it may be any.
 void name_what_it_is_about(Complaint const& complaint, kafka::explain::Prospect const& run,
@@ -65,6 +76,8 @@ void name_what_it_is_about(Complaint const& complaint, kafka::explain::Prospect 
             return;
         }
     }
+    if (run.scenario->external)
+        add_served_subjects(run, question);
     for (kafka::Topic const& topic : run.scenario->topics)
         for (std::int32_t i = 0; i < topic.partitions; ++i)
             question.about.insert(

@@ -41,6 +41,7 @@ struct ExplainReport {
     std::vector<kafka::explain::ToldStep> steps;
     std::vector<kafka::explain::Wait> waits;
 
+    bool served{false};     // The run has external clients, so it cannot be rerun with changes.
     bool by_itself{false};  // Nothing had to be done to the cluster for it.
     bool undecided{false};  // What it took of all that was done would take too many runs to find.
     std::optional<OtherWithFix> other;  // Where the flaw decides.

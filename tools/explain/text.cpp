@@ -239,7 +239,10 @@ private:
         if (any_needed)
             text +=
                 "* necessary: the violation does not occur if any one of these steps is removed\n";
-        if (report_.undecided)
+        if (report_.served)
+            text += "necessary steps and bug fixes were not tested: recorded clients cannot react "
+                    "to changes\n";
+        else if (report_.undecided)
             text += "the search budget was too small to determine which steps are necessary\n";
         std::string const incidents = server_incidents();
         text += incidents;
@@ -263,9 +266,10 @@ private:
             full_ ? report_.waits.size() : std::min(report_.waits.size(), most);
         for (std::size_t i = 0; i < shown; ++i) {
             Wait const& wait = report_.waits[i];
-            text += paragraph(
-                fmt::format("  {}{}:", wait.who, wait.whom.empty() ? "" : " -> " + wait.whom), 4,
-                wait.why);
+            text +=
+                paragraph(sim::one_line(fmt::format("  {}{}:", wait.who,
+                                                    wait.whom.empty() ? "" : " -> " + wait.whom)),
+                          4, wait.why);
         }
         if (shown < report_.waits.size())
             text += fmt::format("  and {} more (--full)\n", report_.waits.size() - shown);
@@ -375,16 +379,18 @@ std::string well_text(ExplainReport const& report, std::size_t most, Paint const
         });
     std::string text = fmt::format(
         "{}\n\n  {}\n", paint.strong(report.title),
-        untried ? "No violations, but part of the scenario was not tested:"
-        : has_incidents
-            ? "No checked invariant was violated, but there were incidents:"
+        untried         ? "No violations, but part of the scenario was not tested:"
+        : has_incidents ? "No checked invariant was violated, but there were incidents:"
+        : report.served
+            ? "No checked invariant was violated."
             : "No violations: all invariants, metric bounds and end-state expectations hold.");
     if (report.course)
         text += course_text(*report.course, most);
-    return text + fmt::format("  --record orders-0@100    trace one record\n  odradek sweep FILE   "
-                              "    search for a seed with a violation\n  {} --story\n              "
-                              "             show the run event by event\n",
-                              report.repeat);
+    text += "  --record orders-0@100    trace one record\n";
+    if (!report.served)
+        text += "  odradek sweep FILE       search for a seed with a violation\n";
+    return text +
+           fmt::format("  {} --story\n{:27}show the run event by event\n", report.repeat, "");
 }
 
 // As many steps as a screen has room for, ten at most.
