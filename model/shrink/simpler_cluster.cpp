@@ -140,8 +140,8 @@ bool has_nothing_to_do(Workload const& workload)
         return producer->topics.empty();
     if (auto const* reader = std::get_if<ReaderWorkload>(&workload.is))
         return reader->topics.empty() && reader->topic_pattern.empty();
-    auto const& transform = std::get<TransformWorkload>(workload.is);
-    return transform.topics.empty() || transform.to.empty();
+    auto const* transform = std::get_if<TransformWorkload>(&workload.is);
+    return transform != nullptr && (transform->topics.empty() || transform->to.empty());
 }
 
 bool is_of_partition(SelectorTerm const& term)

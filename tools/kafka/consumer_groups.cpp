@@ -89,16 +89,16 @@ bool announce(std::string const& id, DescribedGroup const& found, std::size_t ro
 {
     switch (found.state) {
     case GroupState::dead:
-        fmt::print("\nError: Consumer group '{}' does not exist.\n", id);
+        fmt::print("\nError: Consumer group '{}' does not exist.\n", sim::one_line(id));
         return false;
     case GroupState::empty:
-        fmt::print(stderr, "\nConsumer group '{}' has no active members.\n", id);
+        fmt::print(stderr, "\nConsumer group '{}' has no active members.\n", sim::one_line(id));
         break;
     case GroupState::preparing_rebalance:
     case GroupState::completing_rebalance:
     case GroupState::assigning:
     case GroupState::reconciling:
-        fmt::print(stderr, "\nWarning: Consumer group '{}' is rebalancing.\n", id);
+        fmt::print(stderr, "\nWarning: Consumer group '{}' is rebalancing.\n", sim::one_line(id));
         break;
     case GroupState::stable:
         break;
@@ -131,8 +131,9 @@ void print_offsets(ClusterView const& cluster, std::string const& id, DescribedG
         fmt::print("\n{:<{}} {:<{}} {:<10} ", group, group_width, topic, topic_width, partition);
         if (verbose)
             fmt::print("{:<15} ", epoch);
-        fmt::print("{:<15} {:<15} {:<15} {:<{}} {:<{}} {}", offset, end, lag, member, member_width,
-                   host, host_width, client);
+        fmt::print("{:<15} {:<15} {:<15} {:<{}} {:<{}} {}", offset, end, lag,
+                   sim::one_line(std::string{member}), member_width, host, host_width,
+                   sim::one_line(std::string{client}));
     };
     print("GROUP", "TOPIC", "PARTITION", "LEADER-EPOCH", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG",
           "CONSUMER-ID", "HOST", "CLIENT-ID");
@@ -224,7 +225,8 @@ void print_members(ClusterView const& cluster, std::string const& id, DescribedG
     print_more("CURRENT-EPOCH", epochs ? "CURRENT-ASSIGNMENT" : "ASSIGNMENT", "TARGET-EPOCH",
                "TARGET-ASSIGNMENT", "UPGRADED");
     for (DescribedMember const& member : found.members) {
-        print(sim::one_line(id), member.id, member.instance, member.host, member.client_id,
+        print(sim::one_line(id), sim::one_line(member.id), sim::one_line(member.instance),
+              member.host, sim::one_line(member.client_id),
               std::to_string(member.assignment.size()));
         print_more(text_of(member.epoch), assignment_text(cluster, member.assignment),
                    text_of(found.assignment_epoch), assignment_text(cluster, member.target),
@@ -255,7 +257,7 @@ void print_state(ClusterView const& cluster, std::string const& id, DescribedGro
     print("GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "GROUP-EPOCH",
           "TARGET-ASSIGNMENT-EPOCH", "#MEMBERS");
     print(sim::one_line(id), coordinator,
-          found.assignor.empty() && epochs ? missing : std::string_view(found.assignor),
+          found.assignor.empty() && epochs ? std::string{missing} : sim::one_line(found.assignor),
           name_of(found.state), text_of(found.group_epoch), text_of(found.assignment_epoch),
           std::to_string(found.members.size()));
     fmt::print("\n");

@@ -46,7 +46,7 @@ static ExitCode kafka_delete_records(DeletionArguments const& arguments)
     bool const json = is_json(arguments.format);
     kafka::DeleteRecordsOrder order;
     order.partitions = parse_deletion(read_file(arguments.offset_file));
-    SavedCluster const opened = replay_to_ask(arguments, "kafka-delete-records");
+    SavedCluster const opened = replay_to_change(arguments, "kafka-delete-records");
     if (!json)
         fmt::print("Executing records delete operation\n");
     std::vector<kafka::BrokerAnswer> answers;

@@ -245,9 +245,9 @@ ExitCode reset_offsets(ConsumerGroupsArguments const& arguments)
     bool const by_file = !arguments.from_file.empty();
     if (!by_file && arguments.all_topics == !arguments.group_topics.empty())
         throw usage_error("One of the reset scopes should be defined: --all-topics, --topic");
-    SavedCluster const opened = replay_to_ask(arguments, "kafka-consumer-groups");
+    SavedCluster const opened = replay_to_change(arguments, "kafka-consumer-groups");
     Cluster& cluster = *opened.cluster;
-    std::int64_t const now_ms = epoch_ms(cluster.now());
+    std::int64_t const now_ms = cluster.scenario().start_date().ms() + cluster.now().ms();
     std::map<std::string, Partitions> plan;
     if (by_file)
         plan = planned_offsets(cluster, arguments);
@@ -279,7 +279,7 @@ ExitCode delete_groups(ConsumerGroupsArguments const& arguments)
 {
     if (arguments.groups.empty() && !arguments.all_groups)
         throw usage_error("--delete needs --group or --all-groups");
-    SavedCluster const opened = replay_to_ask(arguments, "kafka-consumer-groups");
+    SavedCluster const opened = replay_to_change(arguments, "kafka-consumer-groups");
     Cluster& cluster = *opened.cluster;
     std::vector<std::string> deleted;
     std::map<std::string, Error> failed;
@@ -373,7 +373,7 @@ ExitCode delete_offsets(ConsumerGroupsArguments const& arguments)
     if (arguments.groups.size() != 1 || arguments.group_topics.empty())
         throw usage_error("--delete-offsets needs --group and --topic");
     std::string const& group = arguments.groups.front();
-    SavedCluster const opened = replay_to_ask(arguments, "kafka-consumer-groups");
+    SavedCluster const opened = replay_to_change(arguments, "kafka-consumer-groups");
     Cluster& cluster = *opened.cluster;
     bool const newer = opened.version() >= kafka::KafkaVersion{4, 1};
     std::vector<std::string> known;

@@ -155,7 +155,7 @@ static ExitCode kafka_leader_election(ElectionArguments const& arguments)
     char const* const type = unclean ? "UNCLEAN" : "PREFERRED";
     bool const json = is_json(arguments.format);
     std::optional<std::vector<NamedPartition>> const named = chosen_partitions(arguments);
-    SavedCluster const opened = replay_to_ask(arguments, "kafka-leader-election");
+    SavedCluster const opened = replay_to_change(arguments, "kafka-leader-election");
     Cluster& cluster = *opened.cluster;
     kafka::ElectLeadersRequest request;
     request.unclean = unclean;

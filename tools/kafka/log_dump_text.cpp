@@ -3,7 +3,9 @@
 
 #include <fmt/core.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
+#include "sim/trace/one_line.h"
 #include "tools/kafka/log_dump.h"
 
 namespace odradek::cli {
@@ -59,6 +61,10 @@ void print_record(BatchInFile const& batch, RecordInFile const& record, DumpWish
         if (is.payload)
             line += " payload: " + *is.payload;
     }
+    // Pipes get the exact bytes, as from Kafka's tool. A terminal must not interpret them.
+    static bool const is_terminal = isatty(STDOUT_FILENO) != 0;
+    if (is_terminal)
+        line = sim::one_line(std::move(line));
     line += '\n';
     std::fwrite(line.data(), 1, line.size(), stdout);
 }

@@ -32,10 +32,22 @@ using Json = nlohmann::ordered_json;
 using kafka::DescribeQuorumResponse;
 using kafka::QuorumReplicaState;
 
-// The tool reads the run's own clock.
+// Converts the times of the run to dates. Zero still means never.
+DescribeQuorumResponse with_dates(DescribeQuorumResponse quorum, sim::Instant start_date)
+{
+    sim::Duration const offset = start_date - sim::Instant{};
+    quorum.now = quorum.now + offset;
+    for (auto* const replicas : {&quorum.voters, &quorum.observers})
+        for (QuorumReplicaState& replica : *replicas)
+            for (sim::Instant* const time : {&replica.last_fetch, &replica.last_caught_up})
+                if (time->ns > 0)
+                    *time = *time + offset;
+    return quorum;
+}
+
 std::optional<std::int64_t> timestamp(sim::Instant time)
 {
-    return time.ns <= 0 ? std::nullopt : std::optional{epoch_ms(time)};
+    return time.ns <= 0 ? std::nullopt : std::optional{time.ms()};
 }
 
 std::string time_text(sim::Instant time, sim::Instant now, bool human_readable)
@@ -43,7 +55,7 @@ std::string time_text(sim::Instant time, sim::Instant now, bool human_readable)
     std::optional<std::int64_t> const ms = timestamp(time);
     if (!ms)
         return "-1";
-    return human_readable ? fmt::format("{} ms ago", epoch_ms(now) - *ms) : std::to_string(*ms);
+    return human_readable ? fmt::format("{} ms ago", now.ms() - *ms) : std::to_string(*ms);
 }
 
 QuorumReplicaState const& leader_of(DescribeQuorumResponse const& quorum)
@@ -203,7 +215,8 @@ static ExitCode kafka_metadata_quorum(QuorumArguments const& arguments)
         return ExitCode::violated;
     }
     DescribeQuorumResponse const quorum =
-        opened.cluster->situation().controllers().describe_quorum();
+        with_dates(opened.cluster->situation().controllers().describe_quorum(),
+                   opened.cluster->scenario().start_date());
     if (quorum.error != kafka::Error::none) {
         // No leader: nobody answers, and the tool gives up.
         fmt::print(stderr, "org.apache.kafka.common.errors.TimeoutException: Timed out waiting for "

@@ -399,7 +399,7 @@ static ExitCode kafka_reassign_partitions(ReassignmentArguments const& arguments
     bool const asks = arguments.execute || arguments.cancel;
     if (is_json(arguments.format) && (asks || arguments.generate))
         throw usage_error("--generate, --execute and --cancel support only text output");
-    SavedCluster const opened = asks ? replay_to_ask(arguments, "kafka-reassign-partitions")
+    SavedCluster const opened = asks ? replay_to_change(arguments, "kafka-reassign-partitions")
                                      : replay_saved_run(arguments, "kafka-reassign-partitions");
     Cluster& cluster = *opened.cluster;
     try {

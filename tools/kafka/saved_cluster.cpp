@@ -8,6 +8,7 @@
 #include <fmt/core.h>
 
 #include "model/cluster/process.h"
+#include "model/explain/planned_end.h"
 #include "model/scenario/reader.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
@@ -57,7 +58,7 @@ SavedCluster open(RunFolderArguments const& arguments, std::string_view verb, bo
                         {}};
     }
     fmt::print(stderr, "{}", text_of_left_out(read.diagnostics));
-    auto scenario = std::make_shared<kafka::Scenario const>(read.variants.front());
+    auto scenario = scenario_to_replay(read.variants.front(), opened.saved, folder);
     if (saved.real) {
         std::optional<sim::Instant> at;
         if (!arguments.at.empty())
@@ -80,12 +81,12 @@ SavedCluster run_again(SavedCluster opened, RunFolderArguments const& arguments)
 {
     SavedRun const& saved = opened.saved;
     std::optional<sim::Instant> const at = moment(arguments, saved);
-    if (at && *at < opened.cluster->end()) {
+    if (at && *at < kafka::explain::planned_end(opened.cluster->scenario())) {
         opened.cluster->run_until(*at);
         return opened;
     }
     std::string const digest = opened.cluster->run().digest;
-    if (!saved.complete || digest == saved.digest || !is_of_this_build(saved))
+    if (!saved.complete || digest == saved.digest || (!is_of_this_build(saved) && !saved.served))
         return opened;
     throw UserError{
         ExitCode::nondeterminism, saved.scenario_path,
@@ -98,7 +99,8 @@ SavedCluster run_again(SavedCluster opened, RunFolderArguments const& arguments)
 // Stopped before its end, so that it can be asked and run on.
 SavedCluster run_to_ask(SavedCluster opened, RunFolderArguments const& arguments)
 {
-    sim::Instant const last = opened.cluster->end() - sim::Duration{1};
+    sim::Instant const last =
+        kafka::explain::planned_end(opened.cluster->scenario()) - sim::Duration{1};
     opened.cluster->run_until(std::min(moment(arguments, opened.saved).value_or(last), last));
     return opened;
 }
@@ -136,6 +138,14 @@ SavedCluster replay_to_ask(RunFolderArguments const& arguments, std::string_view
     return run_to_ask(open(arguments, verb, false), arguments);
 }
 
+SavedCluster replay_to_change(RunFolderArguments const& arguments, std::string_view verb)
+{
+    SavedCluster opened = replay_to_ask(arguments, verb);
+    if (opened.saved.served && opened.cluster->now() < opened.cluster->settle_begin())
+        refuse_change_of_served_run(fmt::format("this {} operation before the settle phase", verb));
+    return opened;
+}
+
 SavedCluster open_to_ask(RunFolderArguments const& arguments, std::string_view verb)
 {
     SavedCluster opened = open(arguments, verb, true);
@@ -158,7 +168,8 @@ kafka::AdminResult const* ask(Cluster& cluster, kafka::AdminRequest request, sim
     cluster.prolong(patience);
     sim::Instant const deadline = cluster.now() + patience;
     cluster.ask(std::move(request));
-    while (cluster.admin().results().size() == before && cluster.now() < deadline)
+    while (cluster.admin().results().size() == before && cluster.now() < deadline &&
+           !cluster.over())
         cluster.run_until(std::min(deadline, cluster.now() + between_looks));
     return cluster.admin().results().size() == before ? nullptr : &cluster.admin().results().back();
 }

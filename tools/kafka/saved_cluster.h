@@ -46,6 +46,8 @@ SavedCluster open_saved_run(RunFolderArguments const& arguments, std::string_vie
 SavedCluster replay_to_ask(RunFolderArguments const& arguments, std::string_view verb);
 // The same for who knows what to do with what a real run has left.
 SavedCluster open_to_ask(RunFolderArguments const& arguments, std::string_view verb);
+// Like replay_to_ask(), but refuses a time at which recorded clients would react to a change.
+SavedCluster replay_to_change(RunFolderArguments const& arguments, std::string_view verb);
 
 // On stderr, behind what has come of a change: it is told, and not made. `step`: the verb of a
 // scenario's timeline that makes it.

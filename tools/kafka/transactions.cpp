@@ -347,7 +347,7 @@ ExitCode abort(TransactionsArguments const& arguments)
         throw usage_error("kafka-transactions abort needs --start-offset",
                           "use the offset shown by find-hanging or describe-producers");
     check_partition_is_named(arguments);
-    SavedCluster const opened = replay_to_ask(arguments, "kafka-transactions");
+    SavedCluster const opened = replay_to_change(arguments, "kafka-transactions");
     Cluster& cluster = *opened.cluster;
     std::optional<TopicPartition> const named = named_partition(cluster, arguments);
     if (!named)

@@ -331,6 +331,8 @@ std::string DebugSession::show(std::string const& rest)
 
 std::string DebugSession::add_step(std::string const& rest)
 {
+    if (walk_.scenario().external)
+        refuse_change_of_served_run("`do`");
     if (rest.empty())
         throw usage_error("do needs a step", R"(such as {"do":"crash","target":"broker:2"})");
     walk_.add_steps(with_more_steps(walk_.scenario(), rest, walk_.cluster().now(), "do"));

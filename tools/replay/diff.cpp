@@ -68,7 +68,7 @@ NamedRun find_side(DiffArguments const& arguments, SideOf side)
 // Whether the next event comes no later than that.
 bool goes_on_until(Cluster& cluster, std::optional<sim::Instant> until)
 {
-    return !until || cluster.engine().agenda().next_time() <= *until;
+    return !until || cluster.next_event_time() <= *until;
 }
 
 // One run from where the two part to its end.

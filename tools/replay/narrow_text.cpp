@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/trace/one_line.h"
+
 namespace odradek::cli {
 
 namespace {
@@ -46,7 +48,7 @@ std::string in_narrow_lines(std::string_view text)
     std::string narrow;
     while (!text.empty()) {
         std::size_t const end = std::min(text.find('\n'), text.size());
-        narrow += narrow_line(std::string(text.substr(0, end)));
+        narrow += narrow_line(sim::one_line(std::string(text.substr(0, end))));
         text.remove_prefix(std::min(end + 1, text.size()));
     }
     return narrow;

@@ -85,8 +85,7 @@ bool run_to(Cluster& cluster, Moment const& moment)
     if (!moment.time)
         return run_while(cluster, [] { return true; });
     auto const is_before = [&] {
-        return cluster.engine().events_handled() == 0 ||
-               cluster.engine().agenda().next_time() <= *moment.time;
+        return cluster.engine().events_handled() == 0 || cluster.next_event_time() <= *moment.time;
     };
     if (!run_while(cluster, is_before))
         return false;
@@ -104,7 +103,7 @@ bool run_as_saved(Cluster& cluster, SavedRun const& saved)
         return run_to(cluster, {});
     if (!run_while(cluster, [&] { return cluster.engine().events_handled() < saved.events; }))
         return false;
-    if (!cluster.over() && cluster.engine().agenda().next_time() > *saved.end)
+    if (!cluster.over() && cluster.next_event_time() > *saved.end)
         cluster.run_until(*saved.end);
     return true;
 }
@@ -156,6 +155,8 @@ public:
 
     ExitCode perform()
     {
+        if (run_.scenario->external && (!arguments_.then.empty() || !arguments_.set.empty()))
+            refuse_change_of_served_run(arguments_.then.empty() ? "--set" : "--then");
         bool const is_another_run =
             moment_.given() || !arguments_.then.empty() || !arguments_.set.empty();
         if (!arguments_.quiet && is_another_run)

@@ -153,8 +153,7 @@ void Walk::go_to(sim::Instant time)
     }
     if (place() == 0)
         step();
-    while (!over() && !interrupted_flag() && now_.cluster->engine().agenda().next_time() <= time &&
-           step()) {
+    while (!over() && !interrupted_flag() && now_.cluster->next_event_time() <= time && step()) {
     }
     if (hearing_.told().empty() && told_at_[place()]) {  // Nobody listened: it is a copy's.
         std::uint64_t const here = place();

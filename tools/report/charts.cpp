@@ -5,7 +5,9 @@
 
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/explain/planned_end.h"
 #include "model/machine/use.h"
+#include "model/observations/clients.h"
 #include "sim/random/ratio.h"
 
 namespace odradek::report {
@@ -21,7 +23,8 @@ sim::Duration chart_step(sim::Duration run)
 }
 
 Charts::Charts(kafka::Cluster& cluster)
-    : step_(chart_step(cluster.end() - sim::Instant{})), before_(totals_of(cluster))
+    : step_(chart_step(kafka::explain::planned_end(cluster.scenario()) - sim::Instant{})),
+      before_(totals_of(cluster))
 {
 }
 
@@ -40,6 +43,8 @@ Charts::Totals Charts::totals_of(kafka::Cluster& cluster) const
         if (auto const* const reader = process.as<kafka::Reader>())
             totals.read[workload] += static_cast<std::int64_t>(reader->statistics().records);
     }
+    if (cluster.scenario().external)
+        totals.written["external clients"] = external_written_;
     for (kafka::NodeId const broker : cluster.brokers()) {
         std::string const& name = cluster.engine().name_of_node(broker);
         totals.busy_ns[name] = cluster.engine().disk(cluster.engine().host_of(broker)).busy().ns;
@@ -55,12 +60,19 @@ Charts::Totals Charts::totals_of(kafka::Cluster& cluster) const
     return totals;
 }
 
+void Charts::see(kafka::Observation const& fact)
+{
+    if (auto const* const acknowledged = get_if<kafka::RecordsAcknowledged>(&fact);
+        acknowledged != nullptr && acknowledged->batch->external())
+        external_written_ += acknowledged->batch->record_count;
+}
+
 void Charts::see(kafka::Cluster& cluster)
 {
     for (;;) {
         sim::Instant const end =
             sim::Instant{} + sim::Duration{step_.ns * static_cast<std::int64_t>(closed_ + 1)};
-        if (end > cluster.end() || cluster.engine().has_event_until(end - sim::Duration{1}))
+        if (end > cluster.end() || cluster.next_event_time() < end)
             return;
         close_step(cluster);
     }

@@ -20,6 +20,7 @@ public:
 
     // Behind each event: closes the steps that are over before the next one.
     void see(kafka::Cluster& cluster);
+    void see(kafka::Observation const& fact);  // External clients keep no statistics.
     void finish(kafka::RunResult const& result, RecordedRun& run) &&;
 
 private:
@@ -44,6 +45,7 @@ private:
 
     sim::Duration step_;
     std::size_t closed_{0};
+    std::int64_t external_written_{0};
     Totals before_;
     std::vector<Chart> charts_;
 };

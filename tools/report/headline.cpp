@@ -172,6 +172,9 @@ std::string how_it_went(cli::RunRecord const& record)
     if (!record.result.records)
         return "Records were not checked for loss.";
     std::string text = "No records were lost";
+    for (kafka::Notice const& notice : record.result.notices)
+        if (notice.name == "recording-incomplete")
+            text += " in the recorded part of the run";
     for (std::string const& more : {longest_outage(record), longer_wait(record.result)})
         text += more.empty() ? "" : "; " + more;
     return text + ".";

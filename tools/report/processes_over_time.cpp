@@ -21,6 +21,8 @@ NodeId node_at(Place place) { return NodeId{static_cast<std::uint16_t>(place)}; 
 
 std::string kind_of_client(kafka::Workload const& workload)
 {
+    if (std::holds_alternative<kafka::ExternalWorkload>(workload.is))
+        return "external";
     return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ? "producer"
            : std::holds_alternative<kafka::ReaderWorkload>(workload.is) ? "consumer"
                                                                         : "transformer";
@@ -74,6 +76,8 @@ std::string_view kind_of_verb(Verb verb)
     case Verb::hold:
     case Verb::heal:
     case Verb::link:
+    case Verb::drop_request:
+    case Verb::drop_response:
         return "network";
     case Verb::disk:
     case Verb::disk_full:
@@ -183,7 +187,7 @@ void ProcessesOverTime::finish(Cluster const& cluster, RecordedRun& run) &&
 
 std::vector<RecordedFault> faults_of(Cluster const& cluster, ProcessesOverTime const& processes)
 {
-    sim::Instant const mended = sim::Instant{} + cluster.scenario().run.duration;
+    sim::Instant const mended = cluster.settle_begin();
     std::vector<RecordedFault> faults;
     for (kafka::Deed const& deed : cluster.deeds()) {
         RecordedFault fault;

@@ -10,6 +10,7 @@
 
 #include "model/cluster/process.h"
 #include "model/explain/chronicle.h"
+#include "model/explain/planned_end.h"
 #include "model/observations/controller.h"
 #include "model/versions/version.h"
 #include "tools/explain/complaint.h"
@@ -40,8 +41,8 @@ public:
     explicit Recorder(Cluster& cluster)
         : cluster_(cluster),
           processes_(cluster),
-          logs_(sim::Duration{(cluster.end() - sim::Instant{}).ns / 4096}),
-          groups_(sim::Duration{(cluster.end() - sim::Instant{}).ns / 1024}),
+          logs_(sim::Duration{kafka::explain::planned_end(cluster.scenario()).ns / 4096}),
+          groups_(sim::Duration{kafka::explain::planned_end(cluster.scenario()).ns / 1024}),
           charts_(cluster)
     {
     }
@@ -59,6 +60,7 @@ public:
         if (to_process)
             for (kafka::Observation const& fact : cluster_.engine().observations()) {
                 partitions_.see(cluster_, fact);
+                charts_.see(fact);
                 groups_.see(cluster_, fact, partitions_);
                 if (auto const* const changed = get_if<kafka::PartitionChanged>(&fact);
                     changed != nullptr && changed->leader_changed &&
@@ -133,7 +135,7 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     cli::keep_failure(again, [&] {
         chronicle.emplace(cluster, question_about(complaints), [&](Chronicle const& so_far) {
             recorder.see(so_far);
-            return !interrupted && (!run.until || cluster.engine().has_event_until(*run.until));
+            return !interrupted && (!run.until || cluster.next_event_time() <= *run.until);
         });
     });
     RecordedRun recorded;
@@ -143,7 +145,7 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     recorded.kafka = kafka::to_string(run.scenario->run.kafka);
     recorded.digest = cluster.digest();
     recorded.end = cluster.now();
-    recorded.settling = sim::Instant{} + run.scenario->run.duration;
+    recorded.settling = cluster.settle_begin();
     recorded.verdict = verdict_of(record);
     recorded.summary = summary_of(record, complaints);
     if (chronicle)

@@ -40,6 +40,17 @@ void record_runs(ReportData& data, std::vector<RunToRecord> runs, std::function<
         [](std::size_t) {}, tick, interrupted);
 }
 
+std::string run_page(RunToRecord const& run, std::string command,
+                     std::atomic<bool> const& interrupted)
+{
+    ReportData data{
+        .kind = "run", .title = run.scenario->name, .command = std::move(command), .text = {}};
+    data.runs.push_back(record_run(run, interrupted));
+    for (std::string const& sentence : data.runs.front().summary)
+        data.text += sentence + "\n";
+    return report_page(data);
+}
+
 void write_reports(std::vector<cli::ReportFile> const& files, ReportData data,
                    std::vector<RunToRecord> runs)
 {

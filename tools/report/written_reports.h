@@ -16,6 +16,10 @@ namespace odradek::report {
 void record_runs(ReportData& data, std::vector<RunToRecord> runs, std::function<void()> const& tick,
                  std::atomic<bool> const& interrupted);
 
+// The HTML report of one run; `command` repeats the run.
+std::string run_page(RunToRecord const& run, std::string command,
+                     std::atomic<bool> const& interrupted);
+
 // `data` has all but the runs. Nothing happens when no file is wanted. UserError (74) for a file
 // that cannot be written, (130) if somebody interrupts.
 void write_reports(std::vector<cli::ReportFile> const& files, ReportData data,

@@ -41,7 +41,8 @@ bool has_writers(kafka::Scenario const& scenario)
 {
     return std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
                        [](kafka::Workload const& workload) {
-                           return !std::holds_alternative<kafka::ReaderWorkload>(workload.is);
+                           return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ||
+                                  std::holds_alternative<kafka::TransformWorkload>(workload.is);
                        });
 }
 

@@ -81,6 +81,8 @@ Beginning read_beginning(ShrinkArguments const& arguments)
     }
     start.run =
         find_run(given, {arguments.seed, arguments.variant, arguments.set, arguments.quiet});
+    if (start.run.scenario->external)
+        refuse_change_of_served_run("shrink");
     if (!arguments.quiet)
         start.run.warn_of_other_build();
     start.seeds = std::max(start.seeds, static_cast<std::uint64_t>(start.run.scenario->run.seeds));
