@@ -30,7 +30,7 @@ struct Checked {
 
 Checked check(std::string const& file, ScenarioArguments const& arguments)
 {
-    kafka::ReadResult const read = load(file, arguments);
+    kafka::ReadResult const read = load_for_validation(file, arguments);
     tell_version(file, read, arguments);
     Checked checked{file, {}, {}, read.variants.size()};
     for (Diagnostic const& diagnostic : read.diagnostics)

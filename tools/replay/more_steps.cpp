@@ -51,7 +51,8 @@ bool has_trigger(Json const& step)
 // The scenario with something put into it. Complaints name the place behind `prefix`.
 std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario,
                                                  std::vector<std::string> set,
-                                                 std::string_view prefix, std::string_view option)
+                                                 std::string_view prefix, std::string_view option,
+                                                 std::vector<std::string>* warnings = nullptr)
 {
     kafka::ReadOptions options;
     options.lenient_config = true;
@@ -60,8 +61,12 @@ std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario
         kafka::read_scenario(kafka::resolved_json(scenario), scenario.name, options);
     std::string problems;
     for (kafka::Diagnostic const& wrong : read.diagnostics) {
-        if (wrong.severity != kafka::Severity::error)
+        if (wrong.severity != kafka::Severity::error) {
+            if (warnings != nullptr && wrong.file != scenario.name)
+                warnings->push_back(wrong.message +
+                                    (wrong.suggestion.empty() ? "" : "; " + wrong.suggestion));
             continue;
+        }
         std::string const where =
             wrong.pointer.starts_with(prefix) ? wrong.pointer.substr(prefix.size()) : "";
         problems += fmt::format("{}{}{}{}{}{}", problems.empty() ? "" : "\n  ", where,
@@ -77,7 +82,8 @@ std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario
 
 std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& scenario,
                                                        std::string const& given, sim::Instant now,
-                                                       std::string_view option)
+                                                       std::string_view option,
+                                                       std::vector<std::string>* warnings)
 {
     if (now >= sim::Instant{} + scenario.run.duration)
         throw UserError{ExitCode::invalid, std::string{option},
@@ -92,7 +98,7 @@ std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& sc
             step["at"] = kafka::duration_text(now - sim::Instant{});
         set.push_back(fmt::format("/timeline/{}={}", number++, step.dump()));
     }
-    return read_with(scenario, std::move(set), first, option);
+    return read_with(scenario, std::move(set), first, option, warnings);
 }
 
 std::shared_ptr<kafka::Condition const>

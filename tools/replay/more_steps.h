@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
@@ -14,10 +15,10 @@ namespace odradek::cli {
 // The scenario with more steps at the end of its timeline, for Cluster::lengthen_timeline().
 // `given` is JSON: a step, an array of them, or an object with a timeline; or the name of a file
 // that holds this. A step without a trigger begins at `now`. UserError (65) for what is wrong with
-// them; `option` is for the message.
-std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& scenario,
-                                                       std::string const& given, sim::Instant now,
-                                                       std::string_view option);
+// them; `option` is for the message. Warnings about the new steps are appended to `warnings`.
+std::shared_ptr<kafka::Scenario const>
+with_more_steps(kafka::Scenario const& scenario, std::string const& given, sim::Instant now,
+                std::string_view option, std::vector<std::string>* warnings = nullptr);
 
 // A condition as `when` has it, or the name of an event alone. UserError (65) as above.
 std::shared_ptr<kafka::Condition const>

@@ -79,6 +79,11 @@ std::size_t Sweep::run_of(std::size_t variant, std::uint64_t seed) const
 std::string Sweep::command(std::size_t run) const
 {
     Variant const& variant = variants[variant_of(run)];
+    if (variant.scenario->external) {  // `file` is the scenario.json beside its recording.
+        std::size_t const slash = file.rfind('/');
+        return "odradek replay " +
+               shell_word(slash == std::string::npos ? "." : file.substr(0, slash));
+    }
     std::string command = "odradek run " + shell_word(file);
     if (variants_in_file > 1)
         command +=

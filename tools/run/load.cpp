@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <cstring>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include <fmt/core.h>
@@ -71,7 +72,25 @@ kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions opt
     return kafka::read_scenario(scenario.text, scenario.name, options);
 }
 
-kafka::ReadResult load(std::string const& file, ScenarioArguments const& arguments)
+static bool needs_external_clients(kafka::ReadResult const& read)
+{
+    return std::any_of(read.variants.begin(), read.variants.end(),
+                       [](kafka::Scenario const& one) { return one.has_external_workload(); });
+}
+
+kafka::ReadResult refuse_external_workloads(kafka::ReadResult read, std::string const& file)
+{
+    if (!needs_external_clients(read))
+        return read;
+    read.variants.clear();
+    read.diagnostics = {{.file = file,
+                         .pointer = "/workloads",
+                         .message = "an external workload needs real clients",
+                         .suggestion = fmt::format("use `odradek serve {}`", shell_word(file))}};
+    return read;
+}
+
+static kafka::ReadOptions load_options(std::string const& file, ScenarioArguments const& arguments)
 {
     kafka::ReadOptions options;
     options.of_saved_run = is_of_saved_run(file);
@@ -79,7 +98,25 @@ kafka::ReadResult load(std::string const& file, ScenarioArguments const& argumen
     options.exhibit = arguments.exhibit;
     options.with_fix = arguments.with_fix;
     options.lenient_config = arguments.lenient_config || options.of_saved_run;
-    return read_text(find_scenario(file), options);
+    return options;
+}
+
+kafka::ReadResult load(std::string const& file, ScenarioArguments const& arguments)
+{
+    kafka::ReadOptions const options = load_options(file, arguments);
+    kafka::ReadResult read = read_text(find_scenario(file), options);
+    if (options.of_saved_run)
+        return read;
+    return refuse_external_workloads(std::move(read), file);
+}
+
+kafka::ReadResult load_for_validation(std::string const& file, ScenarioArguments const& arguments)
+{
+    ScenarioText const text = find_scenario(file);
+    kafka::ReadOptions options = load_options(file, arguments);
+    kafka::ReadResult read = read_text(text, options);
+    options.served = needs_external_clients(read);
+    return options.served ? read_text(text, options) : std::move(read);
 }
 
 void tell_version(std::string const& file, kafka::ReadResult const& read,

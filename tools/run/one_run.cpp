@@ -158,20 +158,25 @@ void run_into(RunRecord& record, RunRequest const& request, Watch& watch)
                 request.routine ? sim::Telling::everything : sim::Telling::decisions);
         if (request.history)
             cluster.keep_history();
-        if (!run_on(cluster, request, watch)) {
-            record.result = cluster.stop("interrupted");
-            record.outcome = Outcome::interrupted;
-            leave_files(cluster, request, record);
-            return;
-        }
-        conclude(cluster, request.until ? "--until" : "the first violation", record);
-        if (request.history)
-            request.history(cluster.history());
-        leave_files(cluster, request, record);
+        finish_run(cluster, request, watch, record);
     });
 }
 
 }  // namespace
+
+void finish_run(kafka::Cluster& cluster, RunRequest const& request, Watch& watch, RunRecord& record)
+{
+    if (!run_on(cluster, request, watch)) {
+        record.result = cluster.stop("interrupted");
+        record.outcome = Outcome::interrupted;
+        leave_files(cluster, request, record);
+        return;
+    }
+    conclude(cluster, request.until ? "--until" : "the first violation", record);
+    if (request.history)
+        request.history(cluster.history());
+    leave_files(cluster, request, record);
+}
 
 std::optional<GroupTotals> group_totals(RunRecord const& run)
 {

@@ -97,6 +97,10 @@ struct Watch {
 // Throws nothing: a run that breaks says so in its record.
 RunRecord run_one(RunRequest const& request, Watch& watch);
 
+// Runs an existing cluster as far as the request says, records its result and closes its storage.
+void finish_run(kafka::Cluster& cluster, RunRequest const& request, Watch& watch,
+                RunRecord& record);
+
 // Nothing: it has no group.
 std::optional<GroupTotals> group_totals(RunRecord const& run);
 

@@ -24,6 +24,7 @@
 #include "tools/run/reckoning.h"
 #include "tools/run/result_json.h"
 #include "tools/run/result_text.h"
+#include "tools/run/run.h"
 #include "tools/run/story_choice.h"
 #include "tools/run/summary.h"
 #include "tools/run/violation_causes.h"
@@ -89,15 +90,6 @@ RunOptions read_run_options(RunArguments const& arguments)
     options.story =
         read_story_choice(arguments.from, arguments.to, arguments.about, arguments.story);
     return options;
-}
-
-// The only chance there is outside a run. It is printed, so it can be repeated.
-std::uint64_t random_seed()
-{
-    std::random_device device;
-    std::uint64_t const high = device();
-    std::uint64_t const low = device();
-    return (high << 32) | (low & 0xffffffff);
 }
 
 Sweep plan(std::string const& file, RunArguments const& arguments, RunOptions const& options,
@@ -364,21 +356,10 @@ ExitCode run_as_told(RunArguments const& arguments)
         return entry_points.real_run(arguments);
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
-    kafka::ReadResult const read = load(file, arguments);
-    if (read.has_errors()) {
-        if (options.json)
-            fmt::print("{}", errors_json(read.diagnostics, ExitCode::invalid));
-        else
-            fmt::print(stderr, "{}",
-                       paint_diagnostics(kafka::render(read.diagnostics),
-                                         Paint{shows_color(arguments.color, stderr)}));
+    kafka::ReadResult const read = refuse_external_workloads(load(file, arguments), file);
+    print_load_diagnostics(file, read, arguments);
+    if (read.has_errors())
         return ExitCode::invalid;
-    }
-    if (!arguments.quiet)
-        fmt::print(stderr, "{}",
-                   paint_diagnostics(kafka::render(read.diagnostics),
-                                     Paint{shows_color(arguments.color, stderr)}));
-    tell_version(file, read, arguments);
     Sweep sweep = plan(file, arguments, options, read.variants);
     if (arguments.print_resolved) {
         print_resolved(sweep);
@@ -393,15 +374,7 @@ ExitCode run_as_told(RunArguments const& arguments)
     Runner runner(arguments, options, sweep, data);
     Report report = runner.perform();
     name_printed_causes(report, options.until);
-    Paint const paint{shows_color(arguments.color, stdout)};
-    if (options.json)
-        fmt::print("{}", report_json(report));
-    else if (arguments.verbose)
-        fmt::print("{}", report_text(report, true, paint));
-    else
-        fmt::print("{}", run_summary(report, suggested_command(report, arguments.story), paint));
-    std::fflush(stdout);
-    print_storage_failures(report);
+    print_run_result(report, arguments);
     print_tail(report, arguments, runner.virtual_ns(), watch.milliseconds());
     if (!options.reports.empty())
         entry_points.run_reports(options.reports, report, arguments, options.until);
@@ -409,6 +382,40 @@ ExitCode run_as_told(RunArguments const& arguments)
 }
 
 }  // namespace
+
+std::uint64_t random_seed()
+{
+    std::random_device device;
+    std::uint64_t const high = device();
+    std::uint64_t const low = device();
+    return (high << 32) | (low & 0xffffffff);
+}
+
+void print_load_diagnostics(std::string const& file, kafka::ReadResult const& read,
+                            ScenarioArguments const& arguments)
+{
+    if (read.has_errors() && is_json(arguments.format))
+        fmt::print("{}", errors_json(read.diagnostics, ExitCode::invalid));
+    else if (read.has_errors() || !arguments.quiet)
+        fmt::print(stderr, "{}",
+                   paint_diagnostics(kafka::render(read.diagnostics),
+                                     Paint{shows_color(arguments.color, stderr)}));
+    if (!read.has_errors())
+        tell_version(file, read, arguments);
+}
+
+void print_run_result(Report const& report, RunArguments const& arguments)
+{
+    Paint const paint{shows_color(arguments.color, stdout)};
+    if (is_json(arguments.format))
+        fmt::print("{}", report_json(report));
+    else if (arguments.verbose)
+        fmt::print("{}", report_text(report, true, paint));
+    else
+        fmt::print("{}", run_summary(report, suggested_command(report, arguments.story), paint));
+    std::fflush(stdout);
+    print_storage_failures(report);
+}
 
 static ExitCode run(RunArguments const& arguments)
 {
