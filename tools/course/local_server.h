@@ -7,21 +7,12 @@
 #include <functional>
 #include <string>
 
+#include "tools/serve/http/http_message.h"
+
 namespace odradek::lessons {
 
-struct WebRequest {
-    bool is_post{false};
-    std::string path;   // "/03-acks"
-    std::string query;  // Behind the question mark.
-    std::string body;   // Of a POST: JSON.
-};
-
-struct WebResponse {
-    unsigned status{200};
-    std::string type{"text/html; charset=utf-8"};
-    std::string body{};
-    std::string location{};  // Where else it is.
-};
+using WebRequest = web::Request;
+using WebResponse = web::Response;
 
 // Until `stop` is set; `answer` is called on several threads. `port`: 0 is any that is free;
 // `ready` is told which. UserError (74) when it is taken.
