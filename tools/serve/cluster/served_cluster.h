@@ -1,0 +1,65 @@
+// A cluster that serves external clients and records their inputs. It has no sockets and no clock:
+// its owner advances it, and every input takes effect at its current virtual time.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+#include "tools/run/one_run.h"
+#include "tools/serve/cluster/client_endpoint.h"
+#include "tools/serve/cluster/input_recorder.h"
+
+namespace odradek::cli {
+
+// In the order of the clients, then of the brokers. Their ports are not assigned yet.
+std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster);
+
+class ServedCluster final : public ClientEndpoint {
+public:
+    static constexpr std::size_t max_added_steps = 2000;
+
+    // The scenario must have an ExternalSetup. `storage` is null for the memory backend.
+    ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
+                  sim::Storage* storage, InputRecorder& recorder);
+
+    kafka::Cluster const& cluster() const { return cluster_; }
+    sim::Instant now() const { return cluster_.now(); }
+    // Handles a bounded number of events. Returns false if more are due at or before `time`.
+    bool advance(sim::Instant time);
+    // The run has reached run.duration or run.maxEvents.
+    bool has_ended() const { return cluster_.over() || now() >= cluster_.settle_begin(); }
+
+    bool is_listening(kafka::BrokerId broker) override;
+    kafka::ConnectionId open(BrokerPort const& port) override;
+    bool has_room(kafka::ConnectionId connection) override;
+    void send(kafka::ConnectionId connection, std::string frame) override;
+    void close(kafka::ConnectionId connection) override;
+    std::vector<kafka::ExternalOutput> take_outputs() override;
+
+    // Adds a JSON array of steps, applies those that are due, and returns warnings. If any step is
+    // invalid, it throws a UserError and adds none.
+    std::vector<std::string> add_steps(std::string const& json_array);
+    // The scenario, including the added steps.
+    kafka::Scenario const& scenario() const { return *scenario_; }
+
+    // See Cluster::watch(). Neither call changes the run.
+    std::size_t watch(kafka::Condition const& condition) { return cluster_.watch(condition); }
+    void unwatch(std::size_t number) { cluster_.unwatch(number); }
+
+    // Heals all faults, runs the settle phase and fills in the result.
+    void settle(RunRecord& record, Watch& progress);
+
+private:
+    void submit(kafka::ExternalInput input);
+
+    std::shared_ptr<kafka::Scenario const> scenario_;
+    sim::Storage* storage_;
+    InputRecorder& recorder_;
+    kafka::Cluster cluster_;
+    kafka::ConnectionId last_connection_{0};
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,50 @@
+// The event loop of a server: one timer, stop requests and a background thread. It hides Asio,
+// which is slow to compile. All callbacks except background work run on the thread that calls
+// run_one().
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <memory>
+
+namespace boost::asio {
+class io_context;
+}
+
+namespace odradek::cli {
+
+class EventLoop {
+public:
+    using Clock = std::chrono::steady_clock;
+    using Callback = std::function<void()>;
+
+    // From now on, SIGINT and SIGTERM request a stop.
+    EventLoop();
+    ~EventLoop();
+    EventLoop(EventLoop const&) = delete;
+    EventLoop& operator=(EventLoop const&) = delete;
+
+    boost::asio::io_context& context();
+    // Waits for one event and handles it. Exceptions from callbacks propagate.
+    void run_one();
+    void run_while(std::function<bool()> const& condition, Clock::duration limit);
+
+    void on_wake(Callback callback);
+    // Has no effect if an earlier wake-up is pending.
+    void wake_at(Clock::time_point time);
+    // Jobs run one at a time, in order. `work` must not throw.
+    void run_in_background(Callback work, Callback done);
+
+    void stop_when_stdin_closes();
+    void request_stop();
+    bool stop_requested() const;
+    // Ends the wake-ups and waits for the current background job. Signals now set
+    // interrupted_flag(), as they do for `run`. Sockets remain usable.
+    void shut_down();
+
+private:
+    struct State;
+    std::unique_ptr<State> state_;
+};
+
+}  // namespace odradek::cli
