@@ -26,6 +26,8 @@ std::vector<Verb> verbs()
     using enum Component;
     return {
         command<base, run_verb>("run", "Run a scenario and check its invariants."),
+        command<serve, serve_verb>("serve", "Serve a simulated cluster to real Kafka clients."),
+        command<serve, ctl_verb>("ctl", "Inspect a served cluster and inject faults."),
         command<analysis, new_verb>("new", "Generate a starter scenario for your cluster."),
         command<analysis, sweep_verb>("sweep", "Run many seeds and scenarios on all cores."),
         command<analysis, merge_verb>("merge", "Combine the results of a sharded sweep."),

@@ -9,6 +9,8 @@
 namespace odradek::cli {
 
 Verb run_verb();
+Verb serve_verb();
+Verb ctl_verb();
 Verb new_verb();
 Verb sweep_verb();
 Verb merge_verb();

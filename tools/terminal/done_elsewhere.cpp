@@ -9,7 +9,8 @@ struct OtherTool {
     std::string_view instead;
 };
 
-constexpr std::string_view by_running = "`odradek run FILE` starts and stops a whole cluster";
+constexpr std::string_view by_running = "`odradek run FILE` starts and stops a whole cluster, and "
+                                        "`odradek serve` starts one for real clients";
 constexpr std::string_view by_workloads =
     "define clients under \"workloads\" in a scenario, or use `odradek kafka-producer-perf-test` "
     "or `odradek kafka-consumer-perf-test`";

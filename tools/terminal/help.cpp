@@ -24,6 +24,7 @@ struct CommandGroup {
 // In the order of --help. Every command belongs to exactly one group.
 constexpr CommandGroup command_groups[] = {
     {"Write and run scenarios", "examples new validate run sweep merge"},
+    {"Test real clients", "serve ctl"},
     {"Debug a failure", "explain shrink replay diff debug"},
     {"Compare settings", "tune risk"},
     {"Learn about Kafka", "course museum"},
