@@ -560,6 +560,11 @@ model_sources = [
 # templates. A source belongs to the first row with a matching prefix.
 # name, library, path prefixes
 units = [
+  ['wire_path', 'model_wire', [
+    'record_bytes/client_', 'record_bytes/message_set', 'wire/broker/', 'wire/codec/',
+    'wire/gateway/', 'wire/handlers/records/', 'wire/observer/', 'wire/payloads',
+  ]],
+  ['wire_rest', 'model_wire_rest', ['restore/', 'wire/']],
   ['outcome', 'model_rest', [
     'cluster/action', 'cluster/making/', 'cluster/outcome/', 'cluster/faults/',
     'cluster/steps/admin_steps', 'cluster/steps/selection', 'cluster/story',
@@ -636,3 +641,16 @@ model_dep = declare_dependency(link_with: model_libs, dependencies: sim_dep)
 # Enough to run a scenario.
 model_run_libs = [model_libs[0], model_libs[1], model_libs[3]]
 model_analysis_lib = model_libs[2]
+
+# Only for `serve`. The first library has the code that every record passes through.
+subdir('wire')
+wire_libs = []
+foreach row : [['model_wire', '1', wire_messages[0]], ['model_wire_rest', 'g', wire_messages]]
+  wire_libs += static_library(row[0], sources_of[row[0]], row[2],
+    dependencies: [sim_dep, json_dep, crc_dep] + codec_deps,
+    cpp_args: jumbo_args,
+    override_options: ['optimization=' + (optimization == '3' ? row[1] : optimization)] +
+      library_options,
+    build_by_default: false,
+  )
+endforeach

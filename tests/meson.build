@@ -958,6 +958,30 @@ foreach name : [
   )
 endforeach
 
+# `odradek serve`, with the minimal client in tests/serve. tests/clients has the real clients.
+serve_tests = [
+]
+foreach name : serve_tests
+  test('serve-' + name.split('/')[0].split('_test')[0], import('python').find_installation(),
+    args: files('serve' / name),
+    depends: odradek,
+    env: {'ODRADEK_PROGRAM': odradek.full_path()},
+    suite: 'serve',
+    timeout: 300,
+  )
+endforeach
+
+test('wire',
+  executable('wire_tests', 'wire/client_batch_test.cpp', 'wire/codec_test.cpp', wire_messages[0],
+    link_whole: test_main,
+    link_with: wire_libs,
+    dependencies: [model_dep, doctest_dep],
+    override_options: test_options,
+  ),
+  suite: 'serve',
+  timeout: 120,
+)
+
 test('launcher', import('python').find_installation(),
   args: files('tools/launcher_test.py'),
   suite: 'cli',

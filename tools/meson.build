@@ -87,6 +87,7 @@ tools_sources = [
   'course/lesson_run.cpp',
   'course/lesson_site.cpp',
   'course/lesson_text.cpp',
+  'course/local_server.cpp',
   'course/markdown.cpp',
   'course/pages.cpp',
   'course/web_address.cpp',
@@ -269,6 +270,8 @@ units = [
   ]],
   ['kafka', 'kafka', ['kafka/']],
   ['course', 'course', ['course/']],
+  ['serve_sockets', 'serve', ['serve/transport/']],
+  ['serve', 'serve', ['serve/']],
   ['real', 'real', ['museum/real_']],
   ['analysis', 'analysis', ['']],
 ]
@@ -296,13 +299,20 @@ foreach unit : units
   sources_of += {unit[1]: sources_of.get(unit[1], []) + sources}
 endforeach
 
+http_lib = static_library('http', 'serve/http/http_client.cpp', 'serve/http/http_server.cpp',
+  override_options: ['unity=on', tools_optimization],
+  dependencies: tools_deps,
+  build_by_default: false,
+)
+
 # A partial program has one component and those that it requires; see components/component.h.
 # name, required components, further sources, further libraries
 components = [
   ['base', [], [gallery_source], []],
   ['analysis', ['base'], [page_source], [model_analysis_lib]],
   ['kafka', ['base'], [], [real_logs_lib]],
-  ['course', ['base', 'analysis'], [course_source, 'course/local_server.cpp'], []],
+  ['course', ['base', 'analysis'], [course_source], [http_lib]],
+  ['serve', ['base', 'analysis', 'kafka'], [wire_messages[0]], wire_libs + [http_lib]],
 ]
 if with_real
   components += [['real', ['base', 'analysis'], [], [real_lib, real_logs_lib]]]

@@ -6,7 +6,7 @@ from wire_client import Connection, record_batch
 
 SCENARIO = {
     "version": 1, "run": {"kafka": "4.4"}, "cluster": {"brokers": {"count": 3}},
-    "topics": {"orders": {"assignment": [[1, 2, 3]]}, "audit": {"assignment": [[1, 2, 3]]}},
+    "topics": {name: {"assignment": {"0": [1, 2, 3]}} for name in ("orders", "audit")},
 }
 
 
