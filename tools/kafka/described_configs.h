@@ -1,45 +1,18 @@
-// Configurations as DescribeConfigs answers: each key with its value, where that comes from, and
-// what stands behind it. Source: kafka.server.ConfigHelper, DynamicBrokerConfig.
+// The configurations of a saved cluster, as DescribeConfigs returns them.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "model/cluster/cluster.h"
+#include "model/config/describe/descriptions.h"
 #include "tools/kafka/cluster_view.h"
 
 namespace odradek::cli {
 
-// Kafka's ConfigEntry.ConfigSource, from the strongest to the weakest.
-enum class ConfigSource : std::uint8_t {
-    dynamic_topic,
-    dynamic_group,
-    dynamic_broker,
-    dynamic_default_broker,
-    static_broker,
-    built_in,
-};
-
-std::string_view to_string(ConfigSource source);  // "DYNAMIC_TOPIC_CONFIG"
-
-struct ConfigSynonym {
-    ConfigSource source{ConfigSource::built_in};
-    std::string name;
-    std::string value;
-};
-
-struct DescribedConfig {
-    std::string name;
-    std::optional<std::string> value;  // Nothing: null.
-    std::vector<ConfigSynonym> synonyms;
-    bool sensitive{false};  // A password: all its values are told as null.
-
-    ConfigSource source() const
-    {
-        return synonyms.empty() ? ConfigSource::built_in : synonyms.front().source;
-    }
-};
+using kafka::ConfigSource;
+using kafka::ConfigSynonym;
+using kafka::DescribedConfig;
 
 // By name. As the broker `asked` answers: the static part is its own server.properties.
 std::vector<DescribedConfig>

@@ -30,7 +30,4 @@ std::vector<DescribedQuotas> describe_quotas(ClusterView const& cluster,
 // "Quota configs for client-id 'greedy' are producer_byte_rate=1048576.0"
 std::string quota_line(DescribedQuotas const& quotas);
 
-// A number as Java prints a double: "1048576.0", "1.0E7".
-std::string java_double(std::string_view decimal);
-
 }  // namespace odradek::cli
