@@ -140,16 +140,19 @@ sim::Ratio to_ratio(std::string_view text)
     }
     for (; shift < 0 && ratio.denominator < most / 10; ++shift)
         ratio.denominator *= 10;
+    for (; shift < 0 && ratio.numerator != 0; ++shift)
+        ratio.numerator /= 10;
     return sim::reduced(ratio);
 }
 
 sim::Duration ConfigValue::time() const
 {
     constexpr std::int64_t millisecond = 1'000'000;
+    constexpr std::int64_t longest = std::int64_t{1} << 62;  // Leaves room to add a date.
     auto const number = text_ ? to_number(*text_) : std::nullopt;
     std::int64_t ns = 0;
     if (!number || *number < 0 ||
-        __builtin_mul_overflow(*number, time_unit_of(key_) * millisecond, &ns))
+        __builtin_mul_overflow(*number, time_unit_of(key_) * millisecond, &ns) || ns > longest)
         return sim::Duration::forever();
     return sim::Duration{ns};
 }

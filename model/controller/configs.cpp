@@ -87,9 +87,131 @@ Problem check_exists(ControllerView const& cluster, Resource resource)
     return {};
 }
 
-// The value after one operation, from the one before it; nothing removes the key.
-Problem apply_operation(ControllerView const& cluster, Resource resource,
-                        AlterableConfig const& wanted, std::optional<std::string>& value)
+Problem check_value(ControllerView const& cluster, Resource resource, std::string const& key,
+                    std::optional<std::string>& value, AdminOptions const& options)
+{
+    if (key == min_insync_replicas && resource.is_broker() && cluster.elr_enabled()) {
+        if (!resource.is_cluster_default())
+            return {Error::invalid_config, "Broker-level min.insync.replicas cannot be altered "
+                                           "while ELR is enabled."};
+        if (!value)
+            return {Error::invalid_config, "Cluster-level min.insync.replicas cannot be removed "
+                                           "while ELR is enabled."};
+    }
+    if (!value && options.is_external())  // Deleting an unknown key changes nothing.
+        return {};
+    if (resource.is_quota()) {
+        if (find_key(key, Scope::quota) == nullptr)
+            return {Error::invalid_request, fmt::format("Invalid configuration key {}", key)};
+        if (value && (value->starts_with('-') || to_ratio(*value).numerator == 0))
+            return {Error::invalid_request, fmt::format("Quota {} must be greater than 0", key)};
+    }
+    if (!options.is_external() && find_key(key, resource.scope()) == nullptr) {
+        // Kafka knows a topic's and a group's keys; of a broker's it lets the brokers judge.
+        if (resource.is_broker())
+            return {};
+        return {Error::invalid_config,
+                fmt::format("Unknown {} config name: {}", to_string(resource.scope()), key)};
+    }
+    return value ? check_config_value(cluster.version, options, resource.scope(), key, *value)
+                 : Problem{};
+}
+
+// GroupConfigManager.validate, LogConfig.validateValues: of all that the group or topic has then,
+// together with the servers' defaults.
+Problem check_together(ControllerView const& cluster, Resource resource, ConfigMap const& configs,
+                       AdminOptions const& options)
+{
+    if (options.is_external()) {
+        constexpr std::size_t max_bytes = 256 * 1024;  // A broker accepts any unknown key.
+        std::size_t bytes = 0;
+        for (auto const& [key, value] : configs)
+            bytes += key.size() + value.size();
+        if (bytes > max_bytes)
+            return {Error::policy_violation,
+                    "Odradek stores at most 256 KiB of configs per resource; delete unused keys."};
+        if (resource.is_group())
+            if (std::string message = options.validator->check_group(cluster.version, configs,
+                                                                     cluster.config.group_bounds);
+                !message.empty())
+                return {Error::invalid_config, std::move(message)};
+    }
+    if (resource.is_broker() || resource.is_quota())
+        return {};
+    std::vector<ConfigProblem> const problems =
+        resource.is_group() ? check_group_config(configs, cluster.config.group_bounds)
+                            : check_topic_rules(cluster.version, configs, {});
+    return problems.empty() ? Problem{} : Problem{Error::invalid_config, problems.front().message};
+}
+
+// Includes the deletions that AlterConfigs implies.
+std::vector<AlterableConfig> config_operations(AlterConfigsResource const& wanted, ConfigMap others)
+{
+    std::vector<AlterableConfig> operations = wanted.configs;
+    if (!wanted.removes_others.value)
+        return operations;
+    for (AlterableConfig const& config : wanted.configs)
+        others.erase(config.key);
+    for (auto const& [key, value] : others)
+        operations.push_back({key, ConfigOperation::remove, {}});
+    return operations;
+}
+
+// All changes of one resource, or none of them and the problem.
+Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const& wanted,
+                       AdminOptions const& options, std::vector<MetadataRecord>& records)
+{
+    Resource const resource{wanted.resource};
+    ConfigMap const& present = cluster.image.configs(wanted.resource);
+    ConfigMap changed = present;
+    std::vector<MetadataRecord> changes;
+    // Kafka checks the values first. Simulated clients keep the order that their digests record.
+    Problem problem = options.is_external() ? Problem{} : check_exists(cluster, resource);
+    for (AlterableConfig const& config : config_operations(wanted, present)) {
+        if (problem.error != Error::none)
+            return problem;
+        auto const at = present.find(config.key);
+        std::optional<std::string> value;
+        if (at != present.end())
+            value = at->second;
+        std::optional<std::string> const before = value;
+        problem = apply_config_operation(cluster.version, resource.scope(), config, value);
+        if (problem.error == Error::none)
+            problem = check_value(cluster, resource, config.key, value, options);
+        // A broker reads it again even if it is the same (KAFKA-14136).
+        if (value != before || resource.is_broker())
+            changes.push_back(ConfigRecord{wanted.resource, config.key, value});
+        if (value)
+            changed[config.key] = *value;
+        else
+            changed.erase(config.key);
+    }
+    if (problem.error == Error::none)
+        problem = check_together(cluster, resource, changed, options);
+    if (problem.error == Error::none)
+        problem = check_exists(cluster, resource);
+    if (problem.error == Error::none)
+        records.insert(records.end(), changes.begin(), changes.end());
+    return problem;
+}
+
+}  // namespace
+
+Problem check_config_value(KafkaVersion version, AdminOptions const& options, Scope scope,
+                           std::string const& key, std::string& value)
+{
+    if (options.is_external()) {
+        std::string message = options.validator->check_value(version, scope, key, value);
+        return {message.empty() ? Error::none : Error::invalid_config, std::move(message)};
+    }
+    for (ConfigProblem const& problem : check_config({scope}, version, key, value))
+        if (problem.severity == Severity::error)
+            return {Error::invalid_config, problem.message};
+    return {};
+}
+
+Problem apply_config_operation(KafkaVersion version, Scope scope, AlterableConfig const& wanted,
+                               std::optional<std::string>& value)
 {
     switch (wanted.operation) {
     case ConfigOperation::set:
@@ -105,13 +227,13 @@ Problem apply_operation(ControllerView const& cluster, Resource resource,
     case ConfigOperation::subtract:
         break;
     }
-    ConfigKey const* const row = find_key(wanted.key, resource.scope());
+    ConfigKey const* const row = find_key(wanted.key, scope);
     if (row == nullptr || row->type != ConfigType::list)
         return {Error::invalid_config,
                 fmt::format("Can't {} to key {} because its type is not LIST.",
                             to_string(wanted.operation), wanted.key)};
     std::vector<std::string> parts =
-        parts_of(value ? *value : row->default_in(cluster.version).value_or(""));
+        parts_of(value ? *value : row->default_in(version).value_or(""));
     for (std::string const& part : parts_of(wanted.value.value_or(""))) {
         auto const at = std::find(parts.begin(), parts.end(), part);
         if (wanted.operation == ConfigOperation::append && at == parts.end())
@@ -122,87 +244,6 @@ Problem apply_operation(ControllerView const& cluster, Resource resource,
     value = joined(parts);
     return {};
 }
-
-Problem check_value(ControllerView const& cluster, Resource resource, std::string const& key,
-                    std::optional<std::string> const& value)
-{
-    if (key == min_insync_replicas && resource.is_broker() && cluster.elr_enabled()) {
-        if (!resource.is_cluster_default())
-            return {Error::invalid_config, "Broker-level min.insync.replicas cannot be altered "
-                                           "while ELR is enabled."};
-        if (!value)
-            return {Error::invalid_config, "Cluster-level min.insync.replicas cannot be removed "
-                                           "while ELR is enabled."};
-    }
-    if (resource.is_quota()) {
-        if (find_key(key, Scope::quota) == nullptr)
-            return {Error::invalid_request, fmt::format("Invalid configuration key {}", key)};
-        if (value && (value->starts_with('-') || to_ratio(*value).numerator == 0))
-            return {Error::invalid_request, fmt::format("Quota {} must be greater than 0", key)};
-    }
-    if (find_key(key, resource.scope()) == nullptr) {
-        // Kafka knows a topic's and a group's keys; of a broker's it lets the brokers judge.
-        if (resource.is_broker())
-            return {};
-        return {Error::invalid_config,
-                fmt::format("Unknown {} config name: {}", to_string(resource.scope()), key)};
-    }
-    if (value)
-        for (ConfigProblem const& problem :
-             check_config({resource.scope()}, cluster.version, key, *value))
-            if (problem.severity == Severity::error)
-                return {Error::invalid_config, problem.message};
-    return {};
-}
-
-// GroupConfigManager.validate, LogConfig.validateValues: of all that the group or topic has then,
-// together with the servers' defaults.
-Problem check_together(ControllerView const& cluster, Resource resource, ConfigMap const& configs)
-{
-    if (resource.is_broker() || resource.is_quota())
-        return {};
-    std::vector<ConfigProblem> const problems =
-        resource.is_group() ? check_group_config(configs, cluster.config.group_bounds)
-                            : check_topic_rules(cluster.version, configs, {});
-    return problems.empty() ? Problem{} : Problem{Error::invalid_config, problems.front().message};
-}
-
-// All changes of one resource, or none of them and the problem.
-Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const& wanted,
-                       std::vector<MetadataRecord>& records)
-{
-    Resource const resource{wanted.resource};
-    ConfigMap const& present = cluster.image.configs(wanted.resource);
-    ConfigMap changed = present;
-    std::vector<MetadataRecord> changes;
-    Problem problem = check_exists(cluster, resource);
-    for (AlterableConfig const& config : wanted.configs) {
-        if (problem.error != Error::none)
-            return problem;
-        auto const at = present.find(config.key);
-        std::optional<std::string> value;
-        if (at != present.end())
-            value = at->second;
-        std::optional<std::string> const before = value;
-        problem = apply_operation(cluster, resource, config, value);
-        if (problem.error == Error::none)
-            problem = check_value(cluster, resource, config.key, value);
-        // A broker reads it again even if it is the same (KAFKA-14136).
-        if (value != before || resource.is_broker())
-            changes.push_back(ConfigRecord{wanted.resource, config.key, value});
-        if (value)
-            changed[config.key] = *value;
-        else
-            changed.erase(config.key);
-    }
-    if (problem.error == Error::none)
-        problem = check_together(cluster, resource, changed);
-    if (problem.error == Error::none)
-        records.insert(records.end(), changes.begin(), changes.end());
-    return problem;
-}
-
-}  // namespace
 
 void clear_elr_where_needed(ControllerView const& cluster, std::vector<MetadataRecord>& records)
 {
@@ -225,7 +266,7 @@ decide_alter_configs(ControllerView const& cluster, IncrementalAlterConfigsReque
 {
     Decision<IncrementalAlterConfigsResponse> decision;
     for (AlterConfigsResource const& resource : request.resources) {
-        Problem problem = alter_resource(cluster, resource, decision.records);
+        Problem problem = alter_resource(cluster, resource, request.options, decision.records);
         if (problem.error != Error::none)
             out.note(words::ConfigRefused{resource.resource, problem.error, problem.message});
         decision.response.resources.push_back(
@@ -245,7 +286,8 @@ Decision<AlterClientQuotasResponse>
 decide_alter_client_quotas(ControllerView const& cluster, AlterClientQuotasRequest const& request,
                            Out& out)
 {
-    auto [records, response] = decide_alter_configs(cluster, {request.entries}, out);
+    auto [records, response] =
+        decide_alter_configs(cluster, {request.entries, request.options}, out);
     return {std::move(records), {std::move(response.resources)}};
 }
 

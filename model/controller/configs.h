@@ -6,11 +6,21 @@
 
 #include <vector>
 
+#include "model/config/keys.h"
+#include "model/controller/assignment.h"
 #include "model/controller/decision.h"
 #include "model/messages/alter_client_quotas.h"
 #include "model/messages/incremental_alter_configs.h"
 
 namespace odradek::kafka {
+
+// Normalizes the value of an external request.
+Problem check_config_value(KafkaVersion version, AdminOptions const& options, Scope scope,
+                           std::string const& key, std::string& value);
+
+// `value` is the key's value before and after the operation; null if the key is not set.
+Problem apply_config_operation(KafkaVersion version, Scope scope, AlterableConfig const& wanted,
+                               std::optional<std::string>& value);
 
 Decision<IncrementalAlterConfigsResponse>
 decide_alter_configs(ControllerView const& cluster, IncrementalAlterConfigsRequest const& request,

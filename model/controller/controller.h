@@ -55,6 +55,8 @@ public:
     // This node leads the quorum in `epoch`, and `committed` holds everything before that epoch.
     void on_claimed(Env const& env, Epoch epoch, MetadataImage const& committed, Out& out);
     KafkaVersion version() const { return version_; }
+    // The quorum stores this feature; the image does not have it.
+    void set_kraft_version(std::int16_t level) { kraft_version_ = level; }
     // It leads no more: everything undecided is undone.
     void on_resigned(Env const& env, Out& out);
     // More is committed: this is the image of it. Also on a standby, and after loading a snapshot.
@@ -99,8 +101,14 @@ private:
     // -- controller.cpp: leadership, what is decided and what is committed ---------------------
     ControllerView view() const
     {
-        return {image_, config_, version_, switches_, committed_.end_offset(), options_.cluster_id,
-                id_};
+        return {image_,
+                config_,
+                version_,
+                switches_,
+                committed_.end_offset(),
+                options_.cluster_id,
+                id_,
+                kraft_version_};
     }
     // Decides: from here on everything builds on these records. Returns the end of the log with
     // them.
@@ -148,6 +156,7 @@ private:
 
     Epoch epoch_{no_epoch};
     bool active_{false};
+    std::int16_t kraft_version_{0};
     MetadataImage committed_;
     MetadataImage image_;  // Of the active one, with everything decided: decisions build on it.
     std::vector<BatchRef> appended_;   // Decided, not taken into the log yet.

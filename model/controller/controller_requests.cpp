@@ -24,6 +24,7 @@
 #include "model/messages/list_partition_reassignments.h"
 #include "model/messages/unregister_broker.h"
 #include "model/messages/update_features.h"
+#include "model/metadata/topic_list.h"
 #include "model/words/controller.h"
 
 namespace odradek::kafka {
@@ -99,7 +100,12 @@ struct Controller::Answers {
     // -- Administrators; brokers create internal topics, too
     void operator()(CreateTopicsRequest const& asked) const
     {
-        carry_out(decide_create_topics(view(), asked, draw(), out));
+        decide(asked.options,
+               [&](Out& notes) { return decide_create_topics(view(), asked, draw(), notes); });
+    }
+    void operator()(FindTopicsRequest const& /*asked*/) const
+    {
+        carry_out(Decision<FindTopicsResponse>{{}, list_topics(controller.image_)});
     }
     void operator()(DeleteTopicsRequest const& asked) const
     {
@@ -107,15 +113,18 @@ struct Controller::Answers {
     }
     void operator()(CreatePartitionsRequest const& asked) const
     {
-        carry_out(decide_create_partitions(view(), asked, draw(), out));
+        decide(asked.options,
+               [&](Out& notes) { return decide_create_partitions(view(), asked, draw(), notes); });
     }
     void operator()(IncrementalAlterConfigsRequest const& asked) const
     {
-        carry_out(decide_alter_configs(view(), asked, out));
+        decide(asked.options,
+               [&](Out& notes) { return decide_alter_configs(view(), asked, notes); });
     }
     void operator()(AlterClientQuotasRequest const& asked) const
     {
-        carry_out(decide_alter_client_quotas(view(), asked, out));
+        decide(asked.options,
+               [&](Out& notes) { return decide_alter_client_quotas(view(), asked, notes); });
     }
     void operator()(ElectLeadersRequest const& asked) const
     {
@@ -131,7 +140,9 @@ struct Controller::Answers {
     }
     void operator()(UpdateFeaturesRequest const& asked) const
     {
-        carry_out(decide_update_features(view(), controller.id_, asked, out));
+        decide(asked.options, [&](Out& notes) {
+            return decide_update_features(view(), controller.id_, asked, notes);
+        });
     }
     void operator()(UnregisterBrokerRequest const& asked) const
     {
@@ -146,6 +157,16 @@ private:
     Draw draw() const
     {
         return [this](std::uint64_t n) { return env.below(placement_site, n); };
+    }
+    // A validate-only request leaves neither records nor trace events.
+    template <class Decide>
+    void decide(AdminOptions const& options, Decide const& make_decision) const
+    {
+        Out discarded;
+        auto decision = make_decision(options.validate_only ? discarded : out);
+        if (options.validate_only)
+            decision.records.clear();
+        carry_out(std::move(decision));
     }
     template <class Response>
     void carry_out(Decision<Response> decision) const

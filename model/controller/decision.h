@@ -31,6 +31,7 @@ struct ControllerView {
     Offset committed_end{0};        // Of the metadata log.
     std::string_view cluster_id{};  // Empty: not asked for.
     BrokerId self{no_broker};
+    std::int16_t kraft_version{0};
 
     // What the log has finalized; before it says anything, what a new cluster would get.
     MetadataVersion metadata_version() const;

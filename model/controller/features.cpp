@@ -51,12 +51,40 @@ std::string why_not_supported(ControllerView const& cluster, BrokerId self,
     return {};
 }
 
-// Kafka's words for why an update cannot be; empty: it can.
-std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpdate const& update)
+std::string metadata_version_problem(ControllerView const& cluster, FeatureUpdate const& update,
+                                     AdminOptions const& options)
 {
+    std::int16_t const current = cluster.metadata_version().level;
+    MetadataVersion const wanted{update.max_version_level};
+    MetadataVersion const oldest = oldest_metadata_version(cluster.version);
+    if (wanted < oldest)
+        return invalid_metadata_version(
+            update,
+            fmt::format("Unable to set a metadata.version less than {}", to_string(oldest)));
+    if (wanted.level >= current || !metadata_changed_between({current}, wanted))
+        return {};
+    std::string const why =
+        update.type == UpgradeType::unsafe_downgrade
+            ? "Unsafe metadata downgrade is not supported in this version."
+            : "Refusing to perform the requested downgrade because it might delete "
+              "metadata information.";
+    if (options.is_external() && cluster.version >= KafkaVersion{4, 3})
+        return fmt::format("Unsupported metadata.version downgrade from {} to {}. {}", current,
+                           wanted.level, why);
+    return invalid_metadata_version(update, why);
+}
+
+// Kafka's words for why an update cannot be; empty: it can.
+std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpdate const& update,
+                       AdminOptions const& options)
+{
+    bool const is_kraft = options.is_external() && update.feature == kraft_version_feature;
     bool const is_metadata = update.feature == metadata_version_feature;
-    std::int16_t const current =
-        is_metadata ? cluster.metadata_version().level : cluster.image.feature(update.feature);
+    std::int16_t const current = is_metadata ? cluster.metadata_version().level
+                                 : is_kraft  ? cluster.kraft_version
+                                             : cluster.image.feature(update.feature);
+    if (update.type < UpgradeType::upgrade || update.type > UpgradeType::unsafe_downgrade)
+        return invalid_update(update, "The controller does not support the given upgrade type.");
     if (update.max_version_level < 0)
         return invalid_update(update, "A feature version cannot be less than 0.");
     if (std::string const why = why_not_supported(cluster, self, update); !why.empty())
@@ -67,6 +95,15 @@ std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpda
                               "upgrade type to either safe or unsafe downgrade.");
     if (update.max_version_level > current && update.type != UpgradeType::upgrade)
         return invalid_update(update, "Can't downgrade to a newer version.");
+    if (is_kraft && update.max_version_level == current)
+        return {};
+    if (is_kraft)
+        return invalid_update(update, update.max_version_level < current
+                                          ? "Can't downgrade the version of this feature."
+                                          : "Odradek does not simulate this upgrade; set the level "
+                                            "in the scenario's cluster.features.");
+    if (options.is_external() && !supported_feature_level(cluster.version, update.feature))
+        return invalid_update(update, fmt::format("Feature {} not found.", update.feature));
     if (!is_metadata) {
         if (update.feature == kraft_version_feature)
             return invalid_update(update, "kraft.version is not changed here: it belongs to the "
@@ -79,19 +116,7 @@ std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpda
                                               update.feature, update.max_version_level));
         return {};
     }
-    MetadataVersion const wanted{update.max_version_level};
-    MetadataVersion const oldest = oldest_metadata_version(cluster.version);
-    if (wanted < oldest)
-        return invalid_metadata_version(
-            update,
-            fmt::format("Unable to set a metadata.version less than {}", to_string(oldest)));
-    if (wanted.level < current && metadata_changed_between({current}, wanted))
-        return invalid_metadata_version(
-            update, update.type == UpgradeType::unsafe_downgrade
-                        ? "Unsafe metadata downgrade is not supported in this version."
-                        : "Refusing to perform the requested downgrade because it might delete "
-                          "metadata information.");
-    return {};
+    return metadata_version_problem(cluster, update, options);
 }
 
 }  // namespace
@@ -119,13 +144,15 @@ Decision<UpdateFeaturesResponse> decide_update_features(ControllerView const& cl
 {
     Decision<UpdateFeaturesResponse> decision;
     for (FeatureUpdate const& update : request.updates) {
-        std::string problem = problem_of(cluster, self, update);
+        std::string problem = problem_of(cluster, self, update, request.options);
         if (!problem.empty()) {
             out.note(words::FeaturesRefused{problem});
             decision.records.clear();
             decision.response = {Error::invalid_update_version, std::move(problem)};
             return decision;
         }
+        if (update.feature == kraft_version_feature)
+            continue;  // It already has this level.
         out.note(words::FeatureDecided{update.feature, update.max_version_level});
         decision.records.push_back(FeatureLevelRecord{update.feature, update.max_version_level});
         if (update.feature == elr_feature && update.max_version_level > 0)

@@ -44,9 +44,6 @@ Problem move(ControllerView const& cluster, TopicView const& topic, TopicPartiti
              PartitionRegistration const& now, Brokers const& target,
              std::vector<MetadataRecord>& records, Out& out)
 {
-    Problem problem = check_assignment(cluster.image, target, std::nullopt);
-    if (problem.error != Error::none)
-        return problem;
     ReassignmentPlan const plan = plan_reassignment(now.replicas, target);
     out.note(words::ReassignmentDecided{
         {topic.name(), partition.partition}, now.replicas, target, plan.adding, plan.removing});
@@ -73,9 +70,17 @@ Problem alter_one(ControllerView const& cluster, ReassignablePartition const& wa
         return {Error::unknown_topic_or_partition,
                 fmt::format("Unable to find partition {}:{}.", topic->name(),
                             wanted.partition.partition)};
-    return wanted.replicas
-               ? move(cluster, *topic, wanted.partition, *now, *wanted.replicas, records, out)
-               : cancel(cluster, *topic, wanted.partition, *now, records, out);
+    if (!wanted.replicas)
+        return cancel(cluster, *topic, wanted.partition, *now, records, out);
+    Problem problem = check_assignment(cluster.image, *wanted.replicas, std::nullopt);
+    if (problem.error != Error::none)
+        return problem;
+    std::size_t const factor = without(now->replicas, now->removing).size();
+    if (wanted.keeps_replication_factor.value && factor != wanted.replicas->size())
+        return {Error::invalid_replication_factor,
+                fmt::format("The replication factor is changed from {} to {}", factor,
+                            wanted.replicas->size())};
+    return move(cluster, *topic, wanted.partition, *now, *wanted.replicas, records, out);
 }
 
 }  // namespace

@@ -14,7 +14,7 @@ namespace {
 using TopicWish = words::TopicRefused::Wish;
 
 constexpr std::size_t name_length_max = 249;
-constexpr std::size_t records_max = 10'000;  // Of one user operation.
+constexpr std::size_t records_max = max_records_per_operation;
 
 // '.' and '_' become the same character in metric names, so topics may not differ in them alone.
 std::string collision_key(std::string_view name)
@@ -47,20 +47,6 @@ Problem all_inactive(std::size_t partition)
             fmt::format("All brokers specified in the manual partition assignment for partition {} "
                         "are fenced or in controlled shutdown.",
                         partition)};
-}
-
-Problem check_configs(ControllerView const& cluster, std::vector<ConfigEntry> const& configs)
-{
-    for (ConfigEntry const& config : configs)
-        for (ConfigProblem const& problem :
-             check_config({Scope::topic}, cluster.version, config.key, config.value))
-            if (problem.severity == Severity::error)
-                return {Error::invalid_config, problem.message};
-    ConfigMap own;
-    for (ConfigEntry const& config : configs)
-        own[config.key] = config.value;
-    std::vector<ConfigProblem> const together = check_topic_rules(cluster.version, own, {});
-    return together.empty() ? Problem{} : Problem{Error::invalid_config, together.front().message};
 }
 
 Problem check_assignments(MetadataImage const& image, CreateTopicsRequest const& request)
@@ -96,6 +82,18 @@ std::vector<UsableBroker> usable_brokers(MetadataImage const& image, std::string
     return usable;
 }
 
+// Kafka's messages mention cordoned directories since 4.3 (KIP-1066).
+std::string placement_message(ControllerView const& cluster, AdminOptions const& options,
+                              std::string problem)
+{
+    if (options.is_external() && cluster.version >= KafkaVersion{4, 3})
+        problem.insert(problem.size() - 1,
+                       problem.ends_with("fenced.")
+                           ? ", or have all their log directories cordoned"
+                           : " or some brokers have all their log directories cordoned");
+    return problem;
+}
+
 Problem place(ControllerView const& cluster, CreateTopicsRequest const& request, Draw const& draw,
               std::vector<std::vector<BrokerId>>& assignment, Out& out)
 {
@@ -115,7 +113,7 @@ Problem place(ControllerView const& cluster, CreateTopicsRequest const& request,
     if (!placement.problem.empty())
         return {Error::invalid_replication_factor,
                 fmt::format("Unable to replicate the partition {} time(s): {}", factor,
-                            placement.problem)};
+                            placement_message(cluster, request.options, placement.problem))};
     assignment = std::move(placement.replicas);
     return {};
 }
@@ -143,15 +141,57 @@ std::string topic_name_problem(std::string_view name)
     return {};
 }
 
+Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
+                            std::vector<ConfigEntry>& configs)
+{
+    ConfigMap own;
+    for (ConfigEntry& config : configs) {
+        Problem problem =
+            check_config_value(version, options, Scope::topic, config.key, config.value);
+        if (problem.error != Error::none)
+            return problem;
+        own[config.key] = config.value;
+    }
+    std::vector<ConfigProblem> const together = check_topic_rules(version, own, {});
+    return together.empty() ? Problem{} : Problem{Error::invalid_config, together.front().message};
+}
+
+Problem check_partition_limits(MetadataImage const& image, std::int64_t additional)
+{
+    constexpr std::int64_t max_partitions = 100'000;
+    if (additional > max_records_per_operation)
+        return {Error::policy_violation,
+                "Excessively large number of additional partitions per request."};
+    std::int64_t total = additional;
+    for (TopicView const& topic : image.topics())
+        total += topic.partition_count();
+    if (total <= max_partitions)
+        return {};
+    return {Error::policy_violation,
+            fmt::format("The cluster would have {} partitions, but Odradek lets clients create at "
+                        "most {}; delete unused topics.",
+                        total, max_partitions)};
+}
+
+CreatedTopic created_topic(TopicId id, std::vector<std::vector<BrokerId>> const& assignment)
+{
+    return {id, static_cast<std::int32_t>(assignment.size()),
+            static_cast<std::int16_t>(assignment.front().size())};
+}
+
 Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluster,
                                                     CreateTopicsRequest const& request,
                                                     Draw const& draw, Out& out)
 {
     Decision<CreateTopicsResponse> decision;
     std::vector<std::vector<BrokerId>> assignment = request.assignment;
+    std::vector<ConfigEntry> configs = request.configs;
     Problem problem = check_name(cluster.image, request.name);
     if (problem.error == Error::none)
-        problem = check_configs(cluster, request.configs);
+        problem = check_topic_configs(cluster.version, request.options, configs);
+    if (problem.error == Error::none && request.options.is_external())
+        problem = check_partition_limits(
+            cluster.image, requested_partitions(request, cluster.config.num_partitions));
     if (problem.error == Error::none)
         problem = request.assignment.empty() ? place(cluster, request, draw, assignment, out)
                                              : check_assignments(cluster.image, request);
@@ -166,7 +206,9 @@ Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluste
     }
     TopicId const id = cluster.image.next_topic_id();
     decision.records.push_back(TopicRecord{request.name, id});
-    for (ConfigEntry const& config : request.configs)
+    if (request.options.is_external())
+        decision.response.created.value = created_topic(id, assignment);
+    for (ConfigEntry const& config : configs)
         decision.records.push_back(ConfigRecord{"topic " + request.name, config.key, config.value});
     clear_elr_where_needed(cluster, decision.records);
     decision.records.reserve(decision.records.size() + assignment.size());  // The log keeps them.
@@ -189,6 +231,8 @@ Decision<DeleteTopicsResponse> decide_delete_topics(ControllerView const& cluste
 {
     Decision<DeleteTopicsResponse> decision;
     std::optional<TopicView> const topic = cluster.image.topic(request.name);
+    if (request.options.is_external() && (!topic || topic->id() != request.id.value))
+        return {{}, {Error::unknown_topic_id, {}}};
     if (!topic) {
         decision.response = {Error::unknown_topic_or_partition,
                              "This server does not host this topic-partition."};
@@ -218,9 +262,16 @@ Problem place_more(ControllerView const& cluster, CreatePartitionsRequest const&
                             request.name, present, request.count)};
     std::int32_t const additional = request.count - present;
     std::size_t const factor = topic.partition(0).replicas.size();
-    if (request.assignments.empty()) {
+    if (request.options.is_external())
+        if (Problem problem = check_partition_limits(cluster.image, additional);
+            problem.error != Error::none)
+            return problem;
+    if (request.assignments.empty() && !request.is_manual.value) {
         Placement placement = place_replicas(usable_brokers(cluster.image, request.name, out),
                                              additional, static_cast<std::int32_t>(factor), draw);
+        if (!placement.problem.empty() && request.options.is_external())
+            return {Error::invalid_replication_factor,
+                    placement_message(cluster, request.options, placement.problem)};
         if (!placement.problem.empty())
             return {Error::invalid_replication_factor,
                     fmt::format("Unable to replicate the partition {} time(s): {}", factor,

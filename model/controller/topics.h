@@ -3,6 +3,7 @@
 // deleteTopics, createPartitions; org.apache.kafka.common.internals.Topic.
 #pragma once
 
+#include "model/controller/assignment.h"
 #include "model/controller/decision.h"
 #include "model/controller/placement.h"
 #include "model/messages/create_partitions.h"
@@ -13,6 +14,18 @@ namespace odradek::kafka {
 
 // What is wrong with a topic's name, in Kafka's words; empty if nothing.
 std::string topic_name_problem(std::string_view name);
+
+// Kafka's limit on the metadata records, and so on the partitions, of one request.
+inline constexpr std::int32_t max_records_per_operation = 10'000;
+
+// Normalizes the values of an external request.
+Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
+                            std::vector<ConfigEntry>& configs);
+
+// For external requests. It must precede placement, which allocates memory for each partition.
+Problem check_partition_limits(MetadataImage const& image, std::int64_t additional);
+
+CreatedTopic created_topic(TopicId id, std::vector<std::vector<BrokerId>> const& assignment);
 
 Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluster,
                                                     CreateTopicsRequest const& request,

@@ -11,6 +11,9 @@
 
 namespace odradek::kafka {
 
+static constexpr char const* voter_unreachable =
+    "Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE";
+
 Voter RaftClient::self_as_voter() const { return Voter{quorum_.self(), quorum_.node(), 0, 1}; }
 
 // What all changes need, in Kafka's order. Nothing: go on.
@@ -61,15 +64,26 @@ void RaftClient::on_add_voter(Env const& env, RequestId request, AddRaftVoterReq
         return refuse(Error::duplicate_voter,
                       fmt::format("The voter id for {} is already part of the set of voters",
                                   message.voter.id.value));
-    if (!requests_.ready(env, message.node))
+    NodeId node = message.node;
+    if (message.lacks_node.value) {
+        // All controllers are bootstrap servers, and both their IDs and nodes are consecutive.
+        std::int64_t const distance = std::int64_t{message.voter.id.value} - config_.self.id.value;
+        auto const found =
+            std::find_if(config_.bootstrap_servers.begin(), config_.bootstrap_servers.end(),
+                         [&](NodeId one) { return one.value == quorum_.node().value + distance; });
+        if (distance == 0 || found == config_.bootstrap_servers.end())
+            return refuse(Error::request_timed_out, voter_unreachable);
+        node = *found;
+    }
+    if (!requests_.ready(env, node))
         return refuse(
             Error::request_timed_out,
             fmt::format("New voter {} is not ready to receive requests", message.voter.id.value));
-    Voter voter{message.voter, message.node, 0, 0};
+    Voter voter{message.voter, node, 0, 0};
     if (!config_.switches.voter_directory)
         voter.key.directory = migrating_directory;
     out.note(words::VoterChanges{words::VoterChanges::Step::asked, voter.key.id});
-    requests_.send(env, message.node, ApiVersionsRequest{}, out);
+    requests_.send(env, node, ApiVersionsRequest{}, out);
     leading.add =
         LeaderState::PendingAdd{request, voter, std::nullopt, env.now + config_.request_timeout};
 }
@@ -81,9 +95,7 @@ bool RaftClient::failed_api_versions(NodeId node, Out& out)
         leading->add->voter.node != node)
         return false;
     out.reply(leading->add->request,
-              AddRaftVoterResponse{Error::request_timed_out,
-                                   "Aborted add voter operation for since API_VERSIONS returned "
-                                   "an error BROKER_NOT_AVAILABLE"});
+              AddRaftVoterResponse{Error::request_timed_out, voter_unreachable});
     leading->add.reset();
     return true;
 }

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -27,9 +28,10 @@ struct AddRaftVoterRequest {
     sim::Duration timeout{30'000'000'000};
     ReplicaKey voter;
     sim::NodeId node;  // Where it listens.
+    Tagged<bool> lacks_node{};  // External clients cannot name a simulated node.
 
     bool operator==(AddRaftVoterRequest const&) const = default;
 };
-DESCRIBE(AddRaftVoterRequest, cluster, timeout, voter, node)
+DESCRIBE(AddRaftVoterRequest, cluster, timeout, voter, node, lacks_node)
 
 }  // namespace odradek::kafka

@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "model/messages/admin_options.h"
 #include "model/messages/incremental_alter_configs.h"
 #include "sim/trace/describe.h"
 
@@ -22,9 +23,10 @@ struct AlterClientQuotasRequest {
     static constexpr int api_key = 49;
 
     std::vector<AlterConfigsResource> entries;
+    AdminOptions options{};
 
     bool operator==(AlterClientQuotasRequest const&) const = default;
 };
-DESCRIBE(AlterClientQuotasRequest, entries)
+DESCRIBE(AlterClientQuotasRequest, entries, options)
 
 }  // namespace odradek::kafka

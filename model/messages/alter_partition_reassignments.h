@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -33,10 +34,11 @@ DESCRIBE(AlterPartitionReassignmentsResponse, error, partitions)
 struct ReassignablePartition {
     TopicPartition partition;
     std::optional<std::vector<BrokerId>> replicas;  // Nothing: cancel what is under way.
+    Tagged<bool> keeps_replication_factor{};        // KIP-860
 
     bool operator==(ReassignablePartition const&) const = default;
 };
-DESCRIBE(ReassignablePartition, partition, replicas)
+DESCRIBE(ReassignablePartition, partition, replicas, keeps_replication_factor)
 
 struct AlterPartitionReassignmentsRequest {
     using Response = AlterPartitionReassignmentsResponse;

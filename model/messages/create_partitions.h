@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/admin_options.h"
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -28,9 +30,11 @@ struct CreatePartitionsRequest {
     std::int32_t count{0};  // Of partitions, all together.
     // Replicas of each new partition; empty: the controller places them.
     std::vector<std::vector<BrokerId>> assignments;
+    AdminOptions options{};
+    Tagged<bool> is_manual{};  // `assignments` applies even if it is empty.
 
     bool operator==(CreatePartitionsRequest const&) const = default;
 };
-DESCRIBE(CreatePartitionsRequest, name, count, assignments)
+DESCRIBE(CreatePartitionsRequest, name, count, assignments, options, is_manual)
 
 }  // namespace odradek::kafka

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/admin_options.h"
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "model/record/record.h"
@@ -13,13 +15,22 @@
 
 namespace odradek::kafka {
 
+struct CreatedTopic {
+    TopicId id{};
+    std::int32_t partitions{0};
+    std::int16_t replication_factor{0};
+    bool operator==(CreatedTopic const&) const = default;
+};
+DESCRIBE(CreatedTopic, id, partitions, replication_factor)
+
 struct CreateTopicsResponse {
     Error error{Error::none};
     std::string message;
+    Tagged<CreatedTopic> created{};  // Only for external requests.
 
     bool operator==(CreateTopicsResponse const&) const = default;
 };
-DESCRIBE(CreateTopicsResponse, error, message)
+DESCRIBE(CreateTopicsResponse, error, message, created)
 
 struct ConfigEntry {
     std::string key;
@@ -39,9 +50,18 @@ struct CreateTopicsRequest {
     std::vector<std::vector<BrokerId>>
         assignment;  // Replicas by partition; empty: the controller places them.
     std::vector<ConfigEntry> configs;
+    AdminOptions options{};
 
     bool operator==(CreateTopicsRequest const&) const = default;
 };
-DESCRIBE(CreateTopicsRequest, name, partitions, replication_factor, assignment, configs)
+DESCRIBE(CreateTopicsRequest, name, partitions, replication_factor, assignment, configs, options)
+
+inline std::int64_t requested_partitions(CreateTopicsRequest const& request,
+                                         std::int32_t by_default)
+{
+    if (!request.assignment.empty())
+        return std::ssize(request.assignment);
+    return request.partitions == -1 ? by_default : request.partitions;
+}
 
 }  // namespace odradek::kafka

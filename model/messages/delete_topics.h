@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/admin_options.h"
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -26,9 +28,11 @@ struct DeleteTopicsRequest {
     static constexpr int api_key = 20;
 
     std::string name;
+    AdminOptions options{};
+    Tagged<TopicId> id{};  // External requests delete the topic only if it still has this ID.
 
     bool operator==(DeleteTopicsRequest const&) const = default;
 };
-DESCRIBE(DeleteTopicsRequest, name)
+DESCRIBE(DeleteTopicsRequest, name, options, id)
 
 }  // namespace odradek::kafka

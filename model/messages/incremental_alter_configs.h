@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/admin_options.h"
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -58,19 +60,21 @@ struct AlterConfigsResource {
     // "topic orders", "group billing", "broker 1", "broker " for the default of every broker.
     std::string resource;
     std::vector<AlterableConfig> configs;
+    Tagged<bool> removes_others{};  // AlterConfigs: keys that are not listed are deleted.
 
     bool operator==(AlterConfigsResource const&) const = default;
 };
-DESCRIBE(AlterConfigsResource, resource, configs)
+DESCRIBE(AlterConfigsResource, resource, configs, removes_others)
 
 struct IncrementalAlterConfigsRequest {
     using Response = IncrementalAlterConfigsResponse;
     static constexpr int api_key = 44;
 
     std::vector<AlterConfigsResource> resources;
+    AdminOptions options{};
 
     bool operator==(IncrementalAlterConfigsRequest const&) const = default;
 };
-DESCRIBE(IncrementalAlterConfigsRequest, resources)
+DESCRIBE(IncrementalAlterConfigsRequest, resources, options)
 
 }  // namespace odradek::kafka

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/admin_options.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -49,9 +50,10 @@ struct UpdateFeaturesRequest {
     static constexpr int api_key = 57;
 
     std::vector<FeatureUpdate> updates;
+    AdminOptions options{};
 
     bool operator==(UpdateFeaturesRequest const&) const = default;
 };
-DESCRIBE(UpdateFeaturesRequest, updates)
+DESCRIBE(UpdateFeaturesRequest, updates, options)
 
 }  // namespace odradek::kafka

@@ -21,28 +21,6 @@ constexpr std::int16_t plaintext = 0;
 
 std::int8_t number_of(LeaderRecoveryState state) { return static_cast<std::int8_t>(state); }
 
-// The bits of the nearest double (IEEE 754), of a number above zero.
-std::uint64_t float64_bits(sim::Ratio number)
-{
-    constexpr int fraction_bits = 52;
-    constexpr std::uint64_t one = std::uint64_t{1} << fraction_bits;
-    if (number.numerator == 0)
-        return 0;
-    sim::UnsignedWide above = number.numerator;
-    sim::UnsignedWide below = number.denominator;
-    std::uint64_t exponent = 1023 + fraction_bits;
-    for (; above < below * one; above *= 2)
-        --exponent;
-    for (; above >= below * one * 2; below *= 2)
-        ++exponent;
-    auto fraction = static_cast<std::uint64_t>(above / below);
-    sim::UnsignedWide const rest = above % below * 2;
-    if (rest > below || (rest == below && fraction % 2 == 1))
-        ++fraction;
-    // Rounded up to the next power of two it carries into the exponent by itself.
-    return (exponent << fraction_bits) + (fraction - one);
-}
-
 // Writes the fields of one record; the constructor writes its frame.
 class RecordWriter {
 public:
@@ -312,6 +290,27 @@ std::optional<ControlType> control_type(MetadataRecord const& record)
 }
 
 }  // namespace
+
+std::uint64_t float64_bits(sim::Ratio number)
+{
+    constexpr int fraction_bits = 52;
+    constexpr std::uint64_t one = std::uint64_t{1} << fraction_bits;
+    if (number.numerator == 0)
+        return 0;
+    sim::UnsignedWide above = number.numerator;
+    sim::UnsignedWide below = number.denominator;
+    std::uint64_t exponent = 1023 + fraction_bits;
+    for (; above < below * one; above *= 2)
+        --exponent;
+    for (; above >= below * one * 2; below *= 2)
+        ++exponent;
+    auto fraction = static_cast<std::uint64_t>(above / below);
+    sim::UnsignedWide const rest = above % below * 2;
+    if (rest > below || (rest == below && fraction % 2 == 1))
+        ++fraction;
+    // Rounded up to the next power of two it carries into the exponent by itself.
+    return (exponent << fraction_bits) + (fraction - one);
+}
 
 std::string host_of(sim::NodeId node) { return "node-" + std::to_string(node.value); }
 

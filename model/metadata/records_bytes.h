@@ -7,6 +7,7 @@
 #include <string>
 
 #include "model/metadata/records.h"
+#include "sim/random/ratio.h"
 
 namespace odradek::kafka {
 
@@ -20,6 +21,9 @@ std::uint64_t record_bytes_of(KeyAndValue const& record, std::int32_t place);
 // The records that begin and end a snapshot (KIP-630).
 KeyAndValue snapshot_header(sim::Instant last_contained_timestamp);
 KeyAndValue snapshot_footer();
+
+// The bits of the nearest double (IEEE 754), of a number above zero.
+std::uint64_t float64_bits(sim::Ratio number);
 
 // A name under which a node is found; nobody resolves it.
 std::string host_of(sim::NodeId node);

@@ -24,6 +24,19 @@ NetworkClient::Config network_config(Channel channel, Duration request_timeout)
 
 // AbstractResponse.errorCounts: the error of the whole, and of each part.
 struct SaysNotController {
+    // RequestChannel.Request.shouldReturnNotController
+    bool operator()(DescribeQuorumResponse const& response) const
+    {
+        return response.error == Error::not_leader_or_follower;
+    }
+    bool operator()(IncrementalAlterConfigsResponse const& response) const
+    {
+        return !response.resources.empty() && response.resources[0].error == Error::not_controller;
+    }
+    bool operator()(AlterClientQuotasResponse const& response) const
+    {
+        return !response.entries.empty() && response.entries[0].error == Error::not_controller;
+    }
     template <class Response>
     bool operator()(Response const& response) const
     {

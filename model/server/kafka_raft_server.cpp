@@ -261,6 +261,7 @@ struct KafkaRaftServer::Answers {
     {
         if (!server.controller_)
             return refuse(message);
+        server.controller_->set_kraft_version(server.raft_.kraft_version());
         server.controller_->on_request(env, request, message, out);
         server.settle(env, out);
     }

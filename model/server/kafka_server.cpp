@@ -17,7 +17,7 @@ Broker::Config with_zookeeper(Broker::Config config)
 }
 
 using KafkaServerRequests = Requests<BrokerRequests, ControlRequests, ZooKeeperControllerRequests,
-                                     ControllerRequests, QuorumRequests>;
+                                     ControllerRequests, QuorumRequests, ReadTopicConfigsRequest>;
 
 }  // namespace
 
@@ -142,6 +142,10 @@ struct KafkaServer::Answers {
             server.admin_.begin(server.admin(env, out), request, message);
         else
             out.reply(request, ZkAdminManager::response_to(message, {Error::not_controller, {}}));
+    }
+    void operator()(ReadTopicConfigsRequest const& read) const
+    {
+        server.admin_.begin(server.admin(env, out), request, read);
     }
     // There is no metadata quorum.
     void operator()(QuorumRequests, Message const& message) const

@@ -15,8 +15,6 @@ namespace odradek::kafka {
 namespace {
 
 constexpr sim::Site assignment_site("zookeeper.replica-assignment");
-// timeout.ms of these requests: as long as the admin client waits for any.
-constexpr Duration wait_at_most{30'000'000'000};
 
 }  // namespace
 
@@ -34,6 +32,8 @@ Message ZkAdminManager::response_to(Message const& request, Problem const& probl
         return CreatePartitionsResponse{problem.error, problem.message};
     if (holds_alternative<DeleteTopicsRequest>(request))
         return DeleteTopicsResponse{problem.error, problem.message};
+    if (holds_alternative<ReadTopicConfigsRequest>(request))
+        return ReadTopicConfigsResponse{problem.error, {}};
     if (auto const* const quotas = get_if<AlterClientQuotasRequest>(&request)) {
         AlterClientQuotasResponse response;
         for (AlterConfigsResource const& each : quotas->entries)
@@ -59,6 +59,9 @@ struct ZkAdminManager::Begin {
                     fmt::format("Topic '{}' already exists.", asked.name)};
         if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
             return {Error::invalid_topic_exception, "Topic name is invalid: " + problem};
+        if (asked.options.is_external())
+            if (Problem problem = check_external(asked); problem.error != Error::none)
+                return problem;
         if (!asked.assignment.empty()) {
             assignment = asked.assignment;
             return asked.partitions == -1 && asked.replication_factor == -1
@@ -71,13 +74,26 @@ struct ZkAdminManager::Begin {
     }
     Problem operator()(DeleteTopicsRequest const& asked) const
     {
-        if (at.cache.topic(asked.name))
+        auto const topic = at.cache.topic(asked.name);
+        if (topic && asked.options.is_external() && topic->id() != asked.id.value)
+            return {Error::unknown_topic_id, {}};
+        if (topic)
             return {};
         return {Error::unknown_topic_or_partition,
                 "This server does not host this topic-partition."};
     }
 
 private:
+    // Unlike Kafka, which accepts any broker ID here: an external client may name only live ones.
+    Problem check_external(CreateTopicsRequest const& asked) const
+    {
+        for (std::vector<BrokerId> const& replicas : asked.assignment)
+            if (Problem problem = check_assignment(at.cache, replicas, std::nullopt);
+                problem.error != Error::none)
+                return problem;
+        return check_partition_limits(at.cache,
+                                      requested_partitions(asked, manager.config_.num_partitions));
+    }
     // AdminZkClient.validateTopicCreate; it does not look whether the brokers are there.
     Problem check_by_hand() const
     {
@@ -122,7 +138,7 @@ void ZkAdminManager::begin(Context const& at, std::optional<RequestId> request, 
     if (auto const* const wanted = get_if<CreateTopicsRequest>(&message); wanted && !request)
         for (Call const& other : calls_)
             if (auto const* const known = get_if<CreateTopicsRequest>(&other.message);
-                known != nullptr && known->name == wanted->name)
+                known != nullptr && known->name == wanted->name && !known->options.validate_only)
                 return;
     Call call{request, std::move(message), at.cache};
     Begin const check{*this, at, call.assignment};
@@ -171,13 +187,13 @@ void ZkAdminManager::refuse(Context const& at, Call const& call, Problem const& 
 
 // -- Until the metadata cache shows it ------------------------------------------------------------
 void ZkAdminManager::wait_for(Context const& at, Call const& call, std::string topic,
-                              std::int32_t partitions)
+                              std::int32_t partitions, Duration timeout, CreatedTopic created)
 {
     if (!call.request)
         return;
     delayed_.push_back({*call.request, std::move(topic), partitions,
                         holds_alternative<CreatePartitionsRequest>(call.message),
-                        at.env.now + wait_at_most});
+                        at.env.now + timeout, created});
     on_metadata(at);
 }
 
@@ -207,7 +223,7 @@ void ZkAdminManager::on_metadata(Context const& at)
         else if (delayed.grows)
             at.out.reply(delayed.request, CreatePartitionsResponse{error, {}});
         else
-            at.out.reply(delayed.request, CreateTopicsResponse{error, {}});
+            at.out.reply(delayed.request, CreateTopicsResponse{error, {}, {delayed.created}});
         return true;
     };
     if (delayed_.empty())
@@ -220,10 +236,13 @@ void ZkAdminManager::on_timer(Context const& at) { on_metadata(at); }
 
 void ZkAdminManager::arm(Context const& at) const
 {
+    Instant deadline = Instant::never();
+    for (Delayed const& delayed : delayed_)
+        deadline = std::min(deadline, delayed.deadline);
     if (delayed_.empty())
         at.out.cancel(timer(TimerKind::delayed_create));
     else
-        at.out.arm(timer(TimerKind::delayed_create), delayed_.front().deadline - at.env.now);
+        at.out.arm(timer(TimerKind::delayed_create), deadline - at.env.now);
 }
 
 }  // namespace odradek::kafka

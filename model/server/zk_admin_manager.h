@@ -18,6 +18,7 @@
 #include "model/messages/create_topics.h"
 #include "model/messages/delete_topics.h"
 #include "model/messages/incremental_alter_configs.h"
+#include "model/messages/read_topic_configs.h"
 #include "model/metadata/image.h"
 #include "model/process/message.h"
 #include "model/process/out.h"
@@ -46,8 +47,8 @@ public:
     }
     static Message response_to(Message const& request, Problem const& problem);
 
-    // CreateTopics, DeleteTopics, CreatePartitions, IncrementalAlterConfigs or AlterClientQuotas.
-    // Without a request nobody waits: the broker itself needs the topic.
+    // CreateTopics, DeleteTopics, CreatePartitions, IncrementalAlterConfigs, AlterClientQuotas or
+    // ReadTopicConfigs. Without a request nobody waits: the broker itself needs the topic.
     void begin(Context const& at, std::optional<RequestId> request, Message message);
     void on_zookeeper(Context const& at, zookeeper::Client::Event const& event);
     // The metadata cache is another.
@@ -70,6 +71,7 @@ private:
         std::int32_t partitions{0};  // That are to have a leader; 0: the topic is to be gone.
         bool grows{false};           // It was there before.
         Instant deadline;
+        CreatedTopic created{};
     };
     struct Begin;  // zk_admin_manager.cpp
     struct Work;   // zk_admin_work.cpp
@@ -78,7 +80,8 @@ private:
     bool go_on(Context const& at, Call& call);
     void finish(Context const& at, Call const& call, Message response) const;
     void refuse(Context const& at, Call const& call, Problem const& problem) const;
-    void wait_for(Context const& at, Call const& call, std::string topic, std::int32_t partitions);
+    void wait_for(Context const& at, Call const& call, std::string topic, std::int32_t partitions,
+                  Duration timeout, CreatedTopic created = {});
     static bool is_seen(MetadataImage const& cache, Delayed const& delayed);
     void arm(Context const& at) const;
 

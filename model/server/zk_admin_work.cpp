@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "model/config/check.h"
 #include "model/controller/configs.h"
+#include "model/controller/topics.h"
 #include "model/server/replica_assignment.h"
 #include "model/server/zk_admin_manager.h"
 #include "model/server/zk_requests.h"
@@ -16,20 +16,6 @@
 namespace odradek::kafka {
 
 namespace {
-
-Problem check_topic_configs(KafkaVersion version, std::vector<ConfigEntry> const& configs)
-{
-    ConfigMap own;
-    for (ConfigEntry const& config : configs) {
-        for (ConfigProblem const& problem :
-             check_config({Scope::topic}, version, config.key, config.value))
-            if (problem.severity == Severity::error)
-                return {Error::invalid_config, problem.message};
-        own[config.key] = config.value;
-    }
-    std::vector<ConfigProblem> const together = check_topic_rules(version, own, {});
-    return together.empty() ? Problem{} : Problem{Error::invalid_config, together.front().message};
-}
 
 // KafkaZkClient.setOrCreateEntityConfigs. Nobody writes while a KRaft controller has taken over
 // (KAFKA-16539).
@@ -79,13 +65,17 @@ struct ZkAdminManager::Work {
 
     void operator()(CreateTopicsRequest const& asked) const
     {
+        std::vector<ConfigEntry> entries = asked.configs;
         Problem problem = check_new(asked);
         if (problem.error == Error::none)
-            problem = check_topic_configs(manager.version_, asked.configs);
+            problem = check_topic_configs(manager.version_, asked.options, entries);
         if (problem.error != Error::none)
             return manager.refuse(at, call, problem);
+        CreatedTopic created = created_topic({}, call.assignment);
+        if (asked.options.validate_only)
+            return manager.finish(at, call, CreateTopicsResponse{Error::none, {}, {created}});
         ConfigMap configs;
-        for (ConfigEntry const& config : asked.configs)
+        for (ConfigEntry const& config : entries)
             configs[config.key] = config.value;
         // This and the next are no transaction: who fails between them leaves a configuration.
         problem = write_configs(task, "topics/" + asked.name, std::move(configs));
@@ -95,14 +85,15 @@ struct ZkAdminManager::Work {
         for (std::vector<BrokerId> const& replicas : call.assignment)
             topic.partitions.push_back({replicas});
         // Unlike Kafka, where an id is drawn: ZooKeeper counts them.
-        topic.topic = TopicId{static_cast<std::uint32_t>(
+        topic.topic = created.id = TopicId{static_cast<std::uint32_t>(
             zk::ask(task, zk::set_data(TopicZNode::parent())).results.front().stat.version)};
         if (zk::ask(task, zk::create(TopicZNode::path(asked.name), znode(std::move(topic)))).code !=
             zk::Code::ok)
             return manager.refuse(at, call, exists(asked.name));
         at.out.note(words::TopicDecided{asked.name, call.assignment.size(),
                                         call.assignment.front().size()});
-        manager.wait_for(at, call, asked.name, static_cast<std::int32_t>(call.assignment.size()));
+        manager.wait_for(at, call, asked.name, created.partitions, asked.options.timeout,
+                         asked.options.is_external() ? created : CreatedTopic{});
     }
 
     void operator()(DeleteTopicsRequest const& asked) const
@@ -115,11 +106,18 @@ struct ZkAdminManager::Work {
         zk::ask(task, zk::create(DeleteTopicZNode::path(asked.name)));
         auto const topic = call.cache.topic(asked.name);
         at.out.note(words::TopicRemoved{asked.name, topic ? topic->partition_count() : 0});
-        manager.wait_for(at, call, asked.name, 0);
+        manager.wait_for(at, call, asked.name, 0, asked.options.timeout);
     }
 
     void operator()(CreatePartitionsRequest const& asked) const
     {
+        // The name becomes part of a path.
+        if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
+            return manager.refuse(at, call, {Error::unknown_topic_or_partition, problem});
+        if (asked.options.is_external() &&
+            zk::ask(task, zk::exists(DeleteTopicZNode::path(asked.name))).code == zk::Code::ok)
+            return manager.refuse(
+                at, call, {Error::invalid_topic_exception, "The topic is queued for deletion."});
         zookeeper::ClientResponse const& found =
             zk::ask(task, zk::get_data(TopicZNode::path(asked.name)));
         if (found.code != zk::Code::ok)
@@ -130,19 +128,38 @@ struct ZkAdminManager::Work {
         auto const before = static_cast<std::int32_t>(topic.partitions.size());
         if (Problem const problem = add_partitions(asked, topic); problem.error != Error::none)
             return manager.refuse(at, call, problem);
+        if (asked.options.validate_only)
+            return manager.finish(at, call, CreatePartitionsResponse{});
         zk::ask(task, zk::set_data(TopicZNode::path(asked.name), znode(std::move(topic))));
         at.out.note(words::TopicGrows{asked.name, before, asked.count});
-        manager.wait_for(at, call, asked.name, asked.count);
+        manager.wait_for(at, call, asked.name, asked.count, asked.options.timeout);
     }
 
     void operator()(IncrementalAlterConfigsRequest const& asked) const
     {
-        manager.finish(at, call, IncrementalAlterConfigsResponse{alter_each(asked.resources)});
+        manager.finish(at, call,
+                       IncrementalAlterConfigsResponse{alter_each(asked.resources, asked.options)});
     }
 
     void operator()(AlterClientQuotasRequest const& asked) const
     {
-        manager.finish(at, call, AlterClientQuotasResponse{alter_each(asked.entries)});
+        manager.finish(at, call,
+                       AlterClientQuotasResponse{alter_each(asked.entries, asked.options)});
+    }
+
+    void operator()(ReadTopicConfigsRequest const& asked) const
+    {
+        std::vector<zk::Request> reads;
+        reads.reserve(asked.topics.size());
+        for (std::string const& topic : asked.topics)
+            reads.push_back(zk::get_data("/config/topics/" + topic));
+        ReadTopicConfigsResponse response;
+        for (zookeeper::ClientResponse const& found : zk::ask(task, std::move(reads))) {
+            std::vector<ConfigEntry>& entries = response.configs.emplace_back();
+            for (auto const& [key, value] : zk::config_in(found))
+                entries.push_back({key, value});
+        }
+        manager.finish(at, call, std::move(response));
     }
 
 private:
@@ -191,9 +208,13 @@ private:
             return {Error::invalid_partitions,
                     fmt::format("Topic already has {} partitions.", present)};
         std::int32_t const more = asked.count - present;
+        if (asked.options.is_external())
+            if (Problem problem = check_partition_limits(call.cache, more);
+                problem.error != Error::none)
+                return problem;
         std::vector<BrokerId> const first = topic.partitions.front().replicas;
         std::vector<std::vector<BrokerId>> added = asked.assignments;
-        if (added.empty()) {
+        if (added.empty() && !asked.is_manual.value) {
             std::vector<BrokerMetadata> brokers;
             std::int32_t start = 0;
             for (BrokerRegistration const& broker : call.cache.brokers()) {
@@ -225,17 +246,18 @@ private:
 
     // One resource after the other.
     std::vector<AlterConfigsResourceResponse>
-    alter_each(std::vector<AlterConfigsResource> const& resources) const
+    alter_each(std::vector<AlterConfigsResource> const& resources,
+               AdminOptions const& options) const
     {
         std::vector<AlterConfigsResourceResponse> answers;
         for (AlterConfigsResource const& resource : resources) {
-            Problem problem = alter(resource);
+            Problem problem = alter(resource, options);
             answers.push_back({resource.resource, problem.error, std::move(problem.message)});
         }
         return answers;
     }
 
-    Problem alter(AlterConfigsResource const& resource) const
+    Problem alter(AlterConfigsResource const& resource, AdminOptions const& options) const
     {
         std::string const entity = zk::entity_of(resource.resource);
         if (entity.empty())
@@ -246,12 +268,12 @@ private:
         present.set_configs(resource.resource, configs);
         // What is decided is told when it is new.
         Out unheard;
-        IncrementalAlterConfigsRequest const one{{resource}};
+        IncrementalAlterConfigsRequest const one{{resource}, options};
         Decision<IncrementalAlterConfigsResponse> const decided =
             decide_alter_configs({present, manager.config_, manager.version_, manager.switches_},
-                                 one, task.is_new() ? at.out : unheard);
+                                 one, task.is_new() && !options.validate_only ? at.out : unheard);
         AlterConfigsResourceResponse const& said = decided.response.resources.front();
-        if (said.error != Error::none)
+        if (said.error != Error::none || options.validate_only)
             return {said.error, said.message};
         for (MetadataRecord const& record : decided.records)
             if (auto const* const change = std::get_if<ConfigRecord>(&record)) {
@@ -282,6 +304,8 @@ bool ZkAdminManager::go_on(Context const& at, Call& call)
             work(*growth);
         else if (auto const* const quotas = get_if<AlterClientQuotasRequest>(&call.message))
             work(*quotas);
+        else if (auto const* const query = get_if<ReadTopicConfigsRequest>(&call.message))
+            work(*query);
         else
             work(get<IncrementalAlterConfigsRequest>(call.message));
     };

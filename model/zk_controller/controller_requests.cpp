@@ -1,4 +1,5 @@
 #include "model/zk_controller/controller_requests.h"
+#include "model/metadata/topic_list.h"
 
 #include "model/messages/alter_partition.h"
 #include "model/messages/alter_partition_reassignments.h"
@@ -30,6 +31,10 @@ void on_controller_request(ControllerThread& thread, controller_event::Request c
         return on_elect_leaders(thread, request, *leaders);
     if (auto const* features = get_if<UpdateFeaturesRequest>(&message))
         return on_update_features(thread, request, *features);
+    if (holds_alternative<FindTopicsRequest>(message))
+        return thread.reply(request, thread.is_active()
+                                         ? list_topics(thread.context.image())
+                                         : FindTopicsResponse{Error::not_controller, {}});
     PartitionReassignment reassignment(thread);
     if (auto const* alter = get_if<AlterPartitionReassignmentsRequest>(&message))
         return thread.reply(request, thread.is_active() ? reassignment.alter(*alter)
@@ -55,6 +60,8 @@ std::optional<Message> refusal_of(Message const& request, Interrupted why)
         return AlterPartitionResponse{Error::unknown_server_error, {}};
     if (get_if<AllocateProducerIdsRequest>(&request) != nullptr && !waits)
         return AllocateProducerIdsResponse{Error::unknown_server_error, {}, 0};
+    if (holds_alternative<FindTopicsRequest>(request))
+        return FindTopicsResponse{Error::not_controller, {}};
     if (why == Interrupted::by_successor)
         return std::nullopt;
     if (auto const* leaders = get_if<ElectLeadersRequest>(&request)) {

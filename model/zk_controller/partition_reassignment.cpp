@@ -98,9 +98,9 @@ PartitionReassignment::Refusal PartitionReassignment::alter_one(ReassignablePart
     if (wanted.replicas)
         thread_.note(words::ReassignmentDecided{thread_.named(wanted.partition), now.replicas,
                                                 *wanted.replicas, next.adding, next.removing});
-    else
-        thread_.note(words::ReassignmentCalledOff{thread_.named(wanted.partition), next.replicas,
-                                                  context.leadership(wanted.partition)->isr});
+    else if (led != nullptr)
+        thread_.note(
+            words::ReassignmentCalledOff{thread_.named(wanted.partition), next.replicas, led->isr});
     go_on(wanted.partition, next);
     return {};
 }
