@@ -1,0 +1,22 @@
+// Validates the config values that external clients send, with Kafka's messages. The functions
+// return an empty string for valid input. Source: ConfigDef, LogConfig, GroupConfig.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "model/config/check.h"
+
+namespace odradek::kafka::wire {
+
+// Long.parseLong
+std::optional<std::int64_t> parse_java_long(std::string_view text);
+
+// Normalizes a valid value. Also refuses settings whose effect is not simulated.
+std::string validate_config_value(KafkaVersion version, Scope scope, std::string const& name,
+                                  std::string& value);
+
+std::string validate_group_configs(KafkaVersion version, ConfigMap const& group,
+                                   GroupBounds const& server);
+
+}  // namespace odradek::kafka::wire
