@@ -960,6 +960,16 @@ endforeach
 
 # `odradek serve`, with the minimal client in tests/serve. tests/clients has the real clients.
 serve_tests = [
+  'conformance/compare.py',
+  'admin_test.py',
+  'control_test.py',
+  'groups_test.py',
+  'records_api_test.py',
+  'records_test.py',
+  'replay_test.py',
+  'request_faults_test.py',
+  'serve_test.py',
+  'verdict_test.py',
 ]
 foreach name : serve_tests
   test('serve-' + name.split('/')[0].split('_test')[0], import('python').find_installation(),
@@ -974,7 +984,7 @@ endforeach
 test('wire',
   executable('wire_tests', 'wire/client_batch_test.cpp', 'wire/codec_test.cpp', wire_messages[0],
     link_whole: test_main,
-    link_with: wire_libs,
+    link_with: wire_libs + [model_describe_lib],
     dependencies: [model_dep, doctest_dep],
     override_options: test_options,
   ),

@@ -45,6 +45,7 @@ public:
         ProtocolSwitches switches;
         bool zookeeper{false};  // A controller tells it what it hosts; it reads no metadata log.
         sim::Ref<ClientDirectory> clients{};  // Where they may have quotas.
+        bool combined{false};                 // Its process also runs a KRaft controller.
     };
 
     explicit Broker(Config config);

@@ -122,10 +122,12 @@ std::size_t Cluster::watch(Condition const& condition)
     parts_->steps.watches.count(condition, now(), metrics());
     return parts_->steps.watches.counted() - 1;
 }
+void Cluster::unwatch(std::size_t number) { parts_->steps.watches.remove(number); }
 std::uint64_t Cluster::seen(std::size_t number) const { return parts_->steps.watches.seen(number); }
 
 OutageFigures const& Cluster::outages() const { return parts_->figures.outages(); }
 RequestFaults const& Cluster::request_faults() const { return parts_->request_faults; }
+Operator const& Cluster::operators() const { return parts_->operators; }
 TimelineState const& Cluster::timeline() const { return parts_->steps; }
 std::vector<Deed> const& Cluster::deeds() const { return parts_->steps.applied; }
 std::vector<sim::Note> const& Cluster::deed_notes() const { return parts_->notes; }
@@ -407,9 +409,9 @@ void Cluster::finish()
     if (result_.inconclusive_because.empty()) {
         result_.records = record_account(judges(), result_.clients);
         result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
-        result_.notices = notices_of(
-            {parts_->steps, parts_->operators, parts_->incidents, parts_->saturation, judges()},
-            result_, cluster);
+        result_.notices = notices_of({parts_->steps, parts_->request_faults, parts_->operators,
+                                      parts_->incidents, parts_->saturation, judges()},
+                                     result_, cluster);
     }
     if (gateway_) {
         result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};

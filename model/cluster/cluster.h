@@ -38,6 +38,7 @@ class Storage;
 namespace odradek::kafka {
 
 class Broker;
+class Operator;
 class OutageFigures;
 struct MetricSource;
 struct Situation;
@@ -76,6 +77,7 @@ public:
     ExternalGateway& gateway() { return *gateway_.get(); }
     RequestFaults const& request_faults() const;
     TimelineState const& timeline() const;
+    Operator const& operators() const;
 
     // -- Listening. Changes nothing but what is told.
     // Is called with each event that somebody had something to say about.
@@ -129,6 +131,7 @@ public:
     // run. The condition outlives the cluster and its copies; the answer is its number in seen().
     std::size_t watch(Condition const& condition);
     std::uint64_t seen(std::size_t number) const;
+    void unwatch(std::size_t number);  // Its condition may then be destroyed.
 
     // -- Doing, as a step of the timeline would
     // More steps, from now on: `longer` is the scenario with them at the end of its timeline (and

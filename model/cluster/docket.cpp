@@ -2,6 +2,7 @@
 
 #include "model/cluster/process.h"
 #include "model/observations/clients.h"
+#include "model/observations/groups.h"
 #include "model/observations/replicas.h"
 
 namespace odradek::kafka {
@@ -19,6 +20,7 @@ static void drop_payloads(Observation& fact)
     drop_all(get_if<LogRecovered>(&fact));
     drop_all(get_if<LogCompacted>(&fact));
     drop_all(get_if<RecordsConsumed>(&fact));
+    drop_all(get_if<RecordsTransformed>(&fact));
 }
 
 void Docket::add(NodeId process, Observation const& fact, Engine const& engine, Names const& names)

@@ -30,6 +30,7 @@
 #include "model/messages/fetch.h"
 #include "model/messages/fetch_snapshot.h"
 #include "model/messages/find_coordinator.h"
+#include "model/messages/find_topics.h"
 #include "model/messages/group_heartbeat.h"
 #include "model/messages/incremental_alter_configs.h"
 #include "model/messages/init_producer_id.h"
@@ -42,6 +43,7 @@
 #include "model/messages/offset_fetch.h"
 #include "model/messages/offsets_for_leader_epoch.h"
 #include "model/messages/produce.h"
+#include "model/messages/read_topic_configs.h"
 #include "model/messages/remove_raft_voter.h"
 #include "model/messages/requests.h"
 #include "model/messages/stop_replica.h"
@@ -99,7 +101,8 @@ using AllMessages = sim::Kinds<
     zookeeper::SessionsTouched, zookeeper::LeaderPing, zookeeper::LeaderInfo,
     zookeeper::Synchronization, zookeeper::UpToDate, zookeeper::Proposal, zookeeper::Commit,
     zookeeper::SessionRevalidated, zookeeper::FollowerPing, AlterClientQuotasRequest,
-    AlterClientQuotasResponse, WireFrame>;
+    AlterClientQuotasResponse, FindTopicsRequest, FindTopicsResponse, ReadTopicConfigsRequest,
+    ReadTopicConfigsResponse, WireFrame>;
 
 // -- Who answers what (model/messages/requests.h) -------------------------------------------
 using TransactionRequests =
@@ -120,7 +123,7 @@ using ControllerRequests =
              DeleteTopicsRequest, CreatePartitionsRequest, IncrementalAlterConfigsRequest,
              ElectLeadersRequest, AlterPartitionReassignmentsRequest,
              ListPartitionReassignmentsRequest, UpdateFeaturesRequest, UnregisterBrokerRequest,
-             AlterClientQuotasRequest>;
+             AlterClientQuotasRequest, FindTopicsRequest>;
 // A Fetch is for the quorum if it is of the metadata log.
 using QuorumRequests =
     Requests<FetchRequest, VoteRequest, BeginQuorumEpochRequest, EndQuorumEpochRequest,
@@ -145,8 +148,8 @@ using EnsembleRequests =
              zookeeper::SessionsTouched, zookeeper::LeaderPing>;
 
 // Every request is in one of them.
-using AnsweredRequests =
-    Requests<RaftServerRequests, ControlRequests, ZooKeeperControllerRequests, ZooKeeperRequests>;
+using AnsweredRequests = Requests<RaftServerRequests, ControlRequests, ZooKeeperControllerRequests,
+                                  ZooKeeperRequests, ReadTopicConfigsRequest>;
 
 // Calls `f` with the message as what it is.
 template <class F>

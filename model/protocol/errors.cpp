@@ -118,6 +118,10 @@ constexpr ErrorRow error_rows[] = {
     {Error::resource_not_found, "RESOURCE_NOT_FOUND", false, false},
     {Error::mismatched_endpoint_type, "MISMATCHED_ENDPOINT_TYPE", false, false},
     {Error::unsupported_endpoint_type, "UNSUPPORTED_ENDPOINT_TYPE", false, false},
+    {Error::topic_authorization_failed, "TOPIC_AUTHORIZATION_FAILED", false, false},
+    {Error::transactional_id_authorization_failed, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", false,
+     false},
+    {Error::listener_not_found, "LISTENER_NOT_FOUND", true, true},
     {Error::rebootstrap_required, "REBOOTSTRAP_REQUIRED", false, false},
 };
 

@@ -111,6 +111,9 @@ enum class Error : std::int16_t {
     resource_not_found = 91,
     mismatched_endpoint_type = 114,
     unsupported_endpoint_type = 115,
+    topic_authorization_failed = 29,
+    transactional_id_authorization_failed = 53,
+    listener_not_found = 72,
     rebootstrap_required = 129,
 };
 

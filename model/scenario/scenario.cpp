@@ -327,7 +327,7 @@ std::string Workload::producer_id() const
         return client_id_in(producer->config, name);
     if (auto const* const transform = std::get_if<TransformWorkload>(&is))
         return client_id_in(transform->producer_config, name);
-    return consumer_id();
+    return std::holds_alternative<ExternalWorkload>(is) ? name : consumer_id();
 }
 
 std::string Workload::consumer_id() const

@@ -36,7 +36,8 @@ struct ResponsePayload : WirePayload {
 
     sim::Ref<RequestPayload> request;
     std::vector<Exchange> exchanges;
-    std::string bytes;  // If the request was rejected, the reason.
+    std::string warning;  // For the log of the server.
+    std::string bytes;    // If the request was rejected, the reason.
 };
 
 // Sets the size and the hash, through which the bytes enter the run's digest.

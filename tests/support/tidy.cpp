@@ -160,8 +160,7 @@ struct Home {
     std::string_view right;
 };
 
-constexpr std::string_view web_server_lives =
-    "the web server lives in tools/course/local_server.cpp";
+constexpr std::string_view web_server_lives = "use Beast only in tools/serve/http/";
 constexpr std::string_view codecs_live =
     "the codecs of record batches live in model/record_bytes/codec_*.cpp";
 
@@ -194,10 +193,10 @@ std::vector<Home> const& homes()
         {"boost/asio/",
          {"tools/course/local_server.cpp", "tools/real/host/line_reader.cpp",
           "tools/real/relay/relays.cpp", "tools/real/relay/relay_connection",
-          "tools/real/relay/relay_socket"},
+          "tools/real/relay/relay_socket", "tools/serve/http/", "tools/serve/transport/"},
          true,
-         "Asio is slow to compile: use it only inside the web server, the relays and LineReader"},
-        {"boost/beast/", {"tools/course/local_server"}, false, web_server_lives},
+         "Asio is slow to compile: use it only inside the servers, the relays and LineReader"},
+        {"boost/beast/", {"tools/serve/http/"}, false, web_server_lives},
         {"boost/",
          {},
          false,

@@ -119,7 +119,8 @@ Scenario Scenario::from_text(std::string_view json, std::string const& name,
         content->settings += " --set " + cli::shell_word(setting);
     kafka::ReadOptions options;
     options.set = std::move(settings);
-    kafka::ReadResult read = cli::read_text({name, std::string{json}}, std::move(options));
+    kafka::ReadResult read = cli::refuse_external_workloads(
+        cli::read_text({name, std::string{json}}, std::move(options)), name);
     if (read.has_errors())
         throw BadScenario(kafka::render(read.diagnostics));
     for (kafka::Scenario& variant : read.variants)

@@ -95,7 +95,7 @@ std::string release_hint(std::string const& file, RunArguments const& arguments)
 {
     if (file == "-")
         return {};
-    kafka::ReadResult const as_written = load(file, arguments);
+    kafka::ReadResult const as_written = refuse_external_workloads(load(file, arguments), file);
     if (as_written.has_errors())
         return {};
     std::string const version = to_string(as_written.variants.front().run.kafka);

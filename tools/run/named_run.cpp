@@ -188,6 +188,9 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     kafka::Scenario scenario = read_one(file, arguments, choice.quiet || run.saved, run.alone);
     run.scenario = run.saved ? scenario_to_replay(std::move(scenario), *run.saved, given)
                              : std::make_shared<kafka::Scenario const>(std::move(scenario));
+    if (run.scenario->has_external_workload() && !run.scenario->external)
+        throw usage_error(file + " has an external workload, but no recording",
+                          "pass the run folder that `odradek serve` wrote");
     run.seed = seed_of(arguments, *run.scenario, file);
     run.alone.variants.front().scenario = run.scenario;
     run.alone.variants.front().first_seed = run.seed;

@@ -300,7 +300,7 @@ std::string suggested_command(Report const& report, bool traced)
     // `explain` accepts options such as --until only inside a quoted `run` command.
     std::string command =
         "odradek explain " + (report.sweep->options.empty()
-                                  ? repeat.substr(std::string_view{"odradek run "}.size())
+                                  ? repeat.substr(repeat.find(' ', repeat.find(' ') + 1) + 1)
                                   : shell_word(repeat));
     std::vector<Complaint> const all = complaints_of(run);
     std::string const& name = all[*index].name;

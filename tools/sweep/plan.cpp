@@ -214,7 +214,7 @@ private:
             settings += " --set " + shell_word(setting.set);
             name += (name.empty() ? "" : ",") + setting.name;
         }
-        kafka::ReadResult read = load(sweep.file, changed);
+        kafka::ReadResult read = refuse_external_workloads(load(sweep.file, changed), sweep.file);
         for (kafka::Diagnostic& each : read.diagnostics)
             if (std::find(diagnostics_.begin(), diagnostics_.end(), each) == diagnostics_.end())
                 diagnostics_.push_back(std::move(each));

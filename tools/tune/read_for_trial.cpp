@@ -19,7 +19,7 @@ std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
     options.set = arguments.set;
     options.set.insert(options.set.end(), sets.begin(), sets.end());
     options.lenient_config = arguments.lenient_config;
-    kafka::ReadResult read = read_text(text, options);
+    kafka::ReadResult read = refuse_external_workloads(read_text(text, options), text.name);
     bool const refuses = read.has_errors() && told != Told::nothing;
     bool const warns = told == Told::warnings_too && !arguments.quiet;
     if (refuses && arguments.format == "json")

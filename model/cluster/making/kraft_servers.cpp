@@ -145,6 +145,7 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
                                 scenario.cluster.machine_of_broker(id.value));
     config.switches = scenario.protocol;
     config.clients = client_directory(scenario);
+    config.combined = controller.has_value();
     // A controller that is combined is a broker's, and has its configuration.
     ConfigMap const server = config.server;
     NodeId const node = controller ? quorum.controllers[static_cast<std::size_t>(*controller)]

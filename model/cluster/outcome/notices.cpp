@@ -11,6 +11,7 @@
 
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
+#include "model/external/setup.h"
 
 namespace odradek::kafka {
 
@@ -58,6 +59,7 @@ private:
     void notice_topics();
     void notice_refusals();
     void notice_unfinished_steps();
+    void notice_unfired_faults();
     void notice_protocol();
 
     RunHistory const& past_;
@@ -134,6 +136,19 @@ void Notices::notice_unfinished_steps()
            requested);
 }
 
+void Notices::notice_unfired_faults()
+{
+    auto const& fired = past_.request_faults.fired();
+    past_.steps.script.for_each_step([&](std::uint32_t number, Step const& step) {
+        if (fired.contains(number) && fired.at(number) == 0)
+            notice("step-met-nobody", step.id,
+                   fmt::format("the {} step never fired, because no {} request matched it",
+                               to_string(step.action.verb),
+                               std::get<DropDetails>(step.action.with).api),
+                   true);
+    });
+}
+
 void Notices::notice_protocol()
 {
     if (auto const switches = protocol_overrides(cluster_.scenario); !switches.empty())
@@ -149,6 +164,7 @@ std::vector<Notice> Notices::all()
     notice_refusals();
     add_step_notices(past_.steps, cluster_, notices_);
     notice_unfinished_steps();
+    notice_unfired_faults();
     notice_protocol();
     for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_)})
         notices_.insert(notices_.end(), more.begin(), more.end());
@@ -204,7 +220,11 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
 std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
                                Situation const& cluster)
 {
-    return Notices(past, result, cluster).all();
+    std::vector<Notice> notices = Notices(past, result, cluster).all();
+    // Added last, so that no scenario can allow it.
+    if (auto const& setup = cluster.scenario.external; setup && !setup->recording_gap.empty())
+        notices.insert(notices.begin(), {"recording-incomplete", "", setup->recording_gap, true});
+    return notices;
 }
 
 }  // namespace odradek::kafka

@@ -19,6 +19,7 @@ namespace odradek::kafka {
 // What was done in a run, and what came of it.
 struct RunHistory {
     TimelineState const& steps;
+    RequestFaults const& request_faults;
     Operator const& asked;
     ServerIncidents const& incidents;
     Saturation const& saturation;

@@ -197,7 +197,7 @@ std::vector<BrokerId> draw_replicas(TopicPartition partition, std::size_t count,
 ReassignDetails as_listed(AlterPartitionReassignmentsRequest const& request, Names const& names)
 {
     ReassignDetails details;
-    for (auto const& [id, replicas] : request.partitions) {
+    for (auto const& [id, replicas, keeps_factor] : request.partitions) {
         details.partitions.push_back({names.topic(id.topic), id.partition, {}});
         for (BrokerId const replica : *replicas)
             details.partitions.back().replicas.push_back(replica.value);

@@ -31,6 +31,7 @@ public:
 
     // Of offsets: one after the other, each question when the last one is answered.
     void begin(GroupReset reset) { resets_.emplace_back(std::move(reset), step_); }
+    auto const& resets() const { return resets_; }
     bool resets_any() const { return !resets_.empty(); }
     // The next question, if it is time for one. `over`: those that have come to their end.
     std::optional<AdminRequest> next_request(Admin const& admin, Names const& names,

@@ -37,6 +37,7 @@ public:
     std::size_t add(Action const& action, std::vector<NodeId> const& servers, Asked by);
     std::size_t add(Round round);
     std::size_t size() const { return rounds_.size(); }
+    std::vector<Round> const& rounds() const { return rounds_; }
     Round& operator[](std::size_t number) { return rounds_[number]; }
     // The first of a round is back. Is it the last one of its step?
     bool next(std::size_t number);

@@ -92,7 +92,7 @@ std::uint32_t Script::lengthen(std::shared_ptr<Scenario const> const& longer, si
         if (auto* const after = std::get_if<sim::TimelineStep::After>(&made.trigger);
             after != nullptr && after->step >= first_fault())
             after->step += faults_;
-        added_.emplace_back(longer, &longer->timeline[i]);
+        added_.push_back(std::make_shared<Step const>(longer->timeline[i]));
         timeline_.add(agenda, chance, std::move(made));
     }
     return first;

@@ -26,13 +26,21 @@ void Watches::count(Condition const& condition, sim::Instant now, MetricSource c
     look_at(counted_.back(), now, metrics);
 }
 
+void Watches::remove(std::size_t number)
+{
+    counted_[number].removed = true;
+    while (!counted_.empty() && counted_.back().removed)
+        counted_.pop_back();
+}
+
 void Watches::show(Observation const& fact, Names const& names)
 {
     has_news_ = true;
     for (Awaited& one : awaited_)
         one.condition.see(fact, names);
     for (Counted& one : counted_)
-        one.condition.see(fact, names);
+        if (!one.removed)
+            one.condition.see(fact, names);
 }
 
 void Watches::see(WorldEvent const& event)
@@ -41,7 +49,8 @@ void Watches::see(WorldEvent const& event)
     for (Awaited& one : awaited_)
         one.condition.see(event);
     for (Counted& one : counted_)
-        one.condition.see(event);
+        if (!one.removed)
+            one.condition.see(event);
 }
 
 void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> there,
@@ -67,7 +76,8 @@ void Watches::look(sim::Instant time, MetricSource const& metrics)
 {
     look_at_ = std::nullopt;
     for (Counted& one : counted_)
-        look_at(one, time, metrics);
+        if (!one.removed)
+            look_at(one, time, metrics);
 }
 
 void Watches::look_at(Counted& one, sim::Instant time, MetricSource const& metrics)

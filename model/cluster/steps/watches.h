@@ -22,6 +22,7 @@ public:
     void count(Condition const& condition);
     // The same of a cluster that runs: it may be the case already.
     void count(Condition const& condition, sim::Instant now, MetricSource const& metrics);
+    void remove(std::size_t number);  // Stops counting; the number may be reused.
     std::size_t counted() const { return counted_.size(); }
     std::uint64_t seen(std::size_t number) const { return counted_[number].seen; }
 
@@ -50,6 +51,7 @@ private:
     struct Counted {
         ConditionState condition;
         std::uint64_t seen{0};
+        bool removed{false};
     };
 
     void show(Observation const& fact, Names const& names);

@@ -16,10 +16,8 @@ std::optional<TopicId> Call::topic_id(std::string const& name) const
 
 std::optional<TopicId> Call::topic_id(Uuid id) const
 {
-    for (TopicView const& topic : image().topics())
-        if (uuid_of(topic.id()) == id)
-            return topic.id();
-    return std::nullopt;
+    auto const topic = topic_of_uuid(id);
+    return topic && image().topic(*topic) ? topic : std::nullopt;
 }
 
 std::int32_t Call::port(BrokerId broker) const
@@ -34,6 +32,14 @@ void Call::reject(std::string reason)
 {
     decide(CallState::Next::reject);
     state_.result.bytes = std::move(reason);
+}
+
+void Call::report_refused(Message request, Message response)
+{
+    sim::Ref<DispatchPayload> refused;
+    sim::own(refused).request = state_.result.request;
+    sim::own(refused).message = std::move(request);
+    state_.result.exchanges.push_back({std::move(refused), std::move(response)});
 }
 
 void Call::decide(CallState::Next next)

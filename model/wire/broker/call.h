@@ -7,6 +7,7 @@
 // the decoded request, which is immutable and shared, may be captured by reference.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <string>
@@ -36,6 +37,8 @@ struct CallState {
     Continuation continuation;
     sim::Ref<DispatchPayload> in_flight;
     ResponsePayload result;
+    Duration throttle_time;  // How long a quota has muted the connection (KIP-219).
+    std::int16_t kraft_version{0};
 };
 
 class Call {
@@ -51,6 +54,8 @@ public:
     Env const& env() const { return env_; }
     Broker const& broker() const { return broker_; }
     KafkaVersion release() const;
+    // The quorum keeps this feature level; the others are in image().
+    std::int16_t kraft_version() const { return state_.kraft_version; }
     // This broker's view of the metadata, which may be stale.
     MetadataImage const& image() const;
     std::optional<TopicId> topic_id(std::string const& name) const;
@@ -62,6 +67,9 @@ public:
     template <class Response>
     void respond(Response response)
     {
+        if constexpr (requires { response.throttle_time_ms; })
+            response.throttle_time_ms = static_cast<std::int32_t>(
+                std::min<std::int64_t>(state_.throttle_time.ms(), INT32_MAX));
         Codec codec = begin_response(Response::key_of_api);
         transfer(codec, response);
     }
@@ -69,6 +77,10 @@ public:
     void finish() { decide(CallState::Next::finish); }
     // Closes the connection. A reason that is not empty is shown to the user.
     void reject(std::string reason);
+    // Tells the user about an exceeded limit, because many clients hide error messages.
+    void warn(std::string message) { state_.result.warning = std::move(message); }
+    // Tells the client observer about a part of the request that no role will see.
+    void report_refused(Message request, Message response);
 
     // Passes the request to this broker's roles, then calls `then(Call&, Response const&)`. If the
     // role closes the connection or finishes without a response, the call ends there.
@@ -105,7 +117,8 @@ private:
     void set_timeout_response()
     {
         Response response;
-        response.error = Error::request_timed_out;
+        if constexpr (requires { response.error; })  // Otherwise it lacks the requested items.
+            response.error = Error::request_timed_out;
         state_.timeout_response = std::move(response);
     }
     template <class Request, class Then>

@@ -59,6 +59,8 @@ void Listener::on_request(Process& server, Env const& env, RequestId id, WireFra
     auto const& request = static_cast<RequestPayload const&>(*frame.payload);
     CallState& state = calls_[id];
     state.result.request = sim::Ref<RequestPayload>(&request);
+    if (auto const* const raft = server.as<RaftClient>())
+        state.kraft_version = raft->kraft_version();
     Call call(state, broker, env);
     if (!request.frame.problem.empty()) {
         call.reject(request.frame.problem);
@@ -119,6 +121,10 @@ void Listener::after_input(Process& server, Env const& env, Out& out)
 void Listener::resume(Turn& turn, RequestId id, Message response)
 {
     CallState& state = calls_.at(id);
+    std::vector<sim::Wish> const& effects = turn.out.wishes();
+    for (auto effect = effects.begin() + turn.cursor; effect != effects.end(); ++effect)
+        if (effect->kind == sim::WishKind::mute && effect->request == id)
+            state.throttle_time = std::max(state.throttle_time, effect->delay);
     state.result.exchanges.push_back({std::move(state.in_flight), response});
     state.responses.push_back(std::move(response));
     advance(turn, id);

@@ -32,6 +32,15 @@ public:
     void translate_observations(World const& world) override;
     bool poll(World const& world) override;
     bool flush(World const& world) override;
+    void check_end(check::ClusterEnd const& end, Names const& names,
+                   check::Verdicts& verdicts) const override
+    {
+        observer_.check_end(end, names, verdicts);
+    }
+    void describe(ExternalResult& external, std::vector<Notice>& notices) const override
+    {
+        observer_.describe(external, notices);
+    }
 
 private:
     struct Connection {
@@ -78,7 +87,7 @@ private:
     void on_client_event(World const& world, WireEvent const& event);
     void on_broker_event(World const& world, WireEvent const& event);
     void deliver(World const& world, Connection& connection, ResponsePayload const& response);
-    void finish(World const& world, RequestPayload const& request);
+    void finish(RequestPayload const& request);
     std::optional<NodeId> next_to_flush(World const& world) const;
 
     std::shared_ptr<ExternalSetup const> setup_;
@@ -135,6 +144,7 @@ void Gateway::apply(World const& world, ExternalInput const& input)
     if (input.kind == ExternalInput::Kind::settle) {
         for (auto& [id, connection] : connections_)
             disconnect(world, connection);
+        observer_.on_settle(context(world, {}));
     } else if (input.kind == ExternalInput::Kind::open) {
         open(world, input);
     } else if (Connection* const known = find(input.connection); known && !known->closing) {
@@ -293,7 +303,7 @@ void Gateway::translate_observations(World const& world)
     for (Observation& observation : out.observations()) {
         auto const* const event = get_if<WireEvent>(&observation);
         if (event == nullptr)
-            observations_.push_back(std::move(observation));
+            observer_.forward(context(world, {}), std::move(observation));
         else if (event->kind <= WireEvent::Kind::delivered)
             on_client_event(world, *event);
         else
@@ -334,13 +344,11 @@ void Gateway::deliver(World const& world, Connection& connection, ResponsePayloa
         return;
     std::erase_if(connection.dispatched,
                   [&](auto const& one) { return one->request == response.request; });
-    for (ResponsePayload::Exchange const& exchange : response.exchanges)
-        observer_.on_delivered(context(world, request.origin), exchange.request->message,
-                               exchange.response);
+    observer_.on_delivered(context(world, request.origin), response);
     emit(ExternalOutput::Kind::frame, request.origin.connection, response.bytes);
 }
 
-void Gateway::finish(World const& world, RequestPayload const& request)
+void Gateway::finish(RequestPayload const& request)
 {
     Connection* const connection = find(request.origin.connection);
     if (connection == nullptr)
@@ -348,9 +356,6 @@ void Gateway::finish(World const& world, RequestPayload const& request)
     --connection->outstanding_requests;
     connection->outstanding_bytes -= request.size_bytes;
     auto const belongs = [&](auto const& one) { return one->request.get() == &request; };
-    for (auto const& one : connection->dispatched)
-        if (belongs(one))
-            observer_.on_finished(context(world, request.origin), one->message);
     std::erase_if(connection->dispatched, belongs);
 }
 
@@ -375,10 +380,12 @@ void Gateway::on_broker_event(World const& world, WireEvent const& event)
         return;
     }
     auto const& response = static_cast<ResponsePayload const&>(*event.payload);
+    if (!response.warning.empty())
+        emit(ExternalOutput::Kind::rejected, response.request->origin.connection, response.warning);
     if (event.kind == WireEvent::Kind::responded) {
         announce(*response.request, true);
     } else if (event.kind == WireEvent::Kind::finished) {
-        finish(world, *response.request);
+        finish(*response.request);
     } else if (!response.bytes.empty()) {
         notes_.emplace_back("closes the connection of an external client: " + response.bytes);
         emit(ExternalOutput::Kind::rejected, response.request->origin.connection, response.bytes);

@@ -29,6 +29,7 @@ void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion 
     request.origin.client_id = request.frame.client_id;
     if (request.frame.api != nullptr)
         request.name = request.frame.api->request_name;
+    observer.on_received(context, request.frame.body);
     auto* const produce = std::any_cast<ProduceRequest>(&request.frame.body);
     if (produce == nullptr)
         return;

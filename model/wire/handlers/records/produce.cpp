@@ -79,7 +79,7 @@ bool exceeds_storage_limit(Call const& call, Log const& log, RecordBatch const& 
 }
 
 // The errors that the replica manager cannot find. Sets the details in `entry`.
-Error check_produce_entry(Call const& call, std::optional<TopicId> topic, ProduceEntry& entry)
+Error check_produce_entry(Call& call, std::optional<TopicId> topic, ProduceEntry& entry)
 {
     ProduceResult& result = entry.result;
     ClientBatch const& records = *entry.records;
@@ -106,6 +106,8 @@ Error check_produce_entry(Call const& call, std::optional<TopicId> topic, Produc
     entry.log_end = log.end();
     if (!records.batch) {
         copy_record_errors(records, result);
+        if (records.error == Error::message_too_large && result.error_message)
+            call.warn(*result.error_message);
         if (produce_error_has_log_start(records.error))
             result.log_start_offset = log.start().value;
         return records.error;
@@ -117,6 +119,7 @@ Error check_produce_entry(Call const& call, std::optional<TopicId> topic, Produc
         "Broker {} has reached the storage limit of {} bytes; raise --max-stored-bytes of odradek "
         "serve, or set retention.bytes and segment.bytes on the topics.",
         call.broker().id().value, call.payload().setup->max_stored_bytes);
+    call.warn(*result.error_message);
     return Error::policy_violation;
 }
 
