@@ -44,6 +44,8 @@ struct ControllerOptions {
     FeatureLevels features;
     // zookeeper.metadata.migration.enable: the cluster comes from ZooKeeper (KIP-866).
     bool zookeeper_migration{false};
+    // Written together with the features: the topics and configuration of an earlier run.
+    std::vector<MetadataRecord> restored_records;
 };
 
 class Controller {
