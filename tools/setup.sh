@@ -37,9 +37,11 @@ lint  cmd:clang-tidy             clang-tidy          clang-tools-extra   clang  
 lint  cmd:clang-format           clang-format        clang-tools-extra   clang           clang-extra-tools clang-tools          clang-format
 lint  cmd:shellcheck             shellcheck          ShellCheck          shellcheck      shellcheck    ShellCheck             shellcheck
 lint  cmd:mypy                   mypy                python3-mypy        mypy            py3-mypy      python3-mypy           mypy
-lint  cmd:pip3                   python3-pip         python3-pip         python-pip      py3-pip       python3-pip            -
 java  cmd:javac                  default-jdk-headless java-17-openjdk-devel jdk-openjdk openjdk17     java-17-openjdk-devel  openjdk
 maven cmd:mvn                    maven               maven               maven           maven         maven                  maven
+pip   cmd:pip3                   python3-pip         python3-pip         python-pip      py3-pip       python3-pip            -
+go    cmd:go                     golang-go           golang              go              go            go                     go
+kcat  cmd:kcat                   kcat                kcat                -               kcat          -                      kcat
 ci    cmd:fish                   fish                fish                fish            fish          fish                   fish
 ci    system-py:yaml             python3-yaml        python3-pyyaml      python-yaml     py3-yaml      python3-PyYAML         -
 grid  cmd:sbatch                 slurm-wlm           -                   -               -             -                      -
@@ -225,6 +227,18 @@ skip_suite() {
 has_node() {
   (need page) && is_there cmd:npm &&
     node -e 'const [a, b] = process.versions.node.split("."); process.exit(+(a * 100 + +b < 2019))'
+}
+
+# has_go: whether Go can build tests/clients/go, after an attempt to install it. Go 1.21 and newer
+# download the toolchain that go.mod names, unless GOTOOLCHAIN forbids it. Debian 12 has only 1.19.
+has_go() {
+  (need go) && is_there cmd:go && [ -n "$(go env GOTOOLCHAIN)" ] &&
+    (cd "$root/tests/clients/go" && go list -m >/dev/null)
+}
+
+# has_java: whether a JDK and Maven are there, after an attempt to install them.
+has_java() {
+  (need java maven) && is_there cmd:javac && is_there cmd:mvn
 }
 
 # need_page: the packages with which the page of reports is built and tested, as its lock file names

@@ -1,0 +1,72 @@
+"""Tests `odradek serve` with real Kafka clients. See tests/clients/README.md."""
+import argparse
+import shutil
+import sys
+import time
+import traceback
+
+import kafka_tools
+import upstream_suites
+from programs import PROGRAMS
+from target import LOGS
+
+# Name: the toolchain that tools/test must find, and the test.
+CASES = {**{name: (program.toolchain, program.test) for name, program in PROGRAMS.items()},
+         "kafka-tools": ("java", kafka_tools.test),
+         "franz-go-suite": ("go", upstream_suites.franz_go),
+         "franz-go-chaos": ("go", upstream_suites.franz_go_chaos),
+         "kafka-go-suite": ("go", upstream_suites.kafka_go)}
+SHORT = ["confluent-kafka", "franz-go", "java-consumer"]
+
+
+def parse_arguments():
+    parser = argparse.ArgumentParser(prog="tools/test clients", description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="NAME", help=", ".join(CASES))
+    parser.add_argument("--short", action="store_true", help=f"run {', '.join(SHORT)}")
+    parser.add_argument("--run", default="", metavar="REGEX", help="select upstream tests")
+    parser.add_argument("--seed", type=int, default=1, help="set the server's seed (default: 1)")
+    parser.add_argument("--real", metavar="BOOTSTRAP",
+                        help="use this disposable Kafka cluster instead, without faults")
+    parser.add_argument("--record", action="store_true",
+                        help="with --real: rewrite the expected outcomes of an upstream suite")
+    parser.add_argument("--toolchains", action="store_true", help=argparse.SUPPRESS)
+    arguments = parser.parse_args()
+    if unknown := [name for name in arguments.names if name not in CASES]:
+        parser.error(f"unknown test {unknown[0]}; choose from {', '.join(CASES)}")
+    if arguments.record and not (arguments.real and arguments.names):
+        parser.error("--record needs --real and the name of a suite")
+    if arguments.real and "franz-go-chaos" in arguments.names:
+        parser.error("franz-go-chaos injects faults; run it without --real")
+    if arguments.short:
+        arguments.names += SHORT
+    if not arguments.names:
+        arguments.names = [*PROGRAMS, "kafka-tools"] if arguments.real else list(CASES)
+    return arguments
+
+
+def passes(name, arguments):
+    logs = LOGS / name
+    shutil.rmtree(logs, ignore_errors=True)
+    logs.mkdir(parents=True)
+    start = time.monotonic()
+    try:
+        summary = CASES[name][1](arguments, logs)
+    except Exception:
+        print(f"{traceback.format_exc(limit=-2)}FAIL  {name}  (logs: {logs})", flush=True)
+        return False
+    print(f"ok    {name}  ({summary}; {time.monotonic() - start:.0f} s)", flush=True)
+    return True
+
+
+def main():
+    arguments = parse_arguments()
+    if arguments.toolchains:
+        print(*sorted({CASES[name][0] for name in arguments.names}))
+        return 0
+    results = [passes(name, arguments) for name in arguments.names]
+    print(f"{results.count(True)} passed, {results.count(False)} failed")
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

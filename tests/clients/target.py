@@ -1,0 +1,97 @@
+"""The cluster under test: a new `odradek serve`, or a real Kafka that the user has started."""
+import contextlib
+import json
+import shutil
+import sys
+import threading
+import time
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "serve"))
+from server import ROOT, Server  # noqa: E402
+from wire_client import Connection  # noqa: E402
+
+LOGS = ROOT / "build/clients"
+NOT_CONTROLLER = 41
+FAST_FAILOVER = {"broker.session.timeout.ms": 2000, "broker.heartbeat.interval.ms": 500}
+
+
+def scenario(brokers=3, config=None, **sections):
+    return {"version": 1, "name": "clients", "run": {"kafka": "4.4"},
+            "cluster": {"controllers": {"mode": "kraft", "count": 1},
+                        "brokers": {"count": brokers}, "config": config or {}}, **sections}
+
+
+def eventually(description, probe, timeout=60):
+    deadline = time.monotonic() + timeout
+    while not (found := probe()):
+        assert time.monotonic() < deadline, f"timed out waiting until {description}"
+        time.sleep(0.1)
+    return found
+
+
+class Target:
+    """`server` is None for a real cluster."""
+
+    def __init__(self, bootstrap, server=None):
+        self.bootstrap = bootstrap
+        self.server = server
+
+    def ask_brokers(self, api, version, /, **fields):
+        """Yields the response of each bootstrap broker that is running."""
+        for address in self.bootstrap.split(","):
+            with contextlib.suppress(ConnectionError):
+                with contextlib.closing(Connection(address, "driver")) as connection:
+                    yield connection.call(api, version, **fields)
+
+    def leader(self, topic):
+        """The leader of partition 0, or None unless all running brokers name the same one."""
+        leaders = {next((one["leader_id"] for one in response["topics"][0]["partitions"]
+                         if one["partition_index"] == 0), -1)
+                   for response in self.ask_brokers("Metadata", 9, topics=[{"name": topic}],
+                                                    allow_auto_topic_creation=False)}
+        return leaders.pop() if len(leaders) == 1 and -1 not in leaders else None
+
+    def create_topic(self, name, partitions, config):
+        topic = {"name": name, "num_partitions": partitions, "replication_factor": 3,
+                 "configs": [{"name": key, "value": str(value)} for key, value in config.items()]}
+        results = (response["topics"][0] for response in self.ask_brokers(
+            "CreateTopics", 5, topics=[topic], timeout_ms=60000))
+        # The benchmark's peer, kfake, does not forward requests to its controller.
+        result = next((one for one in results if one["error_code"] != NOT_CONTROLLER), None)
+        assert result and result["error_code"] == 0, f"creating {name}: {result}"
+        eventually(f"{name} has a leader", lambda: self.leader(name) is not None)
+
+    def committed_offsets(self, group):
+        """By topic and partition. Only the group's coordinator responds with any."""
+        return {(topic["name"], one["partition_index"]): one["committed_offset"]
+                for response in self.ask_brokers("OffsetFetch", 7, group_id=group, topics=None)
+                for topic in response["topics"] for one in topic["partitions"]}
+
+
+def stop_server(server, logs):
+    """Keeps the result and the run folder, for `odradek explain`."""
+    watchdog = threading.Timer(300, server.process.kill)
+    watchdog.start()
+    try:
+        code, result = server.stop()
+    finally:
+        watchdog.cancel()
+        shutil.copytree(server.directory, logs / "server", symlinks=True, dirs_exist_ok=True)
+    (logs / "result.json").write_text(json.dumps(result, indent=2))
+    assert (code, result["verdict"]) == (0, "PASS"), (
+        f"the verdict is {result['verdict']} (exit code {code}); see {logs}/result.json")
+
+
+@contextlib.contextmanager
+def started(arguments, logs, description, *options, port=0):
+    """Yields a Target, and requires a passing verdict afterwards."""
+    if arguments.real:
+        yield Target(arguments.real)
+        return
+    with Server(description, "--seed", str(arguments.seed), *options, port=port) as server:
+        target = Target(server.bootstrap, server)
+        try:
+            yield target
+        finally:
+            stop_server(server, logs)

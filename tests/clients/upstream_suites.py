@@ -1,0 +1,160 @@
+"""Runs the test suites of franz-go and kafka-go, taken unmodified from their modules.
+
+Each test function has its own process, so a panic or a hang does not affect the others.
+"""
+import os
+import re
+import subprocess
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import toolchains
+from target import FAST_FAILOVER, scenario, started
+
+LISTS = toolchains.HERE / "upstream"
+# The settings of kafka-go's docker-compose.yml and of the image that it names.
+SINGLE_BROKER = {"message.max.bytes": 200000000, "offsets.topic.replication.factor": 1,
+                 "transaction.state.log.replication.factor": 1, "transaction.state.log.min.isr": 1}
+# Faults are shorter than the session timeouts of the tests, which forbid any redelivery.
+CHAOS = {"from": "2s", "budget": {"brokersDown": 1, "keepInSync": 2}, "faults": [
+    {"every": "7s", "do": "crash", "target": "broker:*(1)", "for": "3s"},
+    {"every": "11s", "do": "restart", "target": "broker:*(1)"},
+    {"every": "5s", "do": "pause", "target": "broker:*(1)", "for": "1s"}]}
+
+
+def read_list(path):
+    """Maps the first word of each line to the rest of the line."""
+    rows = (line.partition(" ") for line in path.read_text().splitlines())
+    return {name: rest.strip() for name, _, rest in rows if name and not name.startswith("#")}
+
+
+def go_pattern(tests):
+    return "|".join("/".join(f"^{re.escape(part)}$" for part in test.split("/")) for test in tests)
+
+
+def is_within(test, parents):
+    return any(f"{test}/".startswith(f"{parent}/") for parent in parents)
+
+
+class Suite:
+    def __init__(self, name, package, arguments, logs, jobs=1):
+        self.arguments, self.logs, self.jobs = arguments, logs, jobs
+        self.command = toolchains.go_tests(package)
+        self.sources = Path(toolchains.run_go("list", "-f", "{{.Dir}}", package).strip())
+        self.baseline = LISTS / f"{name}.txt"
+        self.exceptions = read_list(LISTS / f"{name}-exceptions.txt")
+        self.excluded = read_list(LISTS / f"{name}-excluded.txt")
+        # Inherited variables could point tests at other clusters.
+        self.environment = {"KGO_LOG_LEVEL": os.environ.get("KGO_LOG_LEVEL", "info")}
+
+    def execute(self, tests, skipped):
+        """Runs parts of one test function. Returns the outcome of each test that started."""
+        function = tests[0].split("/")[0]
+        # TestGroupSimple/848 skips unless an earlier test has probed the broker's versions.
+        rounds = 2 if function == "TestGroupSimple" else 1
+        with open(self.logs / f"{function}.log", "a+", errors="replace") as log:
+            start = log.tell()
+            subprocess.run(
+                [*self.command, "-test.v=test2json", "-test.parallel=6", "-test.timeout=240s",
+                 f"-test.count={rounds}",
+                 "-test.run", go_pattern(tests), "-test.skip", go_pattern(skipped)],
+                cwd=self.sources, env=self.environment, stdout=log, stderr=log)
+            log.seek(start)
+            events = re.findall(r"\x16\s*(?:=== |--- )(RUN|PASS|FAIL|SKIP):? +(\S+)", log.read())
+        outcomes = {test: event.lower().replace("run", "unfinished") for event, test in events}
+        return outcomes | {test: "fail" for event, test in events if event == "FAIL"}
+
+    def record_function(self, function):
+        outcomes = self.execute([function], self.excluded)
+        # A panic or a hang in one subtest also ends its siblings, so each gets a run of its own.
+        for test, outcome in list(outcomes.items()):
+            if outcome in ("unfinished", "fail") and not any(
+                    other.startswith(f"{test}/") for other in outcomes):
+                outcomes[test] = self.execute([test], self.excluded).get(test, outcome)
+        print(f"{outcomes[function]:<10} {function}", flush=True)
+        return outcomes
+
+    def record(self):
+        functions = [name for path in sorted(self.sources.glob("*_test.go"))
+                     for name in re.findall(r"^func (Test\w+)\(", path.read_text(), re.MULTILINE)
+                     if path.name not in self.excluded and name not in self.excluded
+                     and re.search(self.arguments.run, name)]
+        outcomes = {test: outcome for test, outcome in read_list(self.baseline).items()
+                    if not re.search(self.arguments.run, test.split("/")[0])}
+        with ThreadPoolExecutor(self.jobs) as pool:
+            for recorded in pool.map(self.record_function, functions):
+                outcomes.update(recorded)
+        self.baseline.write_text(
+            "# Outcomes on a real Kafka, written by `tools/test clients --record`.\n"
+            + "".join(f"{test} {outcome}\n" for test, outcome in sorted(outcomes.items())))
+        return f"recorded {len(outcomes)} tests and subtests"
+
+    def run(self, target, only="", retries=0):
+        if self.arguments.record:
+            return self.record()
+        baseline = read_list(self.baseline)
+        needless = [test for test in self.exceptions if baseline.get(test) != "pass"]
+        assert not needless, f"exceptions that do not pass on Kafka either: {needless}"
+        skipped = [*self.excluded, *(self.exceptions if target.server else [])]
+        by_function = defaultdict(list)
+        for test, outcome in baseline.items():
+            if (outcome == "pass" and not is_within(test, skipped) and re.search(only, test)
+                    and re.search(self.arguments.run, test)):
+                by_function[test.split("/")[0]].append(test)
+        assert by_function, f"no test in {self.baseline} matches --run"
+
+        def count_failures(tests):
+            assert not target.server or target.server.process.poll() is None, "the server exited"
+            outcomes = self.execute(tests, skipped)
+            failed = [test for test in tests if outcomes.get(test) != "pass"]
+            for _ in range(retries):
+                if failed:
+                    print("RETRY", *failed, flush=True)
+                    outcomes = self.execute(failed, skipped)
+                    failed = [test for test in failed if outcomes.get(test) != "pass"]
+            for test in failed:
+                print(f"      {test}: {outcomes.get(test, 'not run')}", flush=True)
+            return len(failed)
+
+        with ThreadPoolExecutor(self.jobs) as pool:
+            failures = sum(pool.map(count_failures, by_function.values()))
+        total = f"{sum(map(len, by_function.values()))} tests and subtests"
+        assert not failures, f"{failures} of {total} did not pass"
+        return total
+
+
+def franz_go_suite(arguments, logs, jobs):
+    return Suite("franz-go", "github.com/twmb/franz-go/pkg/kgo", arguments, logs, jobs)
+
+
+def franz_go(arguments, logs):
+    suite = franz_go_suite(arguments, logs, jobs=2)
+    with started(arguments, logs, scenario()) as target:
+        suite.environment.update(KGO_SEEDS=target.bootstrap, KGO_TEST_RECORDS="2000")
+        return suite.run(target)
+
+
+def franz_go_chaos(arguments, logs):
+    suite = franz_go_suite(arguments, logs, jobs=1)
+    config = {**FAST_FAILOVER, "min.insync.replicas": 2}
+    with started(arguments, logs, scenario(config=config, chaos=CHAOS)) as target:
+        # The leader epochs of this topic show that the faults were injected.
+        target.create_topic("witness", 3, {})
+        suite.environment.update(KGO_SEEDS=target.bootstrap, KGO_TEST_RECORDS="20000")
+        summary = suite.run(target, only="^(TestGroupETL|TestTxnEtl)")
+        metadata = next(target.ask_brokers("Metadata", 9, topics=[{"name": "witness"}]))
+        elections = sum(one["leader_epoch"] for one in metadata["topics"][0]["partitions"])
+        assert elections > 0, "chaos changed no leader"
+    return f"{summary}, {elections} leader changes in 3 partitions"
+
+
+def kafka_go(arguments, logs):
+    suite = Suite("kafka-go", "github.com/segmentio/kafka-go", arguments, logs)
+    # kafka-go's own CI skips nettest too.
+    suite.environment.update(KAFKA_VERSION="4.4.0", KAFKA_SKIP_NETTEST="1")
+    with started(arguments, logs, scenario(1, SINGLE_BROKER), "--advertise", "localhost",
+                 port=9092) as target:
+        assert target.bootstrap == "localhost:9092", "kafka-go's tests only use localhost:9092"
+        # Some of these tests race with metadata propagation, and fail at times on Kafka too.
+        return suite.run(target, retries=1)
