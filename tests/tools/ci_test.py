@@ -51,7 +51,7 @@ class Ci(unittest.TestCase):
 
     def test_any_error_of_a_step_fails_the_job(self):
         self.stub("tools/lint", "")
-        for suite in ("slow", "real", "browser"):
+        for suite in ("slow", "real", "browser", "clients"):
             self.stub("tools/test", f'[ "$1" != {suite} ] || exit 69')
             self.assertIn(f"FAIL  {suite}", self.exits(1, ".ci/run"))
         self.stub("tools/test", '[ -n "$1" ]')
@@ -92,6 +92,17 @@ class Ci(unittest.TestCase):
             self.assertIn("not declared", self.exits(1, *command))
             self.declare(suite)
             self.assertIn(f"SKIP  {suite}", self.exits(0, *command))
+
+    def test_the_clients_suite_needs_a_recent_go_only_for_go_clients(self):
+        for name in ("tests/clients", "tests/serve", "model"):
+            (self.root / name).symlink_to(ROOT / name)
+        self.stub("bin/go", "")  # Like Go 1.19, it prints nothing for `go env GOTOOLCHAIN`.
+        self.stub("tools/odradek", "exit 70")
+        self.assertIn("Go 1.26", self.exits(69, "tools/test", "clients", "sarama", ci=""))
+        self.assertIn("not declared", self.exits(1, "tools/test", "clients", "sarama"))
+        self.declare("suite clients")
+        self.exits(0, "tools/test", "clients", "sarama")
+        self.exits(70, "tools/test", "clients", "kafkajs")
 
     def test_skipped_programs_and_cases_are_printed_and_must_be_declared(self):
         tests = [
