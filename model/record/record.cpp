@@ -154,6 +154,23 @@ sim::Ref<RecordBatch> RecordBatch::recompressed(Codec with) const
     return made;
 }
 
+// For a checker's copy of an external batch. It has no payload to encode, so its size stays.
+static void drop_stripped_records(RecordBatch& batch, std::vector<std::int32_t> const& places)
+{
+    auto contents = sim::share<ExternalRecords>(external_records_of(batch));
+    KeyTable::Builder keys(static_cast<std::size_t>(batch.record_count));
+    std::vector<std::int32_t> deltas;
+    for (std::int32_t place = 0; place < batch.record_count; ++place)
+        if (!std::binary_search(places.begin(), places.end(), place)) {
+            keys.add(contents->key_at(place), batch.tombstone(place));
+            deltas.push_back(batch.offset_delta(place));
+        }
+    sim::own(contents).keys = keys.finish();
+    batch.contents = std::move(contents);
+    batch.kept = sim::share<KeptRecords>(batch.last_offset_delta(), std::move(deltas));
+    batch.record_count = static_cast<std::int32_t>(batch.kept->offset_deltas.size());
+}
+
 sim::Ref<RecordBatch> RecordBatch::without(std::vector<std::int32_t> const& places,
                                            std::optional<sim::Instant> horizon) const
 {
@@ -163,8 +180,12 @@ sim::Ref<RecordBatch> RecordBatch::without(std::vector<std::int32_t> const& plac
         return made;
     if (!delete_horizon)
         batch->delete_horizon = horizon;
-    if (external())
+    if (external() && external_records_of(*this).payload)
         return external_payload_of(*this).rewrite(*batch, places);
+    if (external()) {
+        drop_stripped_records(*batch, places);
+        return made;
+    }
     std::vector<std::int32_t> left;
     auto dropped = places.begin();
     std::int64_t max_ms = 0;
