@@ -39,7 +39,6 @@ public:
     Life(Cluster& cluster, RecordId record) : cluster_(cluster)
     {
         life_.record = record;
-        life_.name = cluster.names().record(record);
     }
 
     RecordLife tell()
@@ -50,6 +49,7 @@ public:
                 for (Observation const& fact : cluster_.engine().observations())
                     visit(*this, fact);
         });
+        life_.name = record_name();
         std::string where;
         for (auto const& [broker, offset] : holders_)
             where += (where.empty() ? "" : ", ") + broker_name(broker);
@@ -97,7 +97,7 @@ public:
             add("as leader of {}, appends {it} at offset {} in epoch {}{}", name(), offset.value,
                 is.batch->leader_epoch.value,
                 is_again ? fmt::format("; {} received no acknowledgement and retried",
-                                       life_.name.substr(0, life_.name.rfind('#')))
+                                       cluster_.names().client(life_.record.client))
                          : "");
         else
             add_routine("replicates {it} from the leader at offset {}", offset.value);
@@ -221,6 +221,8 @@ private:
                    ? times_[cause]
                    : event.time;
     }
+    // An external client has no name before its first request.
+    std::string record_name() const { return cluster_.names().record(life_.record); }
     std::string name() const { return cluster_.names().partition(*partition_); }
     std::string broker_name(BrokerId id) const { return words::name(id, cluster_.engine().who()); }
     bool is_in(std::vector<BatchRef> const& batches) const
@@ -266,7 +268,7 @@ private:
         event.time = cluster_.now();
         event.process = cluster_.engine().name_of_node(last.node);
         event.what = with("it", "the record");
-        event.in_full = with(life_.name, life_.name);
+        event.in_full = with(record_name(), record_name());
         life_.events.push_back(std::move(event));
     }
     template <class... Parts>
