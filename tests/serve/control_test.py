@@ -159,7 +159,7 @@ class Routes(unittest.TestCase):
             lose_a_record(server)
             verdict = server.control("/v1/verdict", {})
             self.assertEqual(verdict["exitCode"], 1)
-            self.assertIn("lost-write", verdict["summary"])
+            self.assertIn("test#0", verdict["summary"])
             self.assertIn("is down", server.control("/v1/cluster")["problem"])
             self.assertEqual(produce(server, [b"b"])["error_code"], 0)
 

@@ -1,6 +1,7 @@
 """Faults that are aimed at the requests of external clients."""
 import unittest
 
+from served_orders import only_run
 from server import Server
 from wire_client import Connection, record_batch
 
@@ -19,10 +20,10 @@ class RequestFaults(unittest.TestCase):
         self.addCleanup(connection.close)
         return connection.call(api, version, **fields)
 
-    def produce(self, topic="orders", batch=None, **options):
+    def produce(self, topic="orders", **options):
         """Returns the offset of the record."""
         response = self.call("Produce", 9, **options, acks=-1, timeout_ms=30000, topic_data=[
-            {"name": topic, "partition_data": [{"records": batch or record_batch([b"x"])}]}])
+            {"name": topic, "partition_data": [{"records": record_batch([b"x"])}]}])
         return response["responses"][0]["partition_responses"][0]["base_offset"]
 
     def test_a_dropped_request_is_not_appended(self):
@@ -56,7 +57,7 @@ class RequestFaults(unittest.TestCase):
         self.produce()
         code, result = self.server.stop()
         self.assertEqual(code, 2)
-        self.assertIn("step-met-nobody", [one["name"] for one in result["runs"][0]["notices"]])
+        self.assertIn("step-met-nobody", [one["name"] for one in only_run(result)["notices"]])
 
     def test_a_broker_can_crash_at_a_request(self):
         self.server.step("crash", "there", when={
@@ -74,7 +75,7 @@ class RequestFaults(unittest.TestCase):
     def test_a_seek_of_an_external_client_is_rejected(self):
         self.server.step("seek", "clients", {"to": "beginning"})
         _, result = self.server.stop()
-        self.assertIn("step-refused", [one["name"] for one in result["runs"][0]["notices"]])
+        self.assertIn("step-refused", [one["name"] for one in only_run(result)["notices"]])
 
 
 if __name__ == "__main__":

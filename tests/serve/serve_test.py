@@ -183,7 +183,7 @@ class Stopping(unittest.TestCase):
             lose_a_record(server)
             code, result = server.stop()
             self.assertEqual(code, 1)
-            self.assertIn("lost-write", [one["name"] for one in only_run(result)["violations"]])
+            self.assertIn("unseen", [one["name"] for one in only_run(result)["violations"]])
             self.assert_replays(result)
 
     def test_the_end_of_the_duration_and_a_closed_stdin(self):
@@ -191,7 +191,7 @@ class Stopping(unittest.TestCase):
             with tempfile.TemporaryDirectory() as directory:
                 done = odradek("serve", "--port", 0, *options, input="", cwd=directory)
                 self.assertEqual(done.returncode, 0, done.stderr)
-                self.assertRegex(done.stdout, "(?s)bootstrap.servers.*PASS.*odradek replay out/")
+                self.assertRegex(done.stdout, "(?s)bootstrap.servers.*odradek replay out/.*PASS")
                 self.assertEqual(odradek("replay", "out/serve/latest", cwd=directory).returncode, 0)
 
     def test_two_servers_do_not_share_a_folder(self):

@@ -36,7 +36,7 @@ class Components(unittest.TestCase):
             "--help": [], "explian": [], "invariants": [], "run first-failure --story": [],
             "run leader-crash --out out": [], "explain first-failure": ["analysis"],
             "help shrink": ["analysis"], "kafka-topics.sh --describe": ["kafka"],
-            "course --help": ["course"], "completions bash": ["all"],
+            "course --help": ["course"], "completions bash": ["all"], "serve --help": ["serve"],
         }.items():
             with self.subTest(line):
                 self.assertEqual(self.call("-base", line), (*self.call("", line)[:2], components))
