@@ -16,8 +16,9 @@ SCENARIO = {"version": 1, "name": "records", "run": {"kafka": "4.4"}, "cluster":
     "brokers": {"count": 3},
     "config": {"log.cleaner.backoff.ms": 50, "log.retention.check.interval.ms": 50,
                "log.initial.task.delay.ms": 0, "log.segment.delete.delay.ms": 0}}}
-RECORDS = [{"key": b"\xff\0", "value": bytes(range(256)), "headers": [(b"h", b"1"), (b"h", None)]},
-           {"key": None, "value": b"", "time_delta": 7}, {"key": b"", "value": None}]
+RECORDS: list = [
+    {"key": b"\xff\0", "value": bytes(range(256)), "headers": [(b"h", b"1"), (b"h", None)]},
+    {"key": None, "value": b"", "time_delta": 7}, {"key": b"", "value": None}]
 
 
 def now():

@@ -166,8 +166,8 @@ class ServedRunTest(unittest.TestCase):
         self.assertGreater(int(re.findall(r"\b\d{13}\b", quorum)[0]), self.started_ms)
 
     def test_changes_are_refused(self):
-        for command in (["shrink"], ["replay", "--then", CRASH], ["replay", "--seed", 2],
-                        ["replay", "--set", "/run/settle=9s"], ["explain", "--likelihood", 2],
+        for command in (["shrink"], ["replay", "--then", CRASH], ["replay", "--seed", "2"],
+                        ["replay", "--set", "/run/settle=9s"], ["explain", "--likelihood", "2"],
                         ["diff", "--set-left", "/run/settle=9s"], ["debug"],
                         ["kafka-leader-election", "--election-type", "preferred",
                          "--all-topic-partitions", "--at", "1ms", "--run"]):

@@ -25,7 +25,7 @@ class Probe:
         self.brokers = brokers
         self.release = release
         self.prefix = "c" + uuid.uuid4().hex[:11]
-        self.aliases = {self.prefix: "<case>"}
+        self.aliases: dict = {self.prefix: "<case>"}
         self.connections = {}
         self.records = []
 

@@ -1,6 +1,7 @@
 """Elections, reassignments, client quotas, features and the metadata quorum."""
 import re
 import uuid
+from typing import Any
 
 from probe import eventually
 
@@ -74,6 +75,7 @@ def case_quotas(probe):
             quota(entities[0], (RATE, 1e7), ("request_percentage", 100 / 3)),
             quota(entities[1], (RATE, 2.0**63)), quota(entities[2], (RATE, 1024))])
         eventually(lambda: len(find_quotas(probe, of_user)["entries"]) == 3)
+        others: Any
         for others, strict in (([], False), ([], True), ([("client-id", 1, None)], True),
                                ([("client-id", 2, None)], False), ([("client-id", 0, "")], False)):
             found = find_quotas(probe, of_user, *others, version=version, strict=strict)
@@ -98,6 +100,7 @@ def case_invalid_quotas(probe):
     validate("duplicate key", quota([*client, ("user", None)], (RATE, 1), (RATE, 2)))
     validate("duplicate entity", quota(client, (RATE, 1)), quota(client, (RATE, 2)))
     probe.record("only validated", find_quotas(probe, ("client-id", 0, probe.name("c"))))
+    components: Any
     for components in ([("", 2, None)], [("x", 2, None)], [("user", 0, None)], [("user", 1, "u")],
                        [("user", 2, "u")], [("user", 3, None)], [("user", 2, None)] * 2,
                        [("ip", 2, None)], [("ip", 2, None), ("user", 2, None)]):
@@ -154,6 +157,7 @@ def case_membership(probe):
                         ("RemoveRaftVoter", voter)):
         for version in probe.versions(api):
             probe.check("static quorum", 2, api, version, **fields)
+        change: Any
         for change in ({"cluster_id": "x"}, {"cluster_id": None}, {"voter_id": -1},
                        {"voter_directory_id": uuid.UUID(int=0)}):
             probe.check(str(change), 2, api, **{**fields, **change})
