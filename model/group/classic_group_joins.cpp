@@ -29,6 +29,9 @@ std::string make_member_id(Env const& env, JoinGroupRequest const& message)
     std::uint64_t part[4];
     for (std::uint64_t& one : part)
         one = env.below(member_id_site, std::uint64_t{1} << 32);
+    // An external member can outlive the run, and the next run may have the same seed.
+    if (message.version.value)
+        part[3] ^= static_cast<std::uint32_t>(env.wall.ms());
     return fmt::format("{}-{:08x}-{:04x}-4{:03x}-{:04x}-{:04x}{:08x}",
                        message.instance_id.empty() ? message.client_id : message.instance_id,
                        part[0], part[1] >> 16, part[1] & 0xfff, 0x8000 | (part[2] >> 18),

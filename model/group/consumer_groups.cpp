@@ -18,6 +18,14 @@ namespace {
 
 constexpr sim::Site consumer_member_id_site("group.consumer-member-id");
 
+std::string make_consumer_id(Env const& env, ConsumerGroupHeartbeatRequest const& message)
+{
+    DirectoryId id = draw_uuid_bits(env, consumer_member_id_site);
+    if (message.version.value)  // See make_member_id().
+        id.least ^= static_cast<std::uint32_t>(env.wall.ms());
+    return to_string(id);
+}
+
 // Fields that a heartbeat leaves out are as they were.
 MemberSubscription updated(MemberSubscription wants, ConsumerGroupHeartbeatRequest const& message)
 {
@@ -134,7 +142,7 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
         return refuse(error);
     group = group == nullptr ? &made : group;
     std::string const id =
-        message.member_id.empty() ? draw_uuid(at_.env, consumer_member_id_site) : message.member_id;
+        message.member_id.empty() ? make_consumer_id(at_.env, message) : message.member_id;
     if (is_full_for(*group, id, message.instance_id))
         return refuse(Error::group_max_size_reached);
     ConsumerGroupChange change(at_, *group);
