@@ -7,6 +7,7 @@
 
 #include "model/check/history/operations.h"
 #include "model/cluster/action_wiring.h"
+#include "model/cluster/external/initial_state.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/making/populate.h"
 #include "model/cluster/outcome/cluster_end.h"
@@ -193,6 +194,10 @@ void Cluster::unmount_disks() { engine_->unmount_disks(); }
 void Cluster::begin()
 {
     begun_ = true;
+    if (InitialState const* const restored = initial_state_of(*scenario_))
+        restored->install(gateway_world(), scenario_->start_date(), [&](Observation const& fact) {
+            docket_.add(roster_.admin(), fact, *engine_, names_);
+        });
     for (NodeId const node : roster_.servers())
         if (scenario_->cluster.zookeeper && roster_.number_of(Roster::Role::controller, node))
             parts_->steps.processes[node].excluded = true;  // Until a step starts it.

@@ -96,6 +96,8 @@ void Controller::bootstrap(Env const& env, Out& out)
     std::vector<MetadataRecord> records = bootstrap_records(view(), options_.features, out);
     if (options_.zookeeper_migration)
         records.emplace_back(ZkMigrationStateRecord{ZkMigrationState::pre_migration});
+    records.insert(records.end(), options_.restored_records.begin(),
+                   options_.restored_records.end());
     append(env, std::move(records), out);
 }
 

@@ -70,6 +70,18 @@ Problem check_features(ControllerView const& cluster, BrokerRegistrationRequest 
     return {};
 }
 
+// Only a restored partition is created without a leader. Its ISR is a broker that has the whole
+// log, and that must stay in the ISR when it registers for the first time.
+bool awaits_first_election(MetadataImage const& image, BrokerId broker)
+{
+    std::vector<TopicPartition> const leaderless = image.leaderless().list();
+    return image.zk_migration() == ZkMigrationState::none &&
+           std::any_of(leaderless.begin(), leaderless.end(), [&](TopicPartition id) {
+               PartitionRegistration const& partition = *image.partition(id);
+               return partition.partition_epoch == PartitionEpoch{0} && partition.in_isr(broker);
+           });
+}
+
 words::ShutdownGranted::Because granted_because(BrokerControlState before)
 {
     using Because = words::ShutdownGranted::Because;
@@ -148,7 +160,8 @@ Decision<BrokerRegistrationResponse> decide_registration(ControllerView const& c
                                   .incarnation = request.incarnation,
                                   .rack = request.rack,
                                   .was_clean = clean});
-        take_from_former_life(cluster, request.broker, clean, decision.records, out);
+        if (former != nullptr || !awaits_first_election(cluster.image, request.broker))
+            take_from_former_life(cluster, request.broker, clean, decision.records, out);
     }
     decision.response.broker_epoch = record.broker_epoch;
     decision.records.push_back(std::move(record));

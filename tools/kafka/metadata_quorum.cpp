@@ -7,6 +7,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
+#include "model/cluster/external/initial_state.h"
 #include "model/cluster/situation.h"
 #include "model/log/meta_properties.h"
 #include "model/messages/describe_quorum.h"
@@ -223,7 +224,7 @@ static ExitCode kafka_metadata_quorum(QuorumArguments const& arguments)
                            "a node assignment. Call: describeMetadataQuorum\n");
         return ExitCode::violated;
     }
-    std::string const cluster_id = kafka::cluster_id_text(opened.seed());
+    std::string const cluster_id = kafka::cluster_id_of(opened.cluster->scenario(), opened.seed());
     fmt::print("{}", json               ? json_text(quorum, cluster_id)
                      : arguments.status ? status_text(quorum, cluster_id, opened.version())
                                         : replication_text(quorum, arguments.human_readable));

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
 #include "model/cluster/making/workload_clients.h"
@@ -46,7 +47,7 @@ QuorumPlan plan_quorum(Scenario const& scenario, std::uint64_t seed, NodeId firs
 {
     ClusterSpec const& cluster = scenario.cluster;
     QuorumPlan plan;
-    plan.cluster_id = cluster_id_text(seed);
+    plan.cluster_id = cluster_id_of(scenario, seed);
     auto const version = cluster.features.find("kraft.version");
     plan.kraft_version = version != cluster.features.end() && version->second == "1" ? 1 : 0;
     for (std::int32_t i = 0; i < cluster.controllers.count; ++i) {
@@ -113,6 +114,8 @@ Controller make_controller_role(Scenario const& scenario, BrokerId id, ConfigMap
             options.features.emplace(known.name, level);
     if (config.auto_leader_rebalance_enable)
         options.leader_imbalance_check_interval = config.leader_imbalance_check_interval;
+    if (InitialState const* const restored = initial_state_of(scenario))
+        options.restored_records = restored->metadata_records();
     return Controller(id, config, scenario.run.kafka, std::move(options), scenario.protocol);
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/cluster/external/initial_state.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
 #include "model/external/setup.h"
@@ -73,9 +74,20 @@ void Notices::notice_topics()
 {
     std::vector<AdminResult> const& results =
         cluster_.engine.process(cluster_.roster.admin()).as<Admin>()->results();
+    InitialState const* const restored = initial_state_of(cluster_.scenario);
+    if (restored != nullptr)
+        notice("restored", "",
+               fmt::format("the run began with {} from an earlier run; the checkers attribute "
+                           "these records to the client `restored`",
+                           restored->summary()),
+               false);
+    auto const existed = [&](Error error) {
+        return error == Error::none ||
+               (restored != nullptr && error == Error::topic_already_exists);
+    };
     for (std::size_t i = 0; i < cluster_.scenario.topics.size(); ++i) {
         std::string const& name = cluster_.scenario.topics[i].name;
-        if (has_topics({name}, cluster_) || (i < results.size() && results[i].error == Error::none))
+        if (has_topics({name}, cluster_) || (i < results.size() && existed(results[i].error)))
             continue;
         notice("topic-not-created", name,
                fmt::format("topic {} was never created: {}", name,
