@@ -11,6 +11,8 @@
 namespace odradek::sim {
 
 constexpr char const* data_marker = "odradek.meta";
+// The state from which a server restarts. It is not a file of any simulated disk.
+constexpr char const* data_state = "odradek.state";
 constexpr char const* data_lock = ".lock";
 // What this build writes into the marker, and the only format that it reads.
 constexpr int data_format = 1;

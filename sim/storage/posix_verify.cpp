@@ -339,7 +339,8 @@ private:
                 continue;
             std::string const path = at->path().lexically_relative(root).generic_string();
             bool const ours = path == data_marker || path == data_lock || path == data_journal ||
-                              path == data_replacement || path == std::string(data_marker) + ".tmp";
+                              path == data_replacement || path.starts_with(data_state) ||
+                              path == std::string(data_marker) + ".tmp";
             if (!ours && !known_.contains(path))
                 damaged(path, "is not in the journal");
         }

@@ -29,9 +29,9 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<char const*, 7> our_files{
-    "history.ndjson", "result.json",        "run.json",           "scenario.json",
-    "story.txt",      recording_setup_file, recording_inputs_file};
+constexpr std::array<char const*, 8> our_files{
+    "history.ndjson",     "result.json",         "run.json",          "scenario.json", "story.txt",
+    recording_setup_file, recording_inputs_file, recording_state_file};
 // What the servers of a real run have left.
 constexpr char const* real_servers = "servers";
 

@@ -24,6 +24,7 @@ namespace odradek::cli {
 
 inline constexpr char const* recording_setup_file = "recording.json";
 inline constexpr char const* recording_inputs_file = "inputs.bin";
+inline constexpr char const* recording_state_file = "initial.state";  // Of a restored run.
 
 // Of a run on a real Kafka: what its folder has beside that of a simulated one. The files of its
 // servers are below `servers/`.

@@ -42,10 +42,11 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
     : arguments_(arguments),
       settings_(settings),
       log_(arguments.quiet),
+      data_(arguments, sweep, log_),
       boot_(rehearse_boot(sweep.variants.front(), settings.setup)),
       transport_(loop_, settings.transport, boot_.ports, log_),
       http_(loop_.context(), http_options()),
-      run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, log_),
+      run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, data_, log_),
       control_(run_, loop_, *this)
 {
     transport_.attach(run_.cluster(), [this] { before_input(); });
@@ -62,8 +63,9 @@ LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
 }
 
 // The boot takes no real time, so the cluster must start in the past for its clocks to be correct.
-LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSetup setup)
+LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const
 {
+    setup.initial_state = data_.initial_state();
     setup.start_date = current_system_date();
     kafka::Cluster cluster(with_external_setup(*run.scenario, std::move(setup)), run.first_seed);
     sim::Instant const ready_at = measure_boot(cluster);
@@ -75,6 +77,7 @@ LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSe
 Sweep LiveServer::with_addresses(Sweep sweep) const
 {
     kafka::ExternalSetup setup = settings_.setup;
+    setup.initial_state = data_.initial_state();
     setup.start_date = boot_.start_date;
     for (BrokerPort const& port : transport_.ports())
         setup.ports[port.client][port.broker] = port.port;

@@ -30,7 +30,7 @@ private:
         sim::Instant start_date;
     };
 
-    static Boot rehearse_boot(Variant const& run, kafka::ExternalSetup setup);
+    Boot rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const;
     Sweep with_addresses(Sweep sweep) const;
     web::ServerOptions http_options();
 
@@ -48,6 +48,7 @@ private:
     ServeSettings const& settings_;
     ServerLog log_;
     EventLoop loop_;
+    ServedData data_;
     Boot boot_;
     // The ports come first: a server that cannot listen must not replace an earlier run folder.
     TcpTransport transport_;

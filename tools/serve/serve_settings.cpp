@@ -113,12 +113,12 @@ void serve_options(Options& options, ServeArguments& a)
         "--always-trace", a.always_trace,
         "Save the trace and the client history of a large run too. Stopping takes longer.");
     add_reports(options, a.reports);
-    options.value("--backend", a.backend, "memory|posix|plugin:LIB",
-                  "Store the simulated disks in memory (default), in real files, or through a "
-                  "shared library.");
+    options.value("--backend", a.backend, "memory|posix",
+                  "Store the simulated disks in memory (default) or in real files.");
     options.value("--data", a.data, "DIR",
-                  "Keep the files of the posix or plugin backend in this directory.");
-    options.flag("--no-fsync", a.no_fsync, "Skip fsync in the posix or plugin backend.");
+                  "Save topics, records and offsets in this directory, and restore them at the "
+                  "next start. Requires the posix backend.");
+    options.flag("--no-fsync", a.no_fsync, "Skip fsync in the posix backend.");
     serve_limit_options(options, a);
     options.format(a);
     options.lenient_config(a);

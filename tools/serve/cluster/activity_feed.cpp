@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/actions/sequencer.h"
+#include "model/cluster/external/initial_state.h"
 #include "model/cluster/faults/request_faults.h"
 #include "model/cluster/steps/operator.h"
 #include "model/explain/deed_words.h"
@@ -57,6 +58,11 @@ void ActivityFeed::poll_requests(kafka::Cluster const& cluster)
                             std::get<kafka::DropDetails>(script.action(step).with).api, count));
     while (admin_results_ < cluster.admin().results().size()) {
         kafka::AdminResult const& result = cluster.admin().results()[admin_results_++];
+        // The first requests create the declared topics, which a restored cluster may have already.
+        if (admin_results_ <= cluster.scenario().topics.size() &&
+            result.error == kafka::Error::topic_already_exists &&
+            kafka::initial_state_of(cluster.scenario()) != nullptr)
+            continue;
         if (std::string const failure = admin_failure(result); !failure.empty())
             add(cluster.now(), result.what + " failed: " + failure);
     }

@@ -47,9 +47,15 @@ std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster)
 }
 
 ServedCluster::ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario,
-                             std::uint64_t seed, sim::Storage* storage, InputRecorder& recorder)
-    : scenario_(scenario), storage_(storage), recorder_(recorder), cluster_(scenario, seed, storage)
+                             std::uint64_t seed, sim::Storage* storage, ServedData& data,
+                             InputRecorder& recorder)
+    : scenario_(scenario),
+      storage_(storage),
+      data_(data),
+      recorder_(recorder),
+      cluster_(scenario, seed, storage)
 {
+    data_.follow(cluster_);
 }
 
 bool ServedCluster::advance(sim::Instant time)
@@ -108,6 +114,10 @@ void ServedCluster::close(kafka::ConnectionId connection)
 
 std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()
 {
+    // A client must not get an acknowledgement that a restart would take back.
+    data_.save(now());
+    if (!data_.failure().empty())
+        return {};
     return cluster_.gateway().take_outputs();
 }
 
@@ -143,7 +153,10 @@ void ServedCluster::settle(RunRecord& record, Watch& progress)
     keep_failure(record, [&] {
         cluster_.submit(input);
         finish_run(cluster_, request, progress, record);
+        data_.finish();
     });
+    if (!data_.failure().empty())
+        record.storage_failure = data_.failure();
 }
 
 }  // namespace odradek::cli

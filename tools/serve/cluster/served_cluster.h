@@ -11,6 +11,7 @@
 #include "tools/run/one_run.h"
 #include "tools/serve/cluster/client_endpoint.h"
 #include "tools/serve/cluster/input_recorder.h"
+#include "tools/serve/data/served_data.h"
 
 namespace odradek::cli {
 
@@ -23,14 +24,17 @@ public:
 
     // The scenario must have an ExternalSetup. `storage` is null for the memory backend.
     ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
-                  sim::Storage* storage, InputRecorder& recorder);
+                  sim::Storage* storage, ServedData& data, InputRecorder& recorder);
 
     kafka::Cluster const& cluster() const { return cluster_; }
     sim::Instant now() const { return cluster_.now(); }
     // Handles a bounded number of events. Returns false if more are due at or before `time`.
     bool advance(sim::Instant time);
-    // The run has reached run.duration or run.maxEvents.
-    bool has_ended() const { return cluster_.over() || now() >= cluster_.settle_begin(); }
+    // The run has reached run.duration or run.maxEvents, or its state cannot be saved.
+    bool has_ended() const
+    {
+        return cluster_.over() || now() >= cluster_.settle_begin() || !data_.failure().empty();
+    }
 
     bool is_listening(kafka::BrokerId broker) override;
     kafka::ConnectionId open(BrokerPort const& port) override;
@@ -57,6 +61,7 @@ private:
 
     std::shared_ptr<kafka::Scenario const> scenario_;
     sim::Storage* storage_;
+    ServedData& data_;
     InputRecorder& recorder_;
     kafka::Cluster cluster_;
     kafka::ConnectionId last_connection_{0};

@@ -1,10 +1,10 @@
 #include "tools/serve/cluster/served_run.h"
 
+#include <filesystem>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/run/data_storage.h"
 #include "tools/run/result_json.h"
 #include "tools/run/violation_causes.h"
 #include "tools/terminal/signals.h"
@@ -13,13 +13,6 @@
 namespace odradek::cli {
 
 namespace {
-
-// Null for the memory backend.
-std::unique_ptr<sim::Storage> open_served_storage(RunArguments const& arguments, Sweep const& sweep)
-{
-    Variant const& run = sweep.variants.front();
-    return open_data(plan_data(arguments, sweep, 1), *run.scenario, run.first_seed);
-}
 
 RunRequest served_replay_request(Sweep const& sweep)
 {
@@ -37,14 +30,13 @@ Report served_report(Sweep const& sweep, RunRecord record)
 }  // namespace
 
 ServedRun::ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
-                     ServerLog& log)
+                     ServedData& data, ServerLog& log)
     : sweep_(std::move(sweep)),
-      storage_(open_served_storage(arguments, sweep_)),
       lock_(arguments.out, *scenario(), seed()),
       folder_(lock_.out(), *scenario(), seed()),
       recorder_(folder(), scenario(), max_recorded_bytes,
                 [&log](std::string const& message) { log.warn("the run folder", message); }),
-      cluster_(scenario(), seed(), storage_.get(), recorder_)
+      cluster_(scenario(), seed(), data.begin_run(folder()), data, recorder_)
 {
     sweep_.file = folder() + "/scenario.json";
     try {
@@ -89,8 +81,10 @@ Report ServedRun::finish(RunRecord record, Trace trace)
     record.seed = record.result.seed = seed();
     Watch progress{interrupted_flag()};
     cluster_.settle(record, progress);
-    bool const is_small =
-        recorder_.bytes() <= small_recording_bytes && record.result.events <= small_run_events;
+    std::error_code absent;
+    auto const restored = std::filesystem::file_size(folder() + "/" + recording_state_file, absent);
+    bool const is_small = recorder_.bytes() + (absent ? 0 : restored) <= small_recording_bytes &&
+                          record.result.events <= small_run_events;
     try {
         std::optional<Sweep> const replay = interrupted_flag() ? std::nullopt : snapshot();
         if (replay) {

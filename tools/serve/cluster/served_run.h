@@ -20,7 +20,7 @@ class ServedRun {
 public:
     // `sweep` has one variant with one seed, and its scenario has a complete ExternalSetup.
     ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
-              ServerLog& log);
+              ServedData& data, ServerLog& log);
 
     ServedCluster& cluster() { return cluster_; }
     std::shared_ptr<kafka::Scenario const> const& scenario() const
@@ -43,7 +43,6 @@ private:
     void save_trace(RunRecord& record);
 
     Sweep sweep_;
-    std::unique_ptr<sim::Storage> storage_;
     RunFolderLock lock_;
     RunFolder folder_;
     InputRecorder recorder_;

@@ -1,6 +1,7 @@
 #include "tools/serve/recording/setup_file.h"
 
 #include <cstdint>
+#include <filesystem>
 #include <limits>
 #include <utility>
 
@@ -9,6 +10,8 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/situation.h"
+#include "tools/run/folder.h"
+#include "tools/serve/data/state_file.h"
 #include "tools/text/json_text.h"
 #include "tools/text/whole_file.h"
 
@@ -43,6 +46,8 @@ public:
             fail(fmt::format("{} is not an integer from 0 to {}", pointer, max));
         return value.get<Integer>();
     }
+
+    bool has(char const* key) const { return json_.contains(key); }
 
     std::string text(std::string const& pointer) const
     {
@@ -98,6 +103,8 @@ void write_setup_file(std::string const& path, kafka::ExternalSetup const& setup
                                 {"advertisedHost", setup.advertised_host},
                                 {"maxDecompressedBytes", setup.max_decompressed_bytes},
                                 {"maxStoredBytes", setup.max_stored_bytes}};
+    if (setup.initial_state)
+        json["restored"] = true;
     for (auto const& [client, ports] : setup.ports)
         for (auto const& [broker, port] : ports)
             json["ports"][std::to_string(client)][std::to_string(broker.value)] = port;
@@ -118,6 +125,12 @@ kafka::ExternalSetup read_setup_file(std::string const& path, kafka::Scenario co
     setup.max_decompressed_bytes = fields.number<std::uint64_t>("/maxDecompressedBytes");
     setup.max_stored_bytes = fields.number<std::uint64_t>("/maxStoredBytes");
     read_recorded_ports(fields, scenario, setup);
+    if (fields.has("restored")) {
+        auto const state = std::filesystem::path(path).replace_filename(recording_state_file);
+        setup.initial_state = std::make_shared<kafka::restore::RestoredState>(
+            std::make_shared<StateFile>(StateFile::open(state.string(), StateFile::Access::read)),
+            scenario);
+    }
     return setup;
 }
 
