@@ -968,6 +968,7 @@ serve_tests = [
   'records_test.py',
   'replay_test.py',
   'request_faults_test.py',
+  'restart_test.py',
   'serve_test.py',
   'verdict_test.py',
 ]

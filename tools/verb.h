@@ -26,7 +26,7 @@ struct Verb {
     {
     }
 
-    explicit Verb(std::function<Deed(Options&)> declare) : declare(std::move(declare)) {}
+    explicit Verb(std::function<Deed(Options&)> options) : declare(std::move(options)) {}
 
     char const* name{""};
     char const* doc{""};

@@ -1,6 +1,6 @@
 #include "model/wire/payloads.h"
 
-#include <zlib.h>
+#include "model/record_bytes/crc32c.h"
 
 namespace odradek::kafka::wire {
 
@@ -8,8 +8,7 @@ namespace odradek::kafka::wire {
 void measure_frame(WirePayload& payload, std::string_view bytes)
 {
     payload.size_bytes = bytes.size();
-    payload.hash =
-        crc32_z(0, static_cast<Bytef const*>(static_cast<void const*>(bytes.data())), bytes.size());
+    payload.hash = crc32_ieee(bytes);
 }
 
 }  // namespace odradek::kafka::wire

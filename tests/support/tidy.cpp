@@ -284,7 +284,7 @@ std::vector<Ban> const& bans()
     static std::vector<Ban> const list = {
         {{"system_clock", "high_resolution_clock", "gettimeofday", "localtime", "gmtime"},
          all,
-         {},
+         {"tools/serve/live_server.cpp"},  // It records the start date as an input of the run.
          "nothing here may know the date; a run's time is sim::Instant"},
         {{"steady_clock", "clock_gettime"},
          all,

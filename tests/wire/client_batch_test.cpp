@@ -1,7 +1,5 @@
 #include "model/record_bytes/client_batch.h"
 
-#include <random>
-
 #include <doctest/doctest.h>
 
 #include "model/log/offset_map.h"
@@ -13,6 +11,7 @@
 #include "model/record_bytes/message_set.h"
 #include "model/record_bytes/record_writer.h"
 #include "sim/containers/long_list.h"
+#include "sim/random/words.h"
 
 namespace odradek::tests::client_batch_test {
 
@@ -296,7 +295,7 @@ TEST_CASE("client batch: a mutated batch is either rejected or fully usable")
             write_message_set(*logged(single("k", now, codec)), magic, Offset{0},
                               corpus.emplace_back());
     }
-    std::mt19937 random(1);
+    auto random = [counter = std::uint64_t{0}]() mutable { return sim::mix64(++counter); };
     int accepted = 0;
     for (int round = 0; round < 10'000; ++round) {
         std::string bytes = corpus[random() % corpus.size()];
