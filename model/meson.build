@@ -9,8 +9,8 @@ codec_deps = [
 ]
 # Kafka's brokers have RE2/J, its port to Java.
 re2_dep = dependency('re2')
-# Boost.CRC is header-only.
-crc_dep = dependency('boost')
+# Boost.Graph is header-only.
+graph_dep = dependency('boost')
 
 model_sources = [
   'assignors/assignor.cpp',
@@ -698,7 +698,7 @@ foreach row : [
 ]
   model_libs += static_library(row[0], sources_of[row[0]],
     cpp_pch: sources_of[row[0]].length() > 1 ? 'precompiled/model.h' : [],
-    dependencies: [sim_dep, json_dep, crc_dep, re2_dep] + codec_deps,
+    dependencies: [sim_dep, json_dep, graph_dep, re2_dep] + codec_deps,
     cpp_args: jumbo_args + row[2],
     override_options: ['optimization=' + (optimization == '3' ? row[1] : optimization)] +
       library_options,
@@ -721,7 +721,7 @@ subdir('wire')
 wire_libs = []
 foreach row : [['model_wire', '1', wire_messages[0]], ['model_wire_rest', 'g', wire_messages]]
   wire_libs += static_library(row[0], sources_of[row[0]], row[2],
-    dependencies: [sim_dep, json_dep, crc_dep] + codec_deps,
+    dependencies: [sim_dep, json_dep] + codec_deps,
     cpp_args: jumbo_args,
     override_options: ['optimization=' + (optimization == '3' ? row[1] : optimization)] +
       library_options,

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/record_bytes/compression.h"
+#include "model/record_bytes/crc32c.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -129,6 +130,12 @@ Decompressed gunzip(std::string_view bytes, std::uint64_t bytes_max)
     }
     inflateEnd(&stream);
     return result;
+}
+
+std::uint32_t crc32_ieee(std::string_view bytes)
+{
+    auto const* const data = static_cast<Bytef const*>(static_cast<void const*>(bytes.data()));
+    return static_cast<std::uint32_t>(crc32_z(0, data, bytes.size()));
 }
 
 }  // namespace odradek::kafka

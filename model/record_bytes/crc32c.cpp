@@ -3,8 +3,6 @@
 #include <cstddef>
 #include <cstring>
 
-#include <boost/crc.hpp>
-
 namespace odradek::kafka {
 
 namespace {
@@ -71,13 +69,6 @@ std::uint32_t crc32c(std::string_view bytes)
     for (char const byte : bytes)
         crc = crc >> 8 ^ crc_slice_tables.of[0][(crc ^ static_cast<unsigned char>(byte)) & 0xff];
     return ~crc;
-}
-
-std::uint32_t crc32_ieee(std::string_view bytes)
-{
-    boost::crc_32_type sum;
-    sum.process_bytes(bytes.data(), bytes.size());
-    return sum.checksum();
 }
 
 }  // namespace odradek::kafka
