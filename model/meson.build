@@ -719,7 +719,7 @@ model_describe_lib = static_library('model_describe', sources_of['model_describe
 # Only for `serve`. The first library has the code that every record passes through.
 subdir('wire')
 wire_libs = []
-foreach row : [['model_wire', '1', wire_messages[0]], ['model_wire_rest', 'g', wire_messages]]
+foreach row : [['model_wire', '2', wire_messages[0]], ['model_wire_rest', 'g', wire_messages]]
   wire_libs += static_library(row[0], sources_of[row[0]], row[2],
     dependencies: [sim_dep, json_dep] + codec_deps,
     cpp_args: jumbo_args,

@@ -85,13 +85,18 @@ Report ServedRun::finish(RunRecord record, Trace trace)
     auto const restored = std::filesystem::file_size(folder() + "/" + recording_state_file, absent);
     bool const is_small = recorder_.bytes() + (absent ? 0 : restored) <= small_recording_bytes &&
                           record.result.events <= small_run_events;
+    bool const saves_trace = is_small || trace == Trace::always;
+    // A snapshot reads the whole recording.
+    bool const needs_replay =
+        saves_trace || record.outcome != Outcome::held || !record.result.violations.empty();
     try {
-        std::optional<Sweep> const replay = interrupted_flag() ? std::nullopt : snapshot();
+        std::optional<Sweep> const replay =
+            needs_replay && !interrupted_flag() ? snapshot() : std::nullopt;
         if (replay) {
             sweep_ = *replay;
             name_causes(record, {scenario(), seed(), std::nullopt});
         }
-        if (replay && (is_small || trace == Trace::always))
+        if (replay && saves_trace)
             save_trace(record);
         else
             folder_.add_story("The trace was not saved. `odradek replay . --story` prints it.\n");

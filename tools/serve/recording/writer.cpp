@@ -18,7 +18,8 @@ namespace odradek::cli {
 struct RecordingWriter::File {
     std::string path;
     std::ofstream stream;
-    std::string header;  // Reused, to save an allocation per input.
+    std::string header;     // Reused, to save an allocation per input.
+    std::string unwritten;  // The stream would make a system call for each large request.
     std::uint64_t size_bytes{0};
     sim::Instant last_time;
     bool abandoned{false};
@@ -27,6 +28,13 @@ struct RecordingWriter::File {
     {
         if (!stream)
             throw io_error(path, std::string{"cannot be written: "} + std::strerror(errno));
+    }
+
+    void flush()
+    {
+        stream << unwritten << std::flush;
+        unwritten.clear();
+        check();
     }
 
     void write(std::uint8_t code, sim::Instant time, kafka::ConnectionId connection,
@@ -40,8 +48,9 @@ struct RecordingWriter::File {
         kafka::put_u32(header, static_cast<std::uint32_t>(payload.size()));
         kafka::put_u32(header, kafka::crc32c(payload));
         kafka::put_u32(header, kafka::crc32c(header));
-        stream << header << payload;
-        check();
+        unwritten.append(header).append(payload);
+        if (constexpr std::size_t buffer_bytes = 256 << 10; unwritten.size() >= buffer_bytes)
+            flush();
         size_bytes += header.size() + payload.size();
         last_time = time;
     }
@@ -71,11 +80,7 @@ void RecordingWriter::append(kafka::ExternalInput const& input)
     file_->write(code, input.time, input.connection, endpoints);
 }
 
-void RecordingWriter::flush()
-{
-    file_->stream.flush();
-    file_->check();
-}
+void RecordingWriter::flush() { file_->flush(); }
 
 std::uint64_t RecordingWriter::bytes_written() const { return file_->size_bytes; }
 
