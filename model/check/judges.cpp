@@ -101,6 +101,8 @@ Judges& Judges::operator=(Judges other) noexcept
 }
 Judges::~Judges() = default;
 
+void Judges::relax_reassignments() { bench_->registrations.require_all_targets(false); }
+
 void Judges::keep_history() { bench_->run.emplace(); }
 
 history::History Judges::history(ClusterEnd const& end, Names const& names) const

@@ -37,6 +37,9 @@ public:
     Judges& operator=(Judges) noexcept;
     ~Judges();
 
+    // A step that was added during the run upgrades to a version with KAFKA-19975.
+    void relax_reassignments();
+
     // One fact, at the moment it is stated. `names` must know what the fact mentions.
     void see(Fact const& fact, Names const& names);
     // The run is over and the cluster had its time to become well.
