@@ -29,6 +29,8 @@ struct ClientBatch {
     // Kafka finds the error during the append, so errors about leadership take precedence. The
     // response then has the log start offset, except with CORRUPT_MESSAGE and MESSAGE_TOO_LARGE.
     bool found_by_log{false};
+    // Covers only keys and values, which a retry does not change. Empty for message sets.
+    std::optional<std::uint64_t> contents_hash{};
 
     static ClientBatch log_error(Error code) { return {.error = code, .found_by_log = true}; }
 };

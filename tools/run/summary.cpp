@@ -151,11 +151,15 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
 
 bool is_essential_notice(NoticeKind const& kind)
 {
-    std::string const& name = kind.first.name;
-    return kind.decides() || name == "protocol-differs" || name == "client-errors" ||
-           name == "step-unfinished" || name == "server-halted" ||
-           name == "server-shutdown-failed" || name == "lost-work" || name == "not-checked" ||
-           name == "transactions-not-checked" || name == "sequence-reused";
+    static constexpr std::string_view essential[] = {
+        "protocol-differs", "client-errors", "step-unfinished", "server-halted",
+        "server-shutdown-failed", "lost-work",
+        // For external clients:
+        "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
+        "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
+        "keys-not-copied"};
+    return kind.decides() ||
+           std::count(std::begin(essential), std::end(essential), kind.first.name) != 0;
 }
 
 // The first essential notice of each kind is always printed. Omitted kinds are listed by name.

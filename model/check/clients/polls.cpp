@@ -58,6 +58,11 @@ void PollLaws::polled(Fact const& fact, RecordsConsumed const& now, Removals con
     std::optional<Place>& known = places_[now.client][now.partition];
     bool first = true;
     Place place = known.value_or(Place{now.from, no_epoch});
+    // A fetch must also return the records between the requested offset and its first batch.
+    if (!known && !now.batches.empty() && names.is_external(now.client)) {
+        first = false;
+        place.epoch = now.batches.front()->leader_epoch;
+    }
     for (BatchRef const& batch : now.batches) {
         bool const follows = !first || known.has_value();
         Offset const next = std::max(batch->base_offset, first ? now.from : batch->base_offset);

@@ -106,8 +106,8 @@ template <class Predicate>
 void mark_sends(SentBatches& sends, Marks cause, Predicate&& applies)
 {
     std::vector<BatchIdentity> chosen;
-    sends.for_each([&](BatchSend const& send, BatchMarks) {
-        if (send.outcome == BatchSend::Outcome::acknowledged && applies(send))
+    sends.for_each([&](BatchSend const& send, BatchMarks marked) {
+        if (send.outcome == BatchSend::Outcome::acknowledged && applies(send, marked))
             chosen.push_back(send.identity);
     });
     for (BatchIdentity const& identity : chosen) {
@@ -192,6 +192,7 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
     LeaderEra const* const last = newest_era(ledger);
     std::set<BatchIdentity> dropped;
     std::set<BatchIdentity> kept;
+    std::set<BatchIdentity> external_appends;
     auto const note = [&](BrokerId broker, RecordBatch const& batch, Moment appended,
                           bool held_to_the_end) {
         auto const drops_it = [&](LeaderEra const& era) {
@@ -200,6 +201,8 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
         };
         if (!batch.from_producer())
             return;
+        if (batch.external())
+            external_appends.emplace(batch);
         if (held_to_the_end && last != nullptr && broker == last->broker)
             kept.emplace(batch);
         else if (std::any_of(ledger.eras.begin(), ledger.eras.end(), drops_it))
@@ -211,7 +214,11 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
     for (Mirror const& log : ledger.mirrors)
         for (Entry const& entry : log.log.one_by_one())
             note(log.broker, *entry.batch, entry.appended, true);
-    mark_sends(sends, marks::deleted, [&](BatchSend const& send) {
+    mark_sends(sends, marks::deleted, [&](BatchSend const& send, BatchMarks marked) {
+        // A broker acknowledges a reused sequence number without appending the batch.
+        if (send.batch->external() && marked.common == 0 && marked.by_record == nullptr &&
+            !external_appends.contains(send.identity))
+            return false;
         return kept.contains(send.identity) || !dropped.contains(send.identity);
     });
 }
@@ -225,7 +232,7 @@ void RemovalMarker::finish(ReplicaEnd const* leader, PartitionLedger& ledger, Se
     if (!cleaner_unobserved_ || leader == nullptr)
         return;
     // Compaction leaves gaps. It neither shortens a log nor reuses an offset.
-    mark_sends(sends, marks::cleaned, [&](BatchSend const& send) {
+    mark_sends(sends, marks::cleaned, [&](BatchSend const& send, BatchMarks) {
         return send.base() < leader->log_end &&
                !is_overwritten(ledger, leader->broker, send.base(), send.identity);
     });

@@ -34,9 +34,10 @@ void ClientObserver::on_received(Context const& context, std::any const& body)
 }
 
 void ClientObserver::identify(Context const& context, std::string const& topic,
-                              std::int32_t partition, RecordBatch& batch)
+                              std::int32_t partition, std::int16_t acks, ClientBatch& parsed)
 {
-    produces_.identify(produce_context(context), clients_.sender(context), topic, partition, batch);
+    produces_.identify(produce_context(context), clients_.sender(context), topic, partition, acks,
+                       parsed);
 }
 
 void ClientObserver::use_group(Context const& context, std::string const& group)
@@ -54,6 +55,9 @@ void ClientObserver::on_dispatched(Context const& context, Message const& reques
     } else if (auto const* const heartbeat =
                    get_if<kafka::ConsumerGroupHeartbeatRequest>(&request)) {
         use_group(context, heartbeat->group);
+        owners_.on_dispatched(context.origin.connection, *heartbeat);
+    } else if (auto const* const fetch = get_if<kafka::OffsetFetchRequest>(&request)) {
+        commits_.on_fetch_dispatched(context.origin, *fetch, offsets_topic_);
     } else if (auto const* const commit = get_if<kafka::OffsetCommitRequest>(&request)) {
         use_group(context, commit->group);
         commits_.on_dispatched(context, commit->group, commit->partitions, partitions_,
@@ -75,44 +79,29 @@ void ClientObserver::on_delivered(Context const& context, ResponsePayload const&
 {
     for (ResponsePayload::Exchange const& exchange : response.exchanges)
         on_response(context, exchange.request->message, exchange.response);
-    if (!response.request->batches.empty())
-        report_refused_batches(context, response);
+    if (response.request->batches.size() > 1)
+        report_replaced_batches(context, response);
 }
 
-// The error of a batch that was never dispatched appears only in the encoded response.
-void ClientObserver::report_refused_batches(Context const& context, ResponsePayload const& response)
+// If a request repeats a partition, the broker sees only the last batch.
+void ClientObserver::report_replaced_batches(Context const& context,
+                                             ResponsePayload const& response)
 {
-    RequestPayload const& request = *response.request;
-    std::multiset<check::BatchIdentity> dispatched;
+    std::multiset<check::BatchIdentity> handled;
     for (ResponsePayload::Exchange const& exchange : response.exchanges)
         if (auto const* const produce = get_if<kafka::ProduceRequest>(&exchange.request->message))
             for (ProducePartition const& part : produce->partitions)
-                dispatched.emplace(*part.batch);
-    if (dispatched.size() == request.batches.size())
-        return;
-
-    ByteReader reader(std::string_view{response.bytes}.substr(sizeof request.frame.correlation_id));
-    Codec codec(reader, {request.frame.version,
-                         request.frame.version >= request.frame.api->first_flexible_version});
-    codec.tagged_fields({});
-    ProduceResponse decoded;
-    transfer(codec, decoded);
-    std::map<std::tuple<std::int32_t, Uuid, std::string_view>, Error> errors;
-    for (auto const& topic : decoded.responses)
-        for (auto const& part : topic.partition_responses)
-            errors[{part.index, topic.topic_id, topic.name}] = part.error_code;
-
-    auto parsed = request.batches.begin();
-    for (auto const& topic : std::any_cast<ProduceRequest const&>(request.frame.body).topic_data)
-        for (auto const& part : topic.partition_data) {
-            BatchRef const& batch = (parsed++)->batch;
-            if (!batch || dispatched.extract(check::BatchIdentity(*batch)))
-                continue;
-            // There is no error if the request repeats the partition: the last batch wins.
-            Error const error = errors[{part.index, topic.topic_id, topic.name}];
-            produces_.on_refused(produce_context(context), *batch,
-                                 error == Error::none ? Error::operation_not_attempted : error);
-        }
+                handled.emplace(*part.batch);
+    for (ClientBatch const& parsed : response.request->batches) {
+        if (!parsed.batch || handled.extract(check::BatchIdentity(*parsed.batch)))
+            continue;
+        findings_.notice("batch-replaced", context.names.client(parsed.batch->client),
+                         fmt::format("{} was dropped without an error, because its Produce request "
+                                     "had a second batch for the same partition",
+                                     check::records_text(*parsed.batch, context.names)));
+        produces_.on_refused(produce_context(context), *parsed.batch,
+                             Error::operation_not_attempted);
+    }
 }
 
 void ClientObserver::on_response(Context const& context, Message const& request,
@@ -122,11 +111,16 @@ void ClientObserver::on_response(Context const& context, Message const& request,
         produces_.on_response(produce_context(context), get<kafka::ProduceRequest>(request),
                               *produced);
     } else if (auto const* const fetched = get_if<kafka::FetchResponse>(&response)) {
-        auto const& fetch = get<kafka::FetchRequest>(request);
-        for (auto const& part : fetched->partitions)
-            if (fetch.replica == no_broker && !part.batches.empty())
-                context.observations.emplace_back(fetched_records(
-                    sender(context), context.origin.broker, fetch.read_committed, part));
+        report_fetched_records(context, sender(context), get<kafka::FetchRequest>(request),
+                               *fetched);
+    } else if (auto const* const assigned =
+                   get_if<kafka::ConsumerGroupHeartbeatResponse>(&response)) {
+        owners_.on_response(context, get<kafka::ConsumerGroupHeartbeatRequest>(request), *assigned,
+                            offsets_topic_, findings_.verdicts);
+    } else if (auto const* const positions = get_if<kafka::OffsetFetchResponse>(&response)) {
+        commits_.on_fetch_response(
+            {partitions_, offsets_topic_, context.names, findings_, context.now}, context.origin,
+            get<kafka::OffsetFetchRequest>(request).group, *positions);
     } else if (auto const* const committed = get_if<kafka::OffsetCommitResponse>(&response)) {
         auto const& commit = get<kafka::OffsetCommitRequest>(request);
         auto offsets = commits_.on_response(context, sender(context), committed->partitions);
@@ -182,16 +176,34 @@ void ClientObserver::on_closed(Context const& context)
     commits_.on_closed(context.origin.connection);
 }
 
+// A simulated producer can write only numbered keys.
+static void notice_dropped_keys(RecordsTransformed const& transformed, Names const& names,
+                                Findings& findings)
+{
+    for (BatchRef const& batch : transformed.batches)
+        if (batch->external() && external_records_of(*batch).keys)
+            return findings.notice(
+                "keys-not-copied", transformed.group,
+                fmt::format("{} transformed external records from {} without copying their keys, "
+                            "so the partitioning and compaction of its output are not realistic",
+                            names.client(transformed.client),
+                            names.partition(transformed.partition)));
+}
+
 void ClientObserver::forward(Context const& context, Observation observation)
 {
     partitions_.see(observation);
     commits_.see(observation);
+    offsets_topic_.see(observation);
+    if (auto const* const leader = get_if<BecameLeader>(&observation))
+        produces_.on_elected(*leader);
+    else if (auto const* const transformed = get_if<RecordsTransformed>(&observation))
+        notice_dropped_keys(*transformed, context.names, findings_);
     auto const* const appended = get_if<RecordsAppended>(&observation);
     if (appended == nullptr || !appended->as_leader)
         return context.observations.push_back(std::move(observation));
     context.observations.push_back(observation);
-    if (appended->batch->from_producer())
-        produces_.on_appended(produce_context(context), *appended);
+    produces_.on_appended(produce_context(context), *appended);
 }
 
 void ClientObserver::on_settle(Context const& context)
@@ -202,12 +214,14 @@ void ClientObserver::on_settle(Context const& context)
 void ClientObserver::check_end(check::ClusterEnd const& end, Names const& names,
                                check::Verdicts& verdicts) const
 {
-    commits_.finish(end, partitions_, names, verdicts);
+    commits_.finish({partitions_, offsets_topic_, names, findings_, end.time}, end);
+    produces_.finish(names, findings_);
+    findings_.add_to(verdicts);
 }
 
 void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& notices) const
 {
-    produces_.add_notices(notices);
+    findings_.add_to(notices);
     if (std::uint64_t const count = transactions_.ambiguous_boundaries(); count != 0)
         notices.push_back(
             {"transactions-not-checked", "",

@@ -9,6 +9,7 @@
 
 #include "model/process/message.h"
 #include "model/wire/observer/commit_checker.h"
+#include "model/wire/observer/ownership_checker.h"
 #include "model/wire/observer/produce_observer.h"
 #include "model/wire/payloads.h"
 
@@ -23,7 +24,7 @@ public:
     void on_received(Context const& context, std::any const& body);
     // Sets `client` and `first_number` of a batch as it enters the cluster. `topic` is its name.
     void identify(Context const& context, std::string const& topic, std::int32_t partition,
-                  RecordBatch& batch);
+                  std::int16_t acks, ClientBatch& parsed);
     // A broker passes the request to a role. Unless it has acks=0, one of the next two follows.
     void on_dispatched(Context const& context, Message const& request);
     // The response has been handed to the client.
@@ -46,11 +47,11 @@ public:
 private:
     ProduceObserver::Context produce_context(Context const& context)
     {
-        return {context, partitions_, transactions_};
+        return {context, partitions_, transactions_, findings_};
     }
     std::uint32_t sender(Context const& context) { return clients_.sender(context).index; }
     void on_response(Context const& context, Message const& request, Message const& response);
-    void report_refused_batches(Context const& context, ResponsePayload const& response);
+    void report_replaced_batches(Context const& context, ResponsePayload const& response);
     void use_group(Context const& context, std::string const& group);
     void on_transaction_response(Context const& context, Message const& request,
                                  Message const& response);
@@ -60,7 +61,10 @@ private:
     TransactionObserver transactions_;
     ProduceObserver produces_;
     CommitChecker commits_;
+    OffsetsTopic offsets_topic_;
+    OwnershipChecker owners_;
     std::set<std::string> groups_;
+    mutable Findings findings_;  // check_end() adds notices for describe().
 };
 
 }  // namespace odradek::kafka::wire

@@ -41,7 +41,7 @@ void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion 
                 partition.records ? std::move(partition.records->data) : std::string{},
                 request.frame.version, budget));
             if (parsed.batch)
-                observer.identify(context, name, partition.index, sim::own(parsed.batch));
+                observer.identify(context, name, partition.index, produce->acks, parsed);
         }
     }
 }

@@ -1,6 +1,7 @@
-// Checks the offsets that external clients commit against the final __consumer_offsets log.
+// Checks the offsets that external clients commit against OffsetFetch responses and the final
+// __consumer_offsets log.
 //
-// A client may commit any offset, also a lower one. The final value must therefore come from the
+// A client may commit any offset, also a lower one. The current value must therefore come from the
 // last confirmed commit, from a concurrent one or from a later one, and not from an aborted
 // transaction. A commit is confirmed by its response, or by the commit of its transaction.
 #pragma once
@@ -14,14 +15,25 @@
 
 #include "model/check/verdicts.h"
 #include "model/messages/offset_commit.h"
+#include "model/messages/offset_fetch.h"
 #include "model/observations/groups.h"
+#include "model/wire/observer/findings.h"
 #include "model/wire/observer/known_partitions.h"
+#include "model/wire/observer/offsets_topic.h"
 #include "model/wire/observer/transaction_observer.h"
 
 namespace odradek::kafka::wire {
 
 class CommitChecker {
 public:
+    struct Context {
+        KnownPartitions const& partitions;
+        OffsetsTopic const& log;
+        Names const& names;
+        Findings& findings;
+        sim::Instant now;
+    };
+
     void see(Observation const& observation);
     // `transaction` is empty for OffsetCommit. Each call is followed by one of the next two.
     void on_dispatched(ObserverContext const& context, std::string const& group,
@@ -33,8 +45,11 @@ public:
     void on_closed(ConnectionId connection);
     void on_transaction_end(TransactionSerial transaction, bool committed);
 
-    void finish(check::ClusterEnd const& end, KnownPartitions const& known, Names const& names,
-                check::Verdicts& verdicts) const;
+    void on_fetch_dispatched(Origin const& origin, kafka::OffsetFetchRequest const& request,
+                             OffsetsTopic const& log);
+    void on_fetch_response(Context const& context, Origin const& origin, std::string const& group,
+                           kafka::OffsetFetchResponse const& response);
+    void finish(Context const& context, check::ClusterEnd const& end) const;
 
 private:
     using Key = std::pair<std::string, TopicPartition>;
@@ -49,7 +64,8 @@ private:
         std::multimap<std::uint64_t, Commit> candidates;  // By the clock value at dispatch.
         std::optional<Commit> confirmed;
         std::optional<Commit> aborted;
-        bool may_be_deleted{false};
+        std::uint64_t confirmed_at{0};  // The clock value at its dispatch.
+        std::uint64_t deleted_at{0};
 
         bool allows(Offset offset) const;
         void decide(std::uint64_t dispatched, bool committed);
@@ -61,15 +77,23 @@ private:
         std::optional<TransactionSerial> transaction;
     };
 
+    struct Fetch {
+        std::map<TopicPartition, History> histories;  // At dispatch.
+        char const* excuse{nullptr};                  // Why the response may be stale.
+    };
+
     void allow_deletion(Key const& key);
+    void report(Context const& context, Key const& key, Commit const& commit,
+                std::string const& outcome, char const* excuse) const;
+    static LawId invariant_of(Commit const& commit);
 
     std::uint64_t clock_{0};  // Counts requests.
     std::map<Key, History> histories_;
     std::multimap<ConnectionId, Request> in_flight_;
+    std::multimap<std::pair<ConnectionId, std::string>, Fetch> fetches_;  // With the group.
     std::map<TransactionSerial, std::vector<Request>> undecided_;
     std::set<std::string> simulated_groups_;
     std::set<std::string> deleted_topics_;
-    std::set<TopicId> uncleanly_elected_;
 };
 
 }  // namespace odradek::kafka::wire

@@ -23,7 +23,7 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits)
     skip({law("nonmonotonic-send"), law("key-order")},
          "requests do not show the order of send() calls; sequences-contiguous covers idempotent "
          "producers");
-    skip({law("group-single-owner"), law("group-owns-all")},
+    skip({law("group-owns-all")},
          "requests do not show when an application starts or stops reading a partition");
     skip({law("group-rebalance-ends")},
          "external members are disconnected when the settle phase begins");
@@ -32,11 +32,16 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits)
     skip({law("fenced-is-told"), law("fenced-for-a-reason")},
          "a client can provoke these errors with any producer ID or epoch");
     skip({law("client-quota-held")}, "a client can exceed the burst by opening more connections");
-    narrow(law("duplicate"),
-           "only identical retries of an idempotent batch count as the same records");
+    narrow(law("duplicate"), "only batches with the same producer, epoch, sequence, keys and "
+                             "values count as the same records");
     narrow(law("committed-offset-monotonic"),
-           "a client may commit a lower offset, so only the durability of the last acknowledged "
-           "commit is checked, and only in groups without simulated members");
+           "a client may commit a lower offset, so only the loss of an acknowledged commit is "
+           "detected, and only in groups without simulated members");
+    narrow(law("group-single-owner"),
+           "only the assignments that a KIP-848 coordinator sends to external members are checked");
+    narrow(law("txn-atomic"),
+           "a transaction consists of its acknowledged batches; requests do not show whether the "
+           "application knew of a failed one before it committed");
     narrow(
         law("fetch-session-agrees"),
         "the client's copy of the session is not visible, so only withheld updates are detected");
@@ -57,10 +62,11 @@ void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices)
     for (char const* state : {"lag-zero", "groups-stable"})
         limits.push_back(
             {state, "final", "external clients are disconnected when the settle phase begins"});
-    notices.push_back({"not-checked", "",
-                       "not checked for external clients: processing, poll and send order, "
-                       "duplicates without idempotence, group ownership and progress, offset "
-                       "expiry, fencing error codes and quotas"});
+    notices.push_back(
+        {"not-checked", "",
+         "not checked for external clients: processing, poll and send order, "
+         "duplicates without idempotence, classic group ownership, group progress, offset "
+         "expiry, fencing error codes and quotas"});
 }
 
 }  // namespace odradek::kafka::wire

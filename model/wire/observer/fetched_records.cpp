@@ -1,14 +1,16 @@
 #include "model/wire/observer/fetched_records.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
+#include "model/observations/clients.h"
 #include "model/record_bytes/control_record.h"
 
 namespace odradek::kafka::wire {
 
-RecordsConsumed fetched_records(std::uint32_t client, BrokerId broker, bool read_committed,
-                                FetchPartitionResponse const& response)
+static RecordsConsumed fetched_records(std::uint32_t client, BrokerId broker, bool read_committed,
+                                       FetchPartitionResponse const& response)
 {
     Offset const from = response.batches.front()->base_offset;
     RecordsConsumed fetched{client, response.partition, from, response.high_watermark, {}, from,
@@ -33,6 +35,27 @@ RecordsConsumed fetched_records(std::uint32_t client, BrokerId broker, bool read
             fetched.batches.push_back(without_payload(batch));
     }
     return fetched;
+}
+
+void report_fetched_records(ObserverContext const& context, std::uint32_t client,
+                            kafka::FetchRequest const& request,
+                            kafka::FetchResponse const& response)
+{
+    // A request may repeat a partition, and an incremental one omits unchanged offsets.
+    std::map<TopicPartition, Offset> requested;
+    for (FetchPartition const& part : request.partitions) {
+        Offset& offset = requested.try_emplace(part.partition, Offset{0}).first->second;
+        offset = std::max(offset, part.fetch_offset);
+    }
+    for (FetchPartitionResponse const& part : response.partitions) {
+        if (part.batches.empty())
+            continue;
+        RecordsConsumed fetched =
+            fetched_records(client, context.origin.broker, request.read_committed, part);
+        if (auto const offset = requested.find(part.partition); offset != requested.end())
+            fetched.from = std::min(fetched.from, offset->second);
+        context.observations.emplace_back(std::move(fetched));
+    }
 }
 
 }  // namespace odradek::kafka::wire

@@ -4,12 +4,13 @@
 #include <cstdint>
 
 #include "model/messages/fetch.h"
-#include "model/observations/clients.h"
+#include "model/wire/observer/observer_context.h"
 
 namespace odradek::kafka::wire {
 
-// The range covers whole batches. `response` must have at least one batch.
-RecordsConsumed fetched_records(std::uint32_t client, BrokerId broker, bool read_committed,
-                                FetchPartitionResponse const& response);
+// Each range covers whole batches, and any gap between the requested offset and the first batch.
+void report_fetched_records(ObserverContext const& context, std::uint32_t client,
+                            kafka::FetchRequest const& request,
+                            kafka::FetchResponse const& response);
 
 }  // namespace odradek::kafka::wire

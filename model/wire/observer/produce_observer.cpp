@@ -6,6 +6,7 @@
 
 #include "model/check/batch_words.h"
 #include "model/observations/clients.h"
+#include "model/record_bytes/control_record.h"
 
 namespace odradek::kafka::wire {
 
@@ -45,9 +46,22 @@ static bool is_rejection_before_append(Error error, std::int16_t acks)
     }
 }
 
-void ProduceObserver::identify(Context const& context, LogicalClient& sender,
-                               std::string const& topic, std::int32_t partition, RecordBatch& batch)
+static void notice_ambiguous_retry(ProduceObserver::Context const& context,
+                                   RecordBatch const& batch, std::string const& partition,
+                                   char const* earlier)
 {
+    std::string const client = context.names.client(batch.client);
+    context.findings.notice("retry-not-checked", client,
+                            fmt::format("{} sent a batch to {} with the sequence number ({}) of "
+                                        "{}; unless it was a retry, its records are lost",
+                                        client, partition, batch.base_sequence, earlier));
+}
+
+void ProduceObserver::identify(Context const& context, LogicalClient& sender,
+                               std::string const& topic, std::int32_t partition, std::int16_t acks,
+                               ClientBatch& parsed)
+{
+    RecordBatch& batch = sim::own(parsed.batch);
     ProducerAndEpoch const producer{batch.producer_id, batch.producer_epoch};
     batch.client = batch.transactional ? context.transactions.on_activity(context, sender, producer)
                                        : sender.index;
@@ -59,12 +73,17 @@ void ProduceObserver::identify(Context const& context, LogicalClient& sender,
     if (has_producer_sequence(batch)) {
         auto& recent = recent_sends_[{batch.producer_id, partition, topic}];
         Fingerprint const fingerprint{transaction, batch.producer_epoch, batch.base_sequence,
-                                      batch.record_count, batch.external_checksum()};
+                                      batch.record_count, parsed.contents_hash.value_or(0)};
         for (auto const& [earlier, identity] : recent)
             if (earlier == fingerprint) {
                 batch.client = identity.client;
                 batch.first_number = identity.first_number;
-                ++sends_.at(identity).in_flight;
+                Send& first = sends_.at(identity);
+                ++first.in_flight;
+                if (target && first.partition == target && first.acknowledged != no_offset &&
+                    first.checksum != batch.external_checksum())
+                    notice_ambiguous_retry(context, batch, context.names.partition(*target),
+                                           "an acknowledged batch with the same keys and values");
                 return;
             }
         if (recent.size() == remembered_batches) {
@@ -76,8 +95,9 @@ void ProduceObserver::identify(Context const& context, LogicalClient& sender,
     }
     next_record += check::records_of(batch);
     Send& send = sends_[Identity(batch)];
-    send = {without_payload(BatchRef(&batch)), sender.index, transaction,
-            has_producer_sequence(batch)};
+    send = {without_payload(BatchRef(&batch)), sender.index,         transaction,
+            has_producer_sequence(batch),      parsed.contents_hash, batch.external_checksum()};
+    send.acks = acks;
     send.in_flight = 1;
     if (target)
         report_sent(context, send, *target);
@@ -102,17 +122,41 @@ void ProduceObserver::on_dispatched(Context const& context, kafka::ProduceReques
 void ProduceObserver::on_appended(Context const& context, RecordsAppended const& appended)
 {
     RecordBatch const& batch = *appended.batch;
+    if (!batch.from_producer())
+        return on_marker(appended);
     Identity const identity(batch);
+    auto const known = sends_.find(identity);
+    auto const hash = known != sends_.end() ? known->second.contents_hash : std::nullopt;
     if (has_producer_sequence(batch)) {
         std::vector<Append>& recent = recent_appends_[{batch.producer_id, appended.partition}];
         if (recent.size() == remembered_batches)
             recent.erase(recent.begin());
-        recent.push_back({identity, batch.base_offset, batch.producer_epoch, batch.base_sequence});
+        recent.push_back({identity, batch.base_offset, batch.producer_epoch, batch.base_sequence,
+                          hash,
+                          batch.transactional ? Append::State::undecided : Append::State::written});
     }
     // Like a simulated producer, a client with acks=0 considers its records written.
-    if (auto const known = sends_.find(identity); known != sends_.end() && known->second.acks == 0)
+    if (known != sends_.end() && known->second.acks == 0)
         end_attempt(context, appended.batch,
                     {.partition = appended.partition, .current_leader = {}});
+    else if (hash && !batch.transactional)
+        resends_.on_appended({appended.partition, batch.client, *hash}, batch.base_offset);
+}
+
+void ProduceObserver::on_marker(RecordsAppended const& appended)
+{
+    auto const* const marker = end_marker_of(*appended.batch);
+    auto const recent = recent_appends_.find({appended.batch->producer_id, appended.partition});
+    if (marker == nullptr || recent == recent_appends_.end())
+        return;
+    for (Append& append : recent->second)
+        if (append.state == Append::State::undecided)
+            append.state = marker->committed() ? Append::State::written : Append::State::aborted;
+}
+
+void ProduceObserver::on_elected(BecameLeader const& leader)
+{
+    resends_.on_elected(leader.partition, leader.log_end);
 }
 
 void ProduceObserver::on_response(Context const& context, kafka::ProduceRequest const& request,
@@ -128,7 +172,10 @@ void ProduceObserver::on_response(Context const& context, kafka::ProduceRequest 
         if (result.error != Error::none && context.partitions.contains(result.partition))
             context.observations.emplace_back(
                 ProduceError{sent->second->client, result.partition, result.error});
-        end_attempt(context, sent->second, result);
+        if (request.external.value)
+            end_attempt(context, sent->second, result);
+        else  // From Call::report_refused().
+            on_refused(context, *sent->second, result.error);
         batches.erase(sent);
     }
 }
@@ -166,10 +213,13 @@ void ProduceObserver::end_attempt(Context const& context, BatchRef const& batch,
     if (result.error != Error::none) {
         send.error = result.error;
     } else if (send.partition == result.partition) {
+        if (send.contents_hash)
+            resends_.on_acknowledged({result.partition, batch->client, *send.contents_hash},
+                                     result.base_offset);
         // A second acknowledgement matters only if it has another offset.
         if (send.acknowledged != no_offset && result.base_offset != no_offset &&
             send.acknowledged != result.base_offset &&
-            !batch_with_same_sequence(*batch, result.partition, result.base_offset))
+            batch_with_same_sequence(*batch, result.partition, result.base_offset) == nullptr)
             send.batch = without_payload(batch);
         if (send.batch)
             on_success(context, send, result.base_offset);
@@ -177,21 +227,21 @@ void ProduceObserver::end_attempt(Context const& context, BatchRef const& batch,
     erase_if_final(context, identity);
 }
 
-std::optional<check::BatchIdentity>
-ProduceObserver::batch_with_same_sequence(RecordBatch const& batch, TopicPartition partition,
-                                          Offset offset) const
+ProduceObserver::Append const* ProduceObserver::batch_with_same_sequence(RecordBatch const& batch,
+                                                                         TopicPartition partition,
+                                                                         Offset offset) const
 {
     auto const recent = recent_appends_.find({batch.producer_id, partition});
     if (recent == recent_appends_.end())
-        return std::nullopt;
-    std::optional<Identity> other;
+        return nullptr;
+    Append const* other = nullptr;
     for (Append const& append : recent->second) {
         if (append.offset != offset || append.producer_epoch != batch.producer_epoch ||
             append.sequence != batch.base_sequence)
             continue;
         if (append.identity == Identity(batch))
-            return std::nullopt;
-        other = append.identity;
+            return nullptr;
+        other = &append;
     }
     return other;
 }
@@ -200,24 +250,34 @@ ProduceObserver::batch_with_same_sequence(RecordBatch const& batch, TopicPartiti
 void ProduceObserver::on_success(Context const& context, Send& send, Offset offset)
 {
     TopicPartition const partition = *send.partition;
-    auto const original = batch_with_same_sequence(*send.batch, partition, offset);
-    bool const is_from_earlier_run = has_producer_sequence(*send.batch) && offset != no_offset &&
+    RecordBatch const& batch = *send.batch;
+    Append const* const original = batch_with_same_sequence(batch, partition, offset);
+    bool const is_from_earlier_run = has_producer_sequence(batch) && offset != no_offset &&
                                      offset < context.partitions.initial_end(partition);
-    if (!original && !is_from_earlier_run)
+    if (original == nullptr && !is_from_earlier_run)
         return report_acknowledged(context, send, offset);
 
-    if (original) {
-        Discarded& discarded = discarded_[context.names.client(send.sender)];
-        if (discarded.records == 0)
-            discarded.first =
-                fmt::format("{} for {} offset {}", check::records_text(*send.batch, context.names),
-                            context.names.partition(partition), offset.value);
-        discarded.records += check::records_of(*send.batch);
-        if (auto const first = sends_.find(*original);
-            first != sends_.end() && first->second.partition == partition) {
-            first->second.acks = send.acks;
-            report_acknowledged(context, first->second, offset);
-        }
+    std::string const where = context.names.partition(partition);
+    if (original != nullptr &&
+        (original->state == Append::State::aborted ||
+         !context.names.is_external(original->identity.client) ||
+         (original->contents_hash && original->contents_hash != send.contents_hash))) {
+        std::string const client = context.names.client(send.sender);
+        context.findings.notice(
+            "sequence-reused", client,
+            fmt::format("{} reused sequence number {} for new records, so the broker acknowledged "
+                        "{} as a duplicate of {} offset {} without writing it",
+                        client, batch.base_sequence, check::records_text(batch, context.names),
+                        where, offset.value));
+        return report_acknowledged(context, send, offset);  // The final read reports the loss.
+    }
+    notice_ambiguous_retry(context, batch, where,
+                           original != nullptr ? "an earlier batch"
+                                               : "a batch from before the restart");
+    if (auto const first = original != nullptr ? sends_.find(original->identity) : sends_.end();
+        first != sends_.end() && first->second.partition == partition) {
+        first->second.acks = send.acks;
+        report_acknowledged(context, first->second, offset);
     }
     send.error = Error::duplicate_sequence_number;
     report_failed(context, send);
@@ -268,15 +328,16 @@ void ProduceObserver::on_settle(Context const& context)
             report_failed(context, send);
 }
 
-void ProduceObserver::add_notices(std::vector<Notice>& notices) const
+void ProduceObserver::finish(Names const& names, Findings& findings) const
 {
-    for (auto const& [client, discarded] : discarded_)
-        notices.push_back(
-            {"sequence-reused", client,
-             fmt::format("{} reused sequence numbers, so brokers acknowledged {} of its records as "
-                         "duplicates without writing them (first: {}); they are lost unless the "
-                         "client was resending earlier records",
-                         client, discarded.records, discarded.first)});
+    resends_.finish(names, findings);
+    for (auto const& [identity, send] : sends_)
+        if (send.batch && send.acks == 0)
+            findings.notice("acks-0-dropped", names.client(send.sender),
+                            fmt::format("{} was sent with acks=0 to {}, but no broker wrote it",
+                                        check::records_text(*send.batch, names),
+                                        send.partition ? names.partition(*send.partition)
+                                                       : "an unknown partition"));
 }
 
 }  // namespace odradek::kafka::wire

@@ -12,10 +12,11 @@
 #include <vector>
 
 #include "model/check/replication/ledger.h"
-#include "model/cluster/result.h"
 #include "model/messages/produce.h"
 #include "model/observations/replicas.h"
+#include "model/record_bytes/client_batch.h"
 #include "model/wire/observer/known_partitions.h"
+#include "model/wire/observer/resend_detector.h"
 #include "model/wire/observer/transaction_observer.h"
 
 namespace odradek::kafka::wire {
@@ -25,12 +26,14 @@ public:
     struct Context : ObserverContext {
         KnownPartitions const& partitions;
         TransactionObserver& transactions;
+        Findings& findings;
     };
 
     void identify(Context const& context, LogicalClient& sender, std::string const& topic,
-                  std::int32_t partition, RecordBatch& batch);
+                  std::int32_t partition, std::int16_t acks, ClientBatch& parsed);
     void on_dispatched(Context const& context, kafka::ProduceRequest const& request);
     void on_appended(Context const& context, RecordsAppended const& appended);
+    void on_elected(BecameLeader const& leader);
     void on_response(Context const& context, kafka::ProduceRequest const& request,
                      kafka::ProduceResponse const& response);
     void on_abandoned(Context const& context, kafka::ProduceRequest const& request);
@@ -39,7 +42,7 @@ public:
     // No further response or retry will arrive.
     void on_settle(Context const& context);
 
-    void add_notices(std::vector<Notice>& notices) const;
+    void finish(Names const& names, Findings& findings) const;
 
 private:
     using Identity = check::BatchIdentity;
@@ -48,6 +51,8 @@ private:
         std::uint32_t sender{0};  // LogicalClient::index
         TransactionSerial transaction{0};
         bool may_be_retried{false};
+        std::optional<std::uint64_t> contents_hash{};
+        std::uint32_t checksum{0};
         std::optional<TopicPartition> partition{};  // As reported in RecordsSent.
         std::int16_t acks{-1};
         std::int64_t in_flight{0};   // Attempts.
@@ -55,26 +60,25 @@ private:
         Error error{Error::network_exception};
         Offset acknowledged{no_offset};
     };
-    // Equal for a batch and its retries: transaction, producer epoch, sequence, count and checksum.
+    // Equal for a batch and its retries: transaction, producer epoch, sequence, count and contents.
     using Fingerprint =
-        std::tuple<TransactionSerial, std::int16_t, std::int32_t, std::int32_t, std::uint32_t>;
+        std::tuple<TransactionSerial, std::int16_t, std::int32_t, std::int32_t, std::uint64_t>;
     struct Append {
         Identity identity;
         Offset offset;
         std::int16_t producer_epoch{-1};
         std::int32_t sequence{-1};
-    };
-    struct Discarded {
-        std::uint64_t records{0};
-        std::string first;
+        std::optional<std::uint64_t> contents_hash;
+        enum class State : std::uint8_t { written, undecided, aborted } state{};
     };
 
     static void report_sent(Context const& context, Send& send, TopicPartition partition);
     static void report_acknowledged(Context const& context, Send& send, Offset offset);
     static void report_failed(Context const& context, Send& send);
     void on_success(Context const& context, Send& send, Offset offset);
-    std::optional<Identity> batch_with_same_sequence(RecordBatch const& batch,
-                                                     TopicPartition partition, Offset offset) const;
+    void on_marker(RecordsAppended const& appended);
+    Append const* batch_with_same_sequence(RecordBatch const& batch, TopicPartition partition,
+                                           Offset offset) const;
     void end_attempt(Context const& context, BatchRef const& batch,
                      ProducePartitionResponse const& result);
     void erase_if_final(Context const& context, Identity identity);
@@ -86,7 +90,7 @@ private:
              std::vector<std::pair<Fingerprint, Identity>>>
         recent_sends_;
     std::map<std::pair<ProducerId, TopicPartition>, std::vector<Append>> recent_appends_;
-    std::map<std::string, Discarded> discarded_;  // By client name.
+    ResendDetector resends_;
 };
 
 }  // namespace odradek::kafka::wire

@@ -70,6 +70,19 @@ TEST_CASE("poll-skip, nonmonotonic-poll: a poll goes on where the last one ended
     }
 }
 
+TEST_CASE("int-poll-skip: an external fetch may start anywhere, but must not skip its offset")
+{
+    for (std::int64_t const requested : {1, 2}) {
+        Court court(of_polls());
+        court.names.mark_external(1);
+        court.polled({log_of_three[0]});
+        court.polled({log_of_three[2]}, requested, 3);
+        court.ends_with(1, log_of_three, 3);
+        court.finish();
+        CHECK(court.said() == (requested == 1 ? "int-poll-skip 1" : ""));
+    }
+}
+
 TEST_CASE("poll-skip: another log stands where a consumer has read to")
 {
     // It has read three records of epoch 0; the log has one of them, and others of epoch 1.
