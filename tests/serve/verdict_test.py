@@ -109,7 +109,8 @@ class VerdictTest(VerdictCase):
         self.assert_exercised(run, "deleted-stays-deleted", "log-start-asked")
 
     def test_interleaved_fenced_and_abandoned_transactions_pass(self):
-        with Server(scenario(settle="60s", expect={"final": ["no-hanging-transactions"]})) as server:
+        expect = {"final": ["no-hanging-transactions"]}
+        with Server(scenario(settle="60s", expect=expect)) as server:
             client = Client(server)
             producers = [Transactional(client, f"v{protocol}", protocol) for protocol in (1, 2)]
             for offset, commit in ((5, True), (9, False)):
