@@ -174,8 +174,8 @@ bool ClientHistory::may_be_dropped(TopicPartition id, Partition const& partition
                                    std::int32_t place) const
 {
     return deleted_.contains(id.topic) ||
-           (send.base() != no_offset &&
-            send.base() + place < partition.account.removals.retained_from()) ||
+           (send.base() != no_offset && send.base() + send.batch->offset_delta(place) <
+                                            partition.account.removals.retained_from()) ||
            partition.account.is_obsolete(send, place);
 }
 

@@ -38,6 +38,11 @@ When begins_at(Moment moment) { return {moment.time, moment.event, 0}; }
 When ends_at(Moment moment) { return {moment.time, moment.event, 1}; }
 When right_after(When when) { return {when.time, when.event, when.turn + 1}; }
 
+// Restored batches all precede the first event. Their record numbers, which are also the numbers of
+// their transactions, put them in order.
+Moment restored_moment(std::uint64_t number) { return {sim::Instant{}, number + 1}; }
+bool is_restored(BatchSend const& send) { return send.sent.event == 0 && send.batch->external(); }
+
 struct Task {
     When begin;
     When end;
@@ -64,6 +69,10 @@ std::vector<BatchRef> visible(ReplicaEnd const& leader)
 void RunHistory::see(Fact const& fact, Names const& names)
 {
     Moment const now{fact.time, fact.event};
+    auto const moment_of = [&](auto const& transaction) {
+        bool const restored = fact.event == 0 && names.is_external(transaction.client);
+        return restored ? restored_moment(transaction.number) : now;
+    };
     if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
         // An external client may fetch any offset, so a jump counts as a seek.
         if (names.is_external(consumed->client) &&
@@ -73,7 +82,8 @@ void RunHistory::see(Fact const& fact, Names const& names)
         polls_.push_back({consumed->client, now, consumed->partition, consumed->from, consumed->to,
                           consumed->batches, consumed->read_committed});
     } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
-        transactions_.push_back({began->client, now, {}, history::Outcome::info, false});
+        transactions_.push_back(
+            {began->client, moment_of(*began), {}, history::Outcome::info, false});
     } else if (auto const* ended = get_if<TransactionEnded>(&fact.is)) {
         auto const its = std::find_if(
             transactions_.rbegin(), transactions_.rend(),
@@ -81,7 +91,7 @@ void RunHistory::see(Fact const& fact, Names const& names)
         if (its == transactions_.rend() || its->is_over)
             return;
         its->is_over = true;
-        its->ended = now;
+        its->ended = moment_of(*ended);
         its->outcome = ended->outcome == TransactionOutcome::committed ? history::Outcome::ok
                        : ended->outcome == TransactionOutcome::aborted ? history::Outcome::fail
                                                                        : history::Outcome::info;
@@ -249,7 +259,9 @@ private:
     void add_records(Account& account, TopicPartition id, ClientHistory::Send const& send)
     {
         for (std::int32_t place = 0; place < send.batch->record_count; ++place)
-            account.sends.push_back({send.offset != no_offset ? send.offset + place : no_offset,
+            account.sends.push_back({send.offset != no_offset
+                                         ? send.offset + send.batch->offset_delta(place)
+                                         : no_offset,
                                      message(id, *send.batch, place),
                                      static_cast<std::uint32_t>(account.sends.size())});
     }
@@ -261,9 +273,10 @@ private:
         Task task;
         task.account.function = Function::send;
         add_records(task.account, id, send);
-        task.begin = begins_at(send.sent);
-        task.end = ends_at(send.settled);
-        task.is_over = send.settled.event != 0;
+        Moment const restored = restored_moment(send.identity.first_number);
+        task.begin = begins_at(is_restored(send) ? restored : send.sent);
+        task.end = ends_at(is_restored(send) ? restored : send.settled);
+        task.is_over = task.end.event != 0;
         task.outcome = send.outcome == Outcome::acknowledged ? history::Outcome::ok
                        : send.outcome == Outcome::failed     ? history::Outcome::fail
                                                              : history::Outcome::info;
@@ -305,10 +318,12 @@ private:
     std::size_t transaction_of(ClientHistory::Send const& send) const
     {
         auto const all = transactions_of_.find(send.identity.client);
-        if (all == transactions_of_.end())
+        if (all == transactions_of_.end() || (is_restored(send) && !send.batch->transactional))
             return run_.transactions_.size();
+        Moment const at =
+            is_restored(send) ? restored_moment(send.identity.first_number) : send.sent;
         auto const later =
-            std::upper_bound(all->second.begin(), all->second.end(), begins_at(send.sent),
+            std::upper_bound(all->second.begin(), all->second.end(), begins_at(at),
                              [&](When sent, std::size_t number) {
                                  return sent < begins_at(run_.transactions_[number].began);
                              });

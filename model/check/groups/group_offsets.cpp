@@ -121,7 +121,9 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
     bool const rebalancing = !empty && state.is != GroupState::stable;
     // Clocks of brokers differ.
     constexpr sim::Duration slack{1'000'000'000};
-    bool const early = fact.time - since.time + slack < now.retention;
+    // The retention of a restored offset began at an unknown time before the run.
+    bool const restored = names.has_external_clients() && progress.last_commit.at.event == 0;
+    bool const early = !restored && fact.time - since.time + slack < now.retention;
     if (!rebalancing && !early && (empty || progress.owners.empty()))
         return;
     constexpr std::int64_t minute = 60'000'000'000;

@@ -53,7 +53,9 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
                       PartitionAccount::Ending const& end, Ledger& ledger, Names const& names,
                       Verdicts& verdicts)
 {
-    Offset const offset = send.offset == no_offset ? no_offset : send.offset + missing.first;
+    Offset const offset = send.offset == no_offset
+                              ? no_offset
+                              : send.offset + send.batch->offset_delta(missing.first);
     bool const below = offset != no_offset && offset <= end.highest_read;
     LawId const invariant = below ? law("lost-write") : law("unseen");
     verdicts.exercised(law("lost-write"), below ? 1 : 0);
@@ -87,8 +89,9 @@ void PartitionAccount::find_latest_offsets()
             return;
         for (std::int32_t place = 0; place < send.batch->record_count; ++place)
             if (auto const key = compaction_key(*send.batch, place)) {
-                Offset& latest = latest_.try_emplace(*key, base + place).first->second;
-                latest = std::max(latest, base + place);
+                Offset const offset = base + send.batch->offset_delta(place);
+                Offset& latest = latest_.try_emplace(*key, offset).first->second;
+                latest = std::max(latest, offset);
             }
     });
 }
@@ -104,7 +107,7 @@ bool PartitionAccount::is_obsolete(BatchSend const& send, std::int32_t place) co
         return true;
     auto const latest = latest_.find(*key);
     return latest != latest_.end() && send.base() != no_offset &&
-           latest->second > send.base() + place;
+           latest->second > send.base() + batch.offset_delta(place);
 }
 
 PartitionAccount::State PartitionAccount::state_of(BatchSend const& send, Marks marked,

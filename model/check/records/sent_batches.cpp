@@ -85,10 +85,13 @@ void SentBatches::mark(RecordBatch const& copy, Offset from, Offset to, Marks wi
     }
     std::vector<Marks>& by_record = partial_marks_[send->identity];
     by_record.resize(static_cast<std::size_t>(count));
-    for (std::int32_t place = 0; place < copy.record_count; ++place)
-        if (Offset const offset = copy.offset(place);
-            offset >= from && offset < to && copy.offset_delta(place) < count)
-            by_record[static_cast<std::size_t>(copy.offset_delta(place))] |= with;
+    // The sent batch has gaps too if it was restored from a compacted log.
+    for (std::int32_t place = 0, sent = 0; place < copy.record_count; ++place) {
+        while (sent < count && send->batch->offset_delta(sent) < copy.offset_delta(place))
+            ++sent;
+        if (Offset const offset = copy.offset(place); offset >= from && offset < to && sent < count)
+            by_record[static_cast<std::size_t>(sent)] |= with;
+    }
     if (std::all_of(by_record.begin(), by_record.end(), [&](Marks one) { return one == with; })) {
         client.marks[client.cursor] |= with;
         partial_marks_.erase(send->identity);
