@@ -970,7 +970,9 @@ serve_tests = [
   'request_faults_test.py',
   'restart_test.py',
   'serve_test.py',
+  'verdict_groups_test.py',
   'verdict_test.py',
+  'verdict_writes_test.py',
 ]
 foreach name : serve_tests
   test('serve-' + name.split('/')[0].split('_test')[0], import('python').find_installation(),

@@ -312,6 +312,8 @@ void Cluster::lengthen_timeline(std::shared_ptr<Scenario const> const& longer)
     if (!begun_)
         begin();
     engine_->advance_to(now());  // No event is their cause.
+    if (relaxes_reassignments(*longer))
+        judges().relax_reassignments();
     parts_->steps.add_steps(longer, engine_->agenda(), engine_->chance());
     check_conditions();
 }
