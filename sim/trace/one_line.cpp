@@ -37,6 +37,10 @@ Character first_character(std::string_view text)
             return {};
         value = (value << 6) | (byte & 0x3fU);
     }
+    bool const is_overlong = (size == 3 && value < 0x800) || (size == 4 && value < 0x10000);
+    bool const is_surrogate = value >= 0xd800 && value < 0xe000;
+    if (is_overlong || is_surrogate || value > 0x10ffff)
+        return {};
     return {value, size};
 }
 
