@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "model/protocol/internal_topics.h"
 #include "model/protocol/transaction_state.h"
 #include "model/words/broker.h"
 
@@ -54,6 +55,12 @@ void AutoTopics::set_controller(Env const& env, std::optional<NodeId> controller
 void AutoTopics::create(Env const& env, std::string_view name, BrokerConfig const& config, Out& out)
 {
     drop_expired(env, out);
+    // Unlike Kafka, the queue is bounded. Clients repeat their requests.
+    constexpr std::size_t max_queued = 10'000;
+    if (wanted_.size() >= max_queued && !is_internal_topic_name(name)) {
+        out.note(words::TopicNotCreated{std::string{name}, Error::policy_violation});
+        return;
+    }
     for (Queued const& known : wanted_)
         if (known.request.name == name)
             return;  // Under way.

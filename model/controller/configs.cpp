@@ -157,9 +157,52 @@ std::vector<AlterableConfig> config_operations(AlterConfigsResource const& wante
     return operations;
 }
 
+// Limits the groups and quota entities with configs: clients can invent any number of their names.
+class ConfiguredNameLimit {
+public:
+    ConfiguredNameLimit(MetadataImage const& image, AdminOptions const& options)
+        : applies_(options.is_external())
+    {
+        if (!applies_)
+            return;
+        for (std::string const& group : image.configured_groups())
+            add(group_prefix.size() + group.size());
+        for (std::string const& entity : image.configured_quotas())
+            add(entity.size());
+    }
+
+    // For a resource that gets its first config.
+    Problem admit(Resource resource)
+    {
+        if (!applies_ || !(resource.is_group() || resource.is_quota()))
+            return {};
+        if (count_ >= max_count || name_bytes_ + resource.text.size() > max_name_bytes)
+            return {Error::policy_violation,
+                    "Odradek stores configs for at most 1,000 groups and quota entities, with "
+                    "256 KiB of names; delete unused configs or quotas."};
+        add(resource.text.size());
+        return {};
+    }
+
+private:
+    static constexpr std::size_t max_count = 1'000;
+    static constexpr std::size_t max_name_bytes = std::size_t{256} << 10;
+
+    void add(std::size_t name_bytes)
+    {
+        ++count_;
+        name_bytes_ += name_bytes;
+    }
+
+    bool applies_;
+    std::size_t count_{0};
+    std::size_t name_bytes_{0};
+};
+
 // All changes of one resource, or none of them and the problem.
 Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const& wanted,
-                       AdminOptions const& options, std::vector<MetadataRecord>& records)
+                       AdminOptions const& options, ConfiguredNameLimit& limit,
+                       std::vector<MetadataRecord>& records)
 {
     Resource const resource{wanted.resource};
     ConfigMap const& present = cluster.image.configs(wanted.resource);
@@ -190,6 +233,8 @@ Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const
         problem = check_together(cluster, resource, changed, options);
     if (problem.error == Error::none)
         problem = check_exists(cluster, resource);
+    if (problem.error == Error::none && present.empty() && !changed.empty())
+        problem = limit.admit(resource);
     if (problem.error == Error::none)
         records.insert(records.end(), changes.begin(), changes.end());
     return problem;
@@ -265,8 +310,10 @@ decide_alter_configs(ControllerView const& cluster, IncrementalAlterConfigsReque
                      Out& out)
 {
     Decision<IncrementalAlterConfigsResponse> decision;
+    ConfiguredNameLimit limit(cluster.image, request.options);
     for (AlterConfigsResource const& resource : request.resources) {
-        Problem problem = alter_resource(cluster, resource, request.options, decision.records);
+        Problem problem =
+            alter_resource(cluster, resource, request.options, limit, decision.records);
         if (problem.error != Error::none)
             out.note(words::ConfigRefused{resource.resource, problem.error, problem.message});
         decision.response.resources.push_back(

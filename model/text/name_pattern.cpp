@@ -148,8 +148,9 @@ NamePattern::NamePattern(std::string_view text, ReadBy by)
     }
     re2::RE2::Options options(re2::RE2::Quiet);
     options.set_never_capture(true);
-    // Enough for any that a person writes: what else is too large depends on RE2's release.
-    options.set_max_mem(std::int64_t{64} << 20);
+    // About 20,000 instructions, depending on RE2's release. Compiling more can take seconds, and
+    // an external client can ask for millions with a few counted repetitions.
+    options.set_max_mem(std::int64_t{256} << 10);
     compiled_ = std::make_unique<re2::RE2 const>(as_re2_reads_it(text), options);
     problem_ = re2j_words(compiled_->error_code());
 }

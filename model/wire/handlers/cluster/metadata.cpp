@@ -22,7 +22,9 @@ namespace {
 constexpr std::int32_t all_topic_operations = 0b0'1101'1111'1000;
 constexpr std::int32_t all_cluster_operations = 0b1'1111'1010'0000;
 // Per request. Clients repeat the request until all of their topics exist.
-constexpr std::size_t max_auto_created_topics = 1'000;
+constexpr std::int64_t max_auto_created_partitions = 1'000;
+// Automatic creation stops at this many partitions, as far as the broker knows them.
+constexpr std::int64_t auto_creation_partition_limit = 10'000;
 // The default of max.request.partition.size.limit.
 constexpr std::int32_t max_partitions_per_page = 2'000;
 constexpr sim::Site advertised_controller_site("wire.advertised-controller");
@@ -164,6 +166,40 @@ Error auto_creation_status(Call const& call, MetadataTopicResult const& topic)
                                                : Error::leader_not_available;
 }
 
+bool has_room_for_auto_creation(Call const& call)
+{
+    std::int64_t partitions = call.broker().config().broker->num_partitions;
+    for (TopicView const& topic : call.image().topics())
+        partitions += topic.partition_count();
+    return partitions <= auto_creation_partition_limit;
+}
+
+// Selects the unknown topics to create, and sets their error codes.
+std::vector<std::string> select_auto_created_topics(Call& call, MetadataResponse& response)
+{
+    std::vector<std::string> names;
+    std::optional<bool> has_room;
+    std::int64_t const partitions = call.broker().config().broker->num_partitions;
+    for (MetadataTopicResult& topic : response.topics) {
+        // ControllerApis.createTopics refuses the name of the metadata log's directory.
+        if (topic.error_code != Error::unknown_topic_or_partition ||
+            topic.name == metadata_topic_name)
+            continue;
+        if (!has_room)
+            has_room = has_room_for_auto_creation(call);
+        if (!*has_room && !topic.is_internal) {
+            call.warn(fmt::format("topics are not created automatically beyond {} partitions; "
+                                  "delete unused topics, or use CreateTopics",
+                                  auto_creation_partition_limit));
+            continue;
+        }
+        topic.error_code = auto_creation_status(call, topic);
+        if (std::ssize(names) * partitions < max_auto_created_partitions)
+            names.push_back(topic.name.value_or(""));
+    }
+    return names;
+}
+
 // -- DescribeTopicPartitions ----------------------------------------------------------------------
 
 DescribeTopicPartitionsResponse
@@ -209,19 +245,15 @@ void handle(Call& call, MetadataRequest const& request)
             : select_metadata_topics(call, *request.topics, response);
     if (response.error_code != Error::none)
         return call.respond(std::move(response));
-    bool const creates = request.allow_auto_topic_creation &&
-                         call.broker().config().broker->auto_create_topics_enable;
-    kafka::MetadataRequest creation;
     for (std::string const& name : names) {
         auto& topic = response.topics.emplace_back(metadata_of_topic(call, name));
         if (request.include_topic_authorized_operations)
             topic.topic_authorized_operations = all_topic_operations;
-        if (creates && topic.error_code == Error::unknown_topic_or_partition &&
-            creation.creates.value.size() < max_auto_created_topics) {
-            creation.creates.value.push_back(name);
-            topic.error_code = auto_creation_status(call, topic);
-        }
     }
+    kafka::MetadataRequest creation;
+    if (request.allow_auto_topic_creation &&
+        call.broker().config().broker->auto_create_topics_enable)
+        creation.creates.value = select_auto_created_topics(call, response);
     for (BrokerRegistration const& broker : call.image().brokers())
         if (has_live_endpoint(call, broker.id))
             response.brokers.push_back(
