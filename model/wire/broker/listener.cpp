@@ -7,6 +7,7 @@
 #include "model/cluster/process.h"
 #include "model/wire/broker/call.h"
 #include "model/wire/broker/forwarder.h"
+#include "model/wire/broker/readiness.h"
 
 namespace odradek::kafka::wire {
 
@@ -54,7 +55,7 @@ void Listener::on_request(Process& server, Env const& env, RequestId id, WireFra
                           Out& out)
 {
     Broker& broker = *server.as<Broker>();
-    if (!broker.serves())
+    if (!accepts_clients(broker))
         return out.hang_up(id);
     auto const& request = static_cast<RequestPayload const&>(*frame.payload);
     CallState& state = calls_[id];

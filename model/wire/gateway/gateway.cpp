@@ -7,6 +7,7 @@
 #include "model/cluster/faults/request_faults.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/wire/broker/readiness.h"
 #include "model/wire/gateway/request_intake.h"
 
 namespace odradek::kafka::wire {
@@ -134,7 +135,7 @@ bool Gateway::has_room(ConnectionId id) const
 bool Gateway::is_listening(Engine const& engine, NodeId broker) const
 {
     return !engine.has_power(engine.host_of(broker)) ||
-           (engine.running(broker) && engine.process(broker).as<Broker>()->serves());
+           (engine.running(broker) && accepts_clients(*engine.process(broker).as<Broker>()));
 }
 
 // -- From the sockets

@@ -7,6 +7,7 @@
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/wire/broker/readiness.h"
 
 namespace odradek::cli {
 
@@ -64,7 +65,7 @@ std::string_view server_state(kafka::Cluster const& cluster, sim::NodeId node)
     if (cluster.timeline().processes[node].stopping)
         return "stopping";
     auto const* const broker = cluster.engine().process(node).as<kafka::Broker>();
-    return broker == nullptr || broker->serves() ? "running" : "starting";
+    return broker == nullptr || kafka::wire::accepts_clients(*broker) ? "running" : "starting";
 }
 
 std::string health_problem(kafka::Cluster const& cluster)
