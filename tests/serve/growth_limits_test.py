@@ -12,7 +12,8 @@ class GrowthLimitsTest(unittest.TestCase):
     def serve(self, release="4.4", **cluster):
         self.server = self.enterContext(Server({
             "version": 1, "name": "limits", "run": {"kafka": release},
-            "cluster": {"brokers": {"count": 3}, **cluster}, "topics": {"first": {"partitions": 2}}}))
+            "cluster": {"brokers": {"count": 3}, **cluster},
+            "topics": {"first": {"partitions": 2}}}))
         self.probe = Probe(self.server.brokers, release)
         self.addCleanup(lambda: [one.close() for one in self.probe.connections.values()])
 
