@@ -963,7 +963,9 @@ serve_tests = [
   'conformance/compare.py',
   'admin_test.py',
   'control_test.py',
+  'fuzz_test.py',
   'groups_test.py',
+  'growth_limits_test.py',
   'records_api_test.py',
   'records_test.py',
   'replay_test.py',
@@ -1107,19 +1109,24 @@ else
 endif
 
 # What the fuzzer of the readers has kept; tests/fuzz/README.md says how to look for more.
-# name, sources, folder of what was kept, how many changes of each file are tried, suite
+# name, sources, folder of what was kept, how many changes of each file are tried, suite,
+# further libraries
 foreach row : [
-  ['bytes', files('fuzz/read_bytes.cpp'), 'corpus', '20', 'record_bytes'],
-  ['texts', files('fuzz/read_texts.cpp'), 'texts', '200', 'model'],
+  ['bytes', files('fuzz/read_bytes.cpp'), 'corpus', '20', 'record_bytes', []],
+  ['texts', files('fuzz/read_texts.cpp'), 'texts', '200', 'model', []],
+  ['requests', files('fuzz/read_requests.cpp'), 'requests', '1000', 'serve',
+    wire_libs + [model_describe_lib]],
 ]
   test('fuzz-' + row[2],
     executable('replay_' + row[0], row[1], files('fuzz/replay_corpus.cpp'),
+      link_with: row[5],
       dependencies: model_dep),
     args: [meson.current_source_dir() / 'fuzz' / row[2], row[3]],
     suite: row[4], timeout: 60)
   if get_option('fuzz')
     executable('fuzz_read_' + row[0], row[1],
       cpp_args: '-fsanitize=fuzzer',
+      link_with: row[5],
       dependencies: model_dep,
       link_args: '-fsanitize=fuzzer')
   endif

@@ -1,6 +1,7 @@
 """Fuzzes the wire protocol with repeatable inputs. fuzz_campaign.py searches for new failures."""
 import json
 import struct
+import tempfile
 import unittest
 from contextlib import closing
 from random import Random
@@ -90,6 +91,18 @@ class FuzzTest(unittest.TestCase):
             self.assertFalse(waited["met"])
             with self.assertRaises(ConnectionError), closing(Connection(server.brokers[1])) as link:
                 link.call("DescribeCluster", 0)
+
+    def test_transactional_offsets_of_a_recreated_topic_are_found(self):
+        recreated = scenario("machines", 1)
+        workloads = {name: recreated["workloads"][name] | {"start": "4s"}
+                     for name in ("writer", "copier")}
+        recreated["run"]["duration"] = "9s"
+        recreated.update(workloads=workloads, timeline=[
+            {"at": "1s", "do": "delete-topic", "with": {"topic": "plain"}},
+            {"at": "2s", "do": "create-topic", "with": {"topic": "plain"}}])
+        with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
+            print(json.dumps(recreated), file=file, flush=True)
+            odradek("run", file.name, codes=[0])
 
     def test_bad_steps_and_waits_do_not_stop_the_server(self):
         """Valid steps are postponed, because their effects would depend on timing."""

@@ -9,6 +9,14 @@ namespace odradek::kafka::check {
 
 CommittedOffsets::CommittedOffsets(ClusterEnd const& end, Names const& names)
 {
+    std::map<std::string, TopicId> existing;  // A deleted topic's name can be reused.
+    for (PartitionEnd const& partition : end.partitions)
+        if (partition.partition.partition == 0)
+            existing[names.topic(partition.partition.topic)] = partition.partition.topic;
+    auto const id_of = [&](std::string const& topic) {
+        auto const found = existing.find(topic);
+        return found != existing.end() ? found->second : names.topic_id(topic);
+    };
     for (PartitionEnd const& partition : end.partitions) {
         if (names.topic(partition.partition.topic) != consumer_offsets_topic_name)
             continue;
@@ -24,7 +32,7 @@ CommittedOffsets::CommittedOffsets(ClusterEnd const& end, Names const& names)
                 auto const key = offset_key_of(record);
                 if (!key)
                     return;
-                Key const place{key->group, {names.topic_id(key->topic), key->partition}};
+                Key const place{key->group, {id_of(key->topic), key->partition}};
                 if (OffsetCommitValue const* const value = offset_of(record)) {
                     offsets_[place] = value->is.offset;
                 } else {

@@ -106,6 +106,8 @@ void TransactionLaws::see(Fact const& fact, Names const& names, Verdicts& verdic
             transaction->offsets.push_back(*offsets);
     } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
         ready_[ready->transactional_id] = {ready->client, now};
+    } else if (auto const* use = get_if<ExternalGroupUse>(&fact.is)) {
+        external_groups_.insert(use->group);
     } else if (transactions_.empty()) {
         return;
     } else if (auto const* sent = get_if<RecordsSent>(&fact.is)) {
@@ -346,14 +348,18 @@ void TransactionLaws::judge_offsets(ClusterEnd const& end, Names const& names, V
     CommittedOffsets const committed(end, names);
     if (!committed.complete())
         return;
+    auto const was_deleted = [&end](TopicPartition partition) {  // With its offsets.
+        return std::none_of(end.partitions.begin(), end.partitions.end(),
+                            [&](PartitionEnd const& one) { return one.partition == partition; });
+    };
     for (std::size_t i = 0; i < transactions_.size(); ++i)
         for (OffsetsInTransaction const& sent : transactions_[i].offsets) {
-            if (!visible[i])
+            if (!visible[i] || external_groups_.contains(sent.group))
                 continue;
             verdicts.exercised(law("txn-atomic"));
             for (CommitOffset const& one : sent.offsets) {
                 auto const there = committed.of(sent.group, one.partition);
-                if (there && *there >= one.offset)
+                if ((there && *there >= one.offset) || was_deleted(one.partition))
                     continue;
                 verdicts.violated(
                     law("txn-atomic"),

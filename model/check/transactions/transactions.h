@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -84,6 +85,8 @@ private:
     std::map<std::uint32_t, std::size_t> current_;                   // By client.
     std::map<Place, std::pair<std::size_t, std::size_t>> places_;    // Transaction, batch.
     std::map<std::string, std::pair<std::uint32_t, Moment>> ready_;  // By transactional id.
+    // External clients may rewind or delete the offsets of these groups.
+    std::set<std::string> external_groups_;
 };
 
 }  // namespace odradek::kafka::check

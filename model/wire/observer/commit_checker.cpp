@@ -229,9 +229,7 @@ void CommitChecker::finish(Context const& context, check::ClusterEnd const& end)
         std::optional<TopicPartition> const log = context.log.partition_of(group);
         if (!log || simulated_groups_.contains(group))
             continue;
-        // The log has topic names, which CommittedOffsets maps to their first IDs.
-        std::optional<Offset> const actual = committed.of(
-            group, {names.topic_id(names.topic(partition.topic)), partition.partition});
+        std::optional<Offset> const actual = committed.of(group, partition);
         bool const shows_aborted = context.partitions.initial_end(*log) == Offset{0} &&
                                    history.aborted && actual == history.aborted->offset;
         std::optional<Commit> const& commit = shows_aborted ? history.aborted : history.confirmed;

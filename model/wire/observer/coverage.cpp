@@ -41,7 +41,8 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits)
            "only the assignments that a KIP-848 coordinator sends to external members are checked");
     narrow(law("txn-atomic"),
            "a transaction consists of its acknowledged batches; requests do not show whether the "
-           "application knew of a failed one before it committed");
+           "application knew of a failed one before it committed; the offsets of simulated "
+           "transactions are not checked in groups that external clients use");
     narrow(
         law("fetch-session-agrees"),
         "the client's copy of the session is not visible, so only withheld updates are detected");

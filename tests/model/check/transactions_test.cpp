@@ -172,6 +172,25 @@ TEST_CASE("txn-atomic: offsets of a group are there when the records of their tr
     }
 }
 
+TEST_CASE("txn-atomic: offsets may be deleted with their topic, or rewound by an external client")
+{
+    for (bool const rewound : {true, false}) {
+        CAPTURE(rewound);
+        TopicPartition const source = rewound ? orders : TopicPartition{orders.topic, 99};
+        Clerk court;
+        court.both_acknowledged();
+        court.see(OffsetsInTransaction{0, 0, "billing", 1, {{source, Offset{5}}}});
+        court.asks(true);
+        court.ended(TransactionOutcome::committed);
+        court.see(ExternalGroupUse{rewound ? "billing" : "other"});
+        court.ends_well(orders,
+                        {in_transaction(0, 0, 0), in_transaction(1, 0, 1), marker(true, 2)});
+        court.ends_well(offsets_log, {committed_of_orders("billing", 4)});
+        court.finish();
+        CHECK(court.said() == "");
+    }
+}
+
 TEST_CASE("txn-atomic: a transaction of which nothing is known puts nothing to the test")
 {
     Clerk court;
