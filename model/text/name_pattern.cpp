@@ -148,9 +148,9 @@ NamePattern::NamePattern(std::string_view text, ReadBy by)
     }
     re2::RE2::Options options(re2::RE2::Quiet);
     options.set_never_capture(true);
-    // About 20,000 instructions, depending on RE2's release. Compiling more can take seconds, and
-    // an external client can ask for millions with a few counted repetitions.
-    options.set_max_mem(std::int64_t{256} << 10);
+    // 256 KiB are about 20,000 instructions, depending on RE2's release. A few counted repetitions
+    // make millions, which would stall a server for seconds.
+    options.set_max_mem(by == ReadBy::wire ? 256 << 10 : 64 << 20);
     compiled_ = std::make_unique<re2::RE2 const>(as_re2_reads_it(text), options);
     problem_ = re2j_words(compiled_->error_code());
 }
@@ -158,6 +158,11 @@ NamePattern::NamePattern(std::string_view text, ReadBy by)
 NamePattern::~NamePattern() = default;
 NamePattern::NamePattern(NamePattern&&) noexcept = default;
 NamePattern& NamePattern::operator=(NamePattern&&) noexcept = default;
+
+bool NamePattern::is_too_large() const
+{
+    return compiled_ && compiled_->error_code() == re2::RE2::ErrorPatternTooLarge;
+}
 
 bool NamePattern::matches(std::string_view name) const
 {

@@ -20,7 +20,8 @@ namespace odradek::kafka {
 
 class NamePattern {
 public:
-    enum class ReadBy : std::uint8_t { broker, client };
+    // `wire`: like `broker`, with a lower size limit for the pattern of an external client.
+    enum class ReadBy : std::uint8_t { broker, client, wire };
 
     explicit NamePattern(std::string_view text, ReadBy by = ReadBy::broker);
     ~NamePattern();
@@ -29,6 +30,7 @@ public:
 
     // What is wrong with it, in the words of RE2/J: "missing closing )"; empty: nothing.
     std::string const& problem() const { return problem_; }
+    bool is_too_large() const;
     bool matches(std::string_view name) const;  // Nothing does if there is a problem.
 
 private:

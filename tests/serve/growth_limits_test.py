@@ -69,6 +69,10 @@ class GrowthLimitsTest(unittest.TestCase):
                                ("|".join(f"{index}-orders" for index in range(1000)), 0)):
             response = self.probe.call(1, "ListTransactions", transactional_id_pattern=pattern)
             self.assertEqual(response["error_code"], error)
+        response = self.probe.call(1, "ConsumerGroupHeartbeat", group_id="g", member_id="m",
+                                   rebalance_timeout_ms=1000, topic_partitions=[],
+                                   subscribed_topic_regex=r"\pL{1000}")
+        self.assertEqual(response["error_code"], INVALID_REGULAR_EXPRESSION)
 
 
 if __name__ == "__main__":

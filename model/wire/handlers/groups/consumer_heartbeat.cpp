@@ -198,6 +198,11 @@ void handle(Call& call, ConsumerGroupHeartbeatRequest const& request)
                                                            .error_message = message});
     if (groups::has_oversized_id(call, request.instance_id))
         return;
+    if (request.subscribed_topic_regex &&
+        NamePattern(*request.subscribed_topic_regex, NamePattern::ReadBy::wire).is_too_large())
+        return call.respond(ConsumerGroupHeartbeatResponse{
+            .error_code = Error::invalid_regular_expression,
+            .error_message = "The pattern is too large for Odradek; use fewer repetitions."});
     call.ask(translate_heartbeat(call, request), [&request](Call& resumed, auto const& result) {
         resumed.respond(consumer_heartbeat_response(resumed, request, result));
     });

@@ -74,7 +74,7 @@ void handle(Call& call, ListTransactionsRequest const& request)
         return call.respond(
             ListTransactionsResponse{.error_code = Error::coordinator_load_in_progress});
     std::string const expression = request.transactional_id_pattern.value_or("");
-    NamePattern const pattern(expression);
+    NamePattern const pattern(expression, NamePattern::ReadBy::wire);
     if (!pattern.problem().empty())
         return call.respond(
             ListTransactionsResponse{.error_code = Error::invalid_regular_expression});
