@@ -28,8 +28,6 @@ def retry(call, *arguments):
 
 config = {"bootstrap.servers": BOOTSTRAP, "enable.idempotence": True, "compression.type": "zstd"}
 producer = Producer(config)
-transactional = Producer({**config, "transactional.id": TOPIC})
-retry(transactional.init_transactions)
 consumer = Consumer({"bootstrap.servers": BOOTSTRAP, "group.id": TOPIC, "check.crcs": True,
                      "auto.offset.reset": "earliest", "enable.auto.commit": False})
 consumer.subscribe([TOPIC])
@@ -38,6 +36,9 @@ for command, items in commands():
     if command == "produce":
         send(producer, items)
     elif command == "transact":
+        # A new producer has no cached group coordinator. See librdkafka #5511 in ../README.md.
+        transactional = Producer({**config, "transactional.id": TOPIC})
+        retry(transactional.init_transactions)
         transactional.begin_transaction()
         send(transactional, items)
     elif command == "poll":
