@@ -81,12 +81,15 @@ class Driver:
         self.consumed[key] = (partition, offset)
         self.last_key[partition] = key
 
+    def poll(self):
+        for partition, offset, key, *contents in self.command("poll"):
+            self.check_record(int(partition), int(offset), key, contents)
+
     def consume(self):
         deadline = time.monotonic() + TIMEOUT_SECONDS / 2
         while missing := self.expected.keys() - self.consumed.keys():
             assert time.monotonic() < deadline, f"{len(missing)} records missing: {min(missing)}..."
-            for partition, offset, key, *contents in self.command("poll"):
-                self.check_record(int(partition), int(offset), key, contents)
+            self.poll()
         assert len(self.last_key) == PARTITIONS, "a partition has no records"
 
     def send_offsets(self, command):
@@ -134,6 +137,8 @@ class Program:
     transactions: bool = True
     restart: bool = False
     options: tuple = ()
+    kafka: str = "4.4"
+    mode: str = "kraft"
 
     def exercise(self, driver):
         driver.produce()
@@ -162,7 +167,8 @@ class Program:
         command = getattr(toolchains, self.toolchain)(self.source)
         # The name decides which brokers coordinate the group and the transactions.
         topic = f"{logs.name}-{uuid.uuid4().hex[:8] if arguments.real else arguments.seed}"
-        with started(arguments, logs, scenario(config=FAST_FAILOVER)) as target:
+        config = FAST_FAILOVER if self.mode == "kraft" else {"zookeeper.session.timeout.ms": 4000}
+        with started(arguments, logs, scenario(3, config, self.kafka, self.mode)) as target:
             target.create_topic(topic, PARTITIONS, {"min.insync.replicas": 2})
             with running([*command, target.bootstrap, topic, *self.options],
                          logs / "program.log") as process:
@@ -186,6 +192,9 @@ PROGRAMS = {
     "kafkajs": Program("node", "with_kafkajs.cjs", "gzip", restart=True),
     "java-classic": Program("java", "WithClients", "snappy", options=("classic", "snappy")),
     "java-consumer": Program("java", "WithClients", "lz4", options=("consumer", "lz4")),
+    "java-3.9-zookeeper": Program("java", "WithClients", "gzip", options=("classic", "gzip"),
+                                  kafka="3.9", mode="zookeeper"),
+    "java-4.0": Program("java", "WithClients", "zstd", options=("consumer", "zstd"), kafka="4.0"),
     "spring-kafka": Program("java", "WithSpring", "gzip"),
     "kafka-streams": Program("java", "WithStreams", "zstd", transactions=False),
 }

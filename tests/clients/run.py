@@ -6,12 +6,14 @@ import time
 import traceback
 
 import kafka_tools
+import lost_writes
 import upstream_suites
 from programs import PROGRAMS
 from target import LOGS
 
 # Name: the toolchain that tools/test must find, and the test.
 CASES = {**{name: (program.toolchain, program.test) for name, program in PROGRAMS.items()},
+         "lost-writes": ("python", lost_writes.test),
          "kafka-tools": ("java", kafka_tools.test),
          "franz-go-suite": ("go", upstream_suites.franz_go),
          "franz-go-chaos": ("go", upstream_suites.franz_go_chaos),
@@ -30,13 +32,15 @@ def parse_arguments():
     parser.add_argument("--record", action="store_true",
                         help="with --real: rewrite the expected outcomes of an upstream suite")
     parser.add_argument("--toolchains", action="store_true", help=argparse.SUPPRESS)
+    parser.add_argument("--without", action="append", default=[], help=argparse.SUPPRESS)
     arguments = parser.parse_args()
     if unknown := [name for name in arguments.names if name not in CASES]:
         parser.error(f"unknown test {unknown[0]}; choose from {', '.join(CASES)}")
     if arguments.record and not (arguments.real and arguments.names):
         parser.error("--record needs --real and the name of a suite")
-    if arguments.real and "franz-go-chaos" in arguments.names:
-        parser.error("franz-go-chaos injects faults; run it without --real")
+    for name in ("franz-go-chaos", "lost-writes"):
+        if arguments.real and name in arguments.names:
+            parser.error(f"{name} injects faults; run it without --real")
     if arguments.short:
         arguments.names += SHORT
     if not arguments.names:
@@ -63,7 +67,8 @@ def main():
     if arguments.toolchains:
         print(*sorted({CASES[name][0] for name in arguments.names}))
         return 0
-    results = [passes(name, arguments) for name in arguments.names]
+    results = [passes(name, arguments) for name in arguments.names
+               if CASES[name][0] not in arguments.without]
     print(f"{results.count(True)} passed, {results.count(False)} failed")
     return 0 if all(results) else 1
 

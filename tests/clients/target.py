@@ -16,9 +16,10 @@ NOT_CONTROLLER = 41
 FAST_FAILOVER = {"broker.session.timeout.ms": 2000, "broker.heartbeat.interval.ms": 500}
 
 
-def scenario(brokers=3, config=None, **sections):
-    return {"version": 1, "name": "clients", "run": {"kafka": "4.4"},
-            "cluster": {"controllers": {"mode": "kraft", "count": 1},
+def scenario(brokers=3, config=None, kafka="4.4", mode="kraft", **sections):
+    controllers = {"mode": mode, "count": 1} if mode == "kraft" else {"mode": mode}
+    return {"version": 1, "name": "clients", "run": {"kafka": kafka},
+            "cluster": {"controllers": controllers,
                         "brokers": {"count": brokers}, "config": config or {}}, **sections}
 
 
@@ -36,6 +37,7 @@ class Target:
     def __init__(self, bootstrap, server=None):
         self.bootstrap = bootstrap
         self.server = server
+        self.run = {}  # From the result, once the server has stopped.
 
     def ask_brokers(self, api, version, /, **fields):
         """Yields the response of each bootstrap broker that is running."""
@@ -57,7 +59,7 @@ class Target:
                  "configs": [{"name": key, "value": str(value)} for key, value in config.items()]}
         results = (response["topics"][0] for response in self.ask_brokers(
             "CreateTopics", 5, topics=[topic], timeout_ms=60000))
-        # The benchmark's peer, kfake, does not forward requests to its controller.
+        # Brokers in ZooKeeper mode, and kfake, do not forward requests to the controller.
         result = next((one for one in results if one["error_code"] != NOT_CONTROLLER), None)
         assert result and result["error_code"] == 0, f"creating {name}: {result}"
         eventually(f"{name} has a leader", lambda: self.leader(name) is not None)
@@ -69,7 +71,7 @@ class Target:
                 for topic in response["topics"] for one in topic["partitions"]}
 
 
-def stop_server(server, logs):
+def stop_server(server, logs, exit_code):
     """Keeps the result and the run folder, for `odradek explain`."""
     watchdog = threading.Timer(300, server.process.kill)
     watchdog.start()
@@ -79,13 +81,14 @@ def stop_server(server, logs):
         watchdog.cancel()
         shutil.copytree(server.directory, logs / "server", symlinks=True, dirs_exist_ok=True)
     (logs / "result.json").write_text(json.dumps(result, indent=2))
-    assert (code, result["verdict"]) == (0, "PASS"), (
+    assert (code, result["verdict"]) == (exit_code, "FAIL" if exit_code else "PASS"), (
         f"the verdict is {result['verdict']} (exit code {code}); see {logs}/result.json")
+    return result["variants"][0]["runs"][0]
 
 
 @contextlib.contextmanager
-def started(arguments, logs, description, *options, port=0):
-    """Yields a Target, and requires a passing verdict afterwards."""
+def started(arguments, logs, description, *options, port=0, exit_code=0):
+    """Yields a Target, and checks the server's verdict afterwards."""
     if arguments.real:
         yield Target(arguments.real)
         return
@@ -94,4 +97,4 @@ def started(arguments, logs, description, *options, port=0):
         try:
             yield target
         finally:
-            stop_server(server, logs)
+            target.run = stop_server(server, logs, exit_code)
