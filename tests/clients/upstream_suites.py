@@ -10,17 +10,25 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import toolchains
+from programs import running
 from target import FAST_FAILOVER, scenario, started
 
 LISTS = toolchains.HERE / "upstream"
 # The settings of kafka-go's docker-compose.yml and of the image that it names.
 SINGLE_BROKER = {"message.max.bytes": 200000000, "offsets.topic.replication.factor": 1,
                  "transaction.state.log.replication.factor": 1, "transaction.state.log.min.isr": 1}
-# Faults are shorter than the session timeouts of the tests, which forbid any redelivery.
-CHAOS = {"from": "2s", "budget": {"brokersDown": 1, "keepInSync": 2}, "faults": [
-    {"every": "7s", "do": "crash", "target": "broker:*(1)", "for": "3s"},
-    {"every": "11s", "do": "restart", "target": "broker:*(1)"},
-    {"every": "5s", "do": "pause", "target": "broker:*(1)", "for": "1s"}]}
+CRASH = {"do": "crash", "target": "broker:*(1)", "for": "3s"}
+# README.md explains why crashes are at least 30 s apart. The first hits the initial rebalances.
+CHAOS = {"faults": [
+    {"every": "6s", "limit": 1, **CRASH},
+    {"every": "36s", **CRASH},
+    {"every": "5s", "do": "pause", "target": "broker:*(1)", "for": "1s"},
+    # A fault that was always armed would drop every retry of a lone client.
+    *({"every": "4s", "do": "drop-response", "for": "1s",
+       "with": {"api": api, "count": 3, "disconnect": True}}
+      for api in ("Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"))]}
+REJOIN_ERROR = (r"poll got unexpected errs: \[\{ 0 unable to join group session: "
+                r"(UNKNOWN_MEMBER_ID|NOT_COORDINATOR|EOF|broker closed the connection)")
 
 
 def read_list(path):
@@ -135,18 +143,52 @@ def franz_go(arguments, logs):
         return suite.run(target)
 
 
-def franz_go_chaos(arguments, logs):
+def failed_only_to_rejoin(output):
+    """Whether each failed subtest ended with a failover error from the table in README.md."""
+    messages = re.findall(r"^ +\w+_test\.go:\d+: (.*)", output, re.MULTILINE)
+    errors = [one for one in messages if not re.search(r"(?i)completed in|delet(e|ing) ", one)]
+    # A lost session explains a later redelivery, but never a duplicate in transactions.
+    errors += re.findall(r"saw double offset .* txid |consumed too much .* tx ", output)
+    return bool(errors) and all(re.match(REJOIN_ERROR, one) for one in errors)
+
+
+def run_under_chaos(arguments, folder, function, attempt=1):
+    logs = folder / f"{function}-{attempt}"
+    logs.mkdir()
     suite = franz_go_suite(arguments, logs, jobs=1)
     config = {**FAST_FAILOVER, "min.insync.replicas": 2}
-    with started(arguments, logs, scenario(config=config, chaos=CHAOS)) as target:
-        # The leader epochs of this topic show that the faults were injected.
-        target.create_topic("witness", 3, {})
+    # The tests fail, on Kafka too, if the connection for an OffsetFetch is refused.
+    forwarder = toolchains.go("forward")
+    with (started(arguments, logs, scenario(config=config, chaos=CHAOS),
+                  "--advertise", "127.0.0.2") as target,
+          running([*forwarder, *target.server.brokers.values()], logs / "forward.log") as process):
+        assert process.stdout.readline() == "ready\n", "the forwarder did not start"
         suite.environment.update(KGO_SEEDS=target.bootstrap, KGO_TEST_RECORDS="20000")
-        summary = suite.run(target, only="^(TestGroupETL|TestTxnEtl)")
-        metadata = next(target.ask_brokers("Metadata", 9, topics=[{"name": "witness"}]))
-        elections = sum(one["leader_epoch"] for one in metadata["topics"][0]["partitions"])
-        assert elections > 0, "chaos changed no leader"
-    return f"{summary}, {elections} leader changes in 3 partitions"
+        try:
+            summary = suite.run(target, only=f"^{function}")
+        except AssertionError:
+            output = "".join(path.read_text(errors="replace") for path in logs.glob("Test*.log"))
+            if attempt == 2 or not failed_only_to_rejoin(output):
+                raise
+            summary = None
+        log = target.server.stderr()
+    if summary is None:
+        print(f"RETRY {function}: a member could not rejoin after a failover", flush=True)
+        return run_under_chaos(arguments, folder, function, attempt + 1)
+    dropped = dict(re.findall(r"drop-response fired for (\w+) \((\d+) so far", log))
+    faults = {"crashes": log.count(" crashes"), "pauses": log.count(" is paused"),
+              "lost responses": sum(map(int, dropped.values()))}
+    assert all(faults.values()), f"some faults never fired: {faults}"
+    counts = ", ".join(f"{name}: {count}" for name, count in faults.items())
+    return f"{function}: {summary}, {counts}"
+
+
+def franz_go_chaos(arguments, logs):
+    functions = [name for name in ("TestGroupETL", "TestTxnEtl")
+                 if re.search(arguments.run.split("/")[0], name)]
+    assert functions, "--run must begin with a pattern for TestGroupETL or TestTxnEtl"
+    with ThreadPoolExecutor() as pool:
+        return "; ".join(pool.map(lambda name: run_under_chaos(arguments, logs, name), functions))
 
 
 def kafka_go(arguments, logs):
