@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -164,6 +165,14 @@ struct Violation {
     // Where it was noticed; or the events behind those facts, as many as there are.
     std::vector<std::uint64_t> events;
     sim::Instant time;  // When it was noticed.
+
+    // An acknowledged record of an external client that cannot be read.
+    struct MissingRecord {
+        std::string name;
+        Offset offset;                   // As acknowledged.
+        std::optional<std::string> key;  // Its first bytes, as printable text.
+    };
+    std::vector<MissingRecord> missing{};
 };
 
 }  // namespace odradek::kafka::check

@@ -70,17 +70,22 @@ void Verdicts::violated(LawId law, Violation violation, std::vector<RecordId> re
     heard(law).push_back(std::move(violation));
 }
 
+Violation* Verdicts::find(LawId law, TopicPartition partition)
+{
+    for (Violation& violation : heard(law))
+        if (violation.partition == partition && violation.name == laws[law.value].name)
+            return &violation;
+    return nullptr;
+}
+
 bool Verdicts::violated_again(LawId law, TopicPartition partition, std::uint64_t count)
 {
     if (seen_[law.value].heard == Heard::nothing) {
         seen_[law.value].violated += count;
         return true;
     }
-    std::vector<Violation>& all = heard(law);
-    auto const known = std::find_if(all.begin(), all.end(), [&](Violation const& violation) {
-        return violation.partition == partition && violation.name == laws[law.value].name;
-    });
-    if (known == all.end())
+    Violation* const known = find(law, partition);
+    if (known == nullptr)
         return false;
     known->count += count;
     seen_[law.value].violated += count;

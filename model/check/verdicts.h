@@ -46,6 +46,7 @@ public:
     void violated(LawId law, Violation violation, std::vector<RecordId> records = {});
     // True: that law was violated there before, and now it is counted again; nobody needs words.
     bool violated_again(LawId law, TopicPartition partition, std::uint64_t count = 1);
+    Violation* find(LawId law, TopicPartition partition);  // Null if none was recorded.
 
     std::vector<Violation> const& violations() const { return violations_; }
     std::vector<Violation> const& asides() const { return asides_; }

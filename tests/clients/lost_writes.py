@@ -1,6 +1,4 @@
 """A producer with acks=1 loses records in a leader crash, and the verdict must name them."""
-import re
-
 import toolchains
 from programs import RECORDS_PER_COMMAND, Driver, leader_crash, running
 from target import FAST_FAILOVER, eventually, scenario, started
@@ -17,7 +15,7 @@ def read_to_end(driver):
 
 
 def lose_records(driver, target):
-    """Returns the numbers of the acknowledged records that the consumer misses."""
+    """Returns the keys of the acknowledged records that the consumer misses."""
     driver.produce()
     read_to_end(driver)
     leader = target.leader(TOPIC)
@@ -27,7 +25,7 @@ def lose_records(driver, target):
     with leader_crash(target, TOPIC, restart=False):
         driver.produce()
     read_to_end(driver)
-    return [number for number, key in enumerate(driver.expected) if key not in driver.consumed]
+    return [key for key in driver.expected if key not in driver.consumed]
 
 
 def test(arguments, logs):
@@ -40,7 +38,7 @@ def test(arguments, logs):
     violations = {one["name"]: one for one in target.run["violations"]}
     assert violations.keys() == {"lost-write", "inconsistent-offsets"}, [*violations]
     lost = violations["lost-write"]
-    named = re.match(rf"acks-1#(\d+)\.\.(\d+) .* {TOPIC}-0 offset {missed[0]},", lost["what"])
-    assert named and [*range(int(named[1]), int(named[2]) + 1)] == missed, (lost["what"], missed)
+    keys = [one["key"] for one in lost["missingRecords"]]
+    assert keys == missed, (keys, missed)
     assert lost["count"] == target.run["records"]["lost"] == len(missed), target.run["records"]
     return f"{len(missed)} records lost and named"

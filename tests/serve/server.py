@@ -28,7 +28,7 @@ class Server:
             self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=stderr,
                                             stdin=subprocess.DEVNULL, text=True)
         line = self.process.stdout.readline()
-        assert "bootstrapServers" in line, line + self.stderr()
+        assert "bootstrapServers" in line, line + self.process.stdout.read() + self.stderr()
         self.ready = json.loads(line)
         self.bootstrap = self.ready["bootstrapServers"]
         self.brokers = {one["id"]: f"{one['host']}:{one['port']}" for one in self.ready["brokers"]}

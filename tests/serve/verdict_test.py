@@ -22,10 +22,14 @@ class VerdictTest(VerdictCase):
             self.assertEqual(client.produce(record_batch([b"kept"])), 0)
             server.step("partition", between=["broker:1", ["broker:2", "broker:3"]])
             self.assertEqual(client.produce(record_batch([b"lost"] * 3), acks=1), 0)
+            self.assertEqual(client.produce(record_batch([{"key": b"k\n\xff"}]), acks=1), 0)
             server.step("crash", "broker:1")
-            eventually(lambda: client.produce(record_batch([b"next"]), broker=2, acks=1) == 0)
-            violation = named(self.finish(server, 1, lost=3)["violations"])["lost-write"]
-        self.assertEqual(violation["count"], 3)
+            eventually(lambda: client.produce(record_batch([b"next"] * 4), broker=2, acks=1) == 0)
+            violation = named(self.finish(server, 1, lost=4)["violations"])["lost-write"]
+        self.assertEqual(violation["count"], 4)
+        self.assertEqual([tuple(one.values()) for one in violation["missingRecords"]], [
+            ("test#1", 1, None), ("test#2", 2, None), ("test#3", 3, None),
+            ("test#4", 4, "k\\n\ufffd")])
         self.assertRegex(violation["what"], rf"test#1\.\.3 .*acks=1.* {client.topic}-0 offset 1")
 
     def test_a_lost_response_is_unknown_until_a_retry_succeeds(self):

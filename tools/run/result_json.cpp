@@ -267,6 +267,11 @@ Json violations_json(RunRecord const& run)
             {"because", violation.because},
             {"events", violation.events},
         });
+        for (auto const& record : violation.missing)
+            list.back()["missingRecords"].push_back(
+                {{"name", record.name},
+                 {"offset", record.offset.value},
+                 {"key", record.key ? Json(*record.key) : Json()}});
         if (auto const* const found = find_cause(run, i))
             list.back()["cause"] = cause_json(*found);
     }

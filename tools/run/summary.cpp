@@ -217,6 +217,20 @@ std::string allow_lines(RunRecord const& run, std::string const& bug)
     return "    to allow it, add to expect.allow:\n" + entries + "\n";
 }
 
+std::string missing_record_lines(kafka::check::Violation const& violation)
+{
+    constexpr std::size_t max_shown = 3;
+    std::string list;
+    for (std::size_t i = 0; i < std::min(violation.missing.size(), max_shown); ++i) {
+        auto const& record = violation.missing[i];
+        list += (i == 0 ? "missing: " : ", ") + record.name +
+                (record.key ? " (key " + *record.key + ")" : "");
+    }
+    if (violation.missing.size() > max_shown)
+        list += ", and more under missingRecords in result.json";
+    return list.empty() ? "" : screen_lines(4, list);
+}
+
 std::string violation_lines(Report const& report, RunRecord const& run, std::size_t index,
                             bool in_detail)
 {
@@ -228,6 +242,8 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
                             (violation.expected ? " (expected)" : ""));
     if (in_detail)
         text += screen_lines(4, violation.what);
+    if (in_detail && index < run.result.violations.size())
+        text += missing_record_lines(run.result.violations[index]);
     auto const* const found = find_cause(run, index);
     if (found == nullptr)
         return text;

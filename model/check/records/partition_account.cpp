@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/check/transactions/fates.h"
+#include "sim/trace/one_line.h"
 
 namespace odradek::kafka::check {
 
@@ -40,14 +41,37 @@ struct MissingRecords {
     std::uint64_t count{0};
     std::int32_t first{0};
     std::int32_t last{0};
+    std::vector<std::pair<std::int32_t, std::int32_t>> ranges;  // Inclusive.
 
     void add(std::int32_t place, std::int32_t records)
     {
         first = count == 0 ? place : first;
         last = place + records - 1;
         count += static_cast<std::uint64_t>(records);
+        ranges.emplace_back(place, last);
     }
 };
+
+// The sentence of a violation names only its first batch.
+void list_missing_records(BatchSend const& send, MissingRecords const& missing, Names const& names,
+                          Violation* violation)
+{
+    constexpr std::size_t max_records = 10'000;
+    constexpr std::size_t max_key_bytes = 100;
+    RecordBatch const& batch = *send.batch;
+    if (violation == nullptr || !batch.external())
+        return;
+    for (auto const& [first, last] : missing.ranges)
+        for (auto place = first; place <= last && violation->missing.size() < max_records;
+             ++place) {
+            Violation::MissingRecord& record = violation->missing.emplace_back();
+            record.name = names.record(batch.record(place));
+            record.offset =
+                send.offset == no_offset ? no_offset : send.offset + batch.offset_delta(place);
+            if (batch.key_bytes(place) != null_bytes)
+                record.key = sim::one_line(batch.key_text(place).substr(0, max_key_bytes));
+        }
+}
 
 void check_durability(BatchSend const& send, MissingRecords const& missing,
                       PartitionAccount::Ending const& end, Ledger& ledger, Names const& names,
@@ -60,8 +84,10 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
     LawId const invariant = below ? law("lost-write") : law("unseen");
     verdicts.exercised(law("lost-write"), below ? 1 : 0);
     verdicts.exercised(law("unseen"));
-    if (missing.count == 0 || verdicts.violated_again(invariant, end.partition, missing.count))
+    if (missing.count == 0)
         return;
+    if (verdicts.violated_again(invariant, end.partition, missing.count))
+        return list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
     std::string const sentence =
         fmt::format("{} was acknowledged (acks={}) at {} for {} {}, but {}",
                     records_text(*send.batch, missing.first, missing.last, names),
@@ -74,6 +100,7 @@ void check_durability(BatchSend const& send, MissingRecords const& missing,
                       violation_with_life(end.partition, send.settled, missing.count, sentence,
                                           ledger.life_of(*send.batch, end.partition, send.offset,
                                                          send.settled, send.acks, names)));
+    list_missing_records(send, missing, names, verdicts.find(invariant, end.partition));
 }
 
 }  // namespace
