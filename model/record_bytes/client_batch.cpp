@@ -8,10 +8,8 @@
 #include "model/record_bytes/batch_layout.h"
 #include "model/record_bytes/client_payload.h"
 #include "model/record_bytes/compression.h"
-#include "model/record_bytes/crc32c.h"
 #include "model/record_bytes/message_set.h"
 #include "model/record_bytes/record_cursor.h"
-#include "sim/random/words.h"
 
 namespace odradek::kafka {
 
@@ -71,17 +69,6 @@ std::string with_consecutive_offsets(std::string_view records)
     return renumbered;
 }
 
-std::uint64_t hash_of_keys_and_values(std::string_view records)
-{
-    std::uint64_t hash = 0;
-    RecordCursor cursor(records);
-    for (RecordView record; cursor.next(record);)
-        for (std::optional<std::string_view> const& field : {record.key, record.value})
-            hash = sim::mix64(
-                hash + (field ? std::uint64_t{field->size()} << 32 | crc32c(*field) : UINT64_MAX));
-    return hash;
-}
-
 // `header` refers to `bytes`, which are moved into the batch.
 ClientBatch accept_produced_batch(BatchInFile header, std::string& bytes, std::uint64_t& budget)
 {
@@ -96,7 +83,7 @@ ClientBatch accept_produced_batch(BatchInFile header, std::string& bytes, std::u
     if (!index)
         return ClientBatch::log_error(Error::invalid_record);
 
-    std::uint64_t const hash = hash_of_keys_and_values(records);
+    std::uint64_t const hash = index->contents_hash;
     bool const append_time = header.timestamp_type() == TimestampType::log_append_time;
     header.attributes &= ~append_time_attribute;
     BatchRef batch;

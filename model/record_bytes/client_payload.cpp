@@ -10,6 +10,7 @@
 #include "model/record_bytes/crc32c.h"
 #include "model/record_bytes/record_cursor.h"
 #include "sim/ensure.h"
+#include "sim/random/words.h"
 
 namespace odradek::kafka {
 
@@ -27,6 +28,12 @@ void update_batch_checksum(std::string& bytes, std::size_t begin)
 {
     overwrite_number(bytes, begin + crc_at,
                      crc32c(std::string_view(bytes).substr(begin + attributes_at)));
+}
+
+std::uint64_t hash_with_field(std::uint64_t hash, std::optional<std::string_view> const& field)
+{
+    return sim::mix64(hash +
+                      (field ? std::uint64_t{field->size()} << 32 | crc32c(*field) : UINT64_MAX));
 }
 
 class ClientPayload final : public BatchPayload {
@@ -99,7 +106,9 @@ bool RecordIndex::has_valid_offsets(std::int32_t last_offset_delta) const
     return previous <= last_offset_delta;
 }
 
-std::optional<RecordIndex> index_records(BatchInFile const& header, std::string_view records)
+// Every produced record passes through this loop.
+[[gnu::flatten]] std::optional<RecordIndex> index_records(BatchInFile const& header,
+                                                          std::string_view records)
 {
     RecordIndex index;
     std::size_t const expected =
@@ -112,6 +121,8 @@ std::optional<RecordIndex> index_records(BatchInFile const& header, std::string_
         if (!cursor.next(record))
             return std::nullopt;
         keys.add(record.key, !record.value);
+        index.contents_hash =
+            hash_with_field(hash_with_field(index.contents_hash, record.key), record.value);
         index.offset_deltas.push_back(record.offset_delta);
         std::int64_t const ms = wrapping_sum(header.base_timestamp, record.timestamp_delta);
         if (place == 0 || ms != index.times.back().ms) {

@@ -20,6 +20,7 @@ struct RecordIndex {
     std::vector<std::int32_t> offset_deltas;
     std::int64_t max_timestamp{no_record_timestamp};
     std::uint32_t uncompressed_bytes{0};
+    std::uint64_t contents_hash{0};  // Covers only the keys and values.
 
     // Whether the offset deltas ascend strictly within [0, last_offset_delta].
     bool has_valid_offsets(std::int32_t last_offset_delta) const;
