@@ -207,7 +207,7 @@ Report LiveServer::run(std::function<void(ControlJson const&)> const& announce)
         boot();
         announce(addresses());
         while (!loop_.stop_requested())
-            loop_.run_one();
+            loop_.run_ready(std::chrono::nanoseconds{shortest_server_sleep.ns});
         update();
     });
     transport_.close();

@@ -42,10 +42,18 @@ EventLoop::EventLoop() : state_(std::make_unique<State>())
 EventLoop::~EventLoop() = default;
 
 boost::asio::io_context& EventLoop::context() { return state_->context; }
-void EventLoop::run_one() { state_->context.run_one(); }
 void EventLoop::on_wake(Callback callback) { state_->on_wake = std::move(callback); }
 void EventLoop::request_stop() { state_->stop_requested = true; }
 bool EventLoop::stop_requested() const { return state_->stop_requested; }
+
+void EventLoop::run_ready(Clock::duration batch)
+{
+    if (state_->next_wake && *state_->next_wake <= Clock::now() + batch)
+        std::this_thread::sleep_until(*state_->next_wake);
+    state_->context.run_one();
+    while (!stop_requested() && state_->context.poll_one() != 0) {
+    }
+}
 
 void EventLoop::run_while(std::function<bool()> const& condition, Clock::duration limit)
 {

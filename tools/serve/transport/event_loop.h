@@ -26,7 +26,9 @@ public:
 
     boost::asio::io_context& context();
     // Waits for one event and handles it. Exceptions from callbacks propagate.
-    void run_one();
+    // Waits for work, and runs all that is ready. If a wake-up is due within `batch`, sockets wait
+    // for it, because waking the process costs more than a request.
+    void run_ready(Clock::duration batch);
     void run_while(std::function<bool()> const& condition, Clock::duration limit);
 
     void on_wake(Callback callback);
