@@ -5,8 +5,6 @@
 #include <string_view>
 #include <utility>
 
-#include <zlib.h>
-
 #include "model/record_bytes/batch_writer.h"
 #include "model/record_bytes/big_endian.h"
 #include "model/record_bytes/client_batch.h"
@@ -39,8 +37,7 @@ std::string with_message_prefix(std::string_view checked)
     std::string bytes;
     put_i64(bytes, 0);
     put_u32(bytes, static_cast<std::uint32_t>(checked.size() + 4));
-    put_u32(bytes, static_cast<std::uint32_t>(
-                       crc32_z(0, reinterpret_cast<Bytef const*>(checked.data()), checked.size())));
+    put_u32(bytes, crc32_ieee(checked));
     return bytes += checked;
 }
 

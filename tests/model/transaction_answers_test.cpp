@@ -134,8 +134,8 @@ std::vector<Error> all_errors()
 // Whose exceptions are RetriableExceptions.
 bool may_be_tried_again(Error error)
 {
-    constexpr int codes[] = {2,  3,  5,  6,  7,  9,  13, 14, 15, 16, 19,  20,  41, 51,
-                             56, 70, 71, 74, 75, 78, 80, 83, 84, 88, 100, 103, 106};
+    constexpr int codes[] = {2,  3,  5,  6,  7,  9,  13, 14, 15, 16, 19, 20,  41,  51,
+                             56, 70, 71, 72, 74, 75, 78, 80, 83, 84, 88, 100, 103, 106};
     return std::find(std::begin(codes), std::end(codes), static_cast<int>(error)) !=
            std::end(codes);
 }
@@ -204,7 +204,7 @@ TEST_CASE("since 4.4 a transaction whose group is gone or has a newer epoch is a
 
 TEST_CASE("errors that may be tried again, and that say that metadata are old, are Kafka's")
 {
-    constexpr int old[] = {3, 5, 6, 9, 13, 56, 74, 80, 83, 84, 100, 103};
+    constexpr int old[] = {3, 5, 6, 9, 13, 56, 72, 74, 80, 83, 84, 100, 103};
     for (Error const error : all_errors()) {
         CAPTURE(to_string(error));
         CHECK(is_retriable(error) == may_be_tried_again(error));
