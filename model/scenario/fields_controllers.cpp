@@ -95,7 +95,8 @@ bool check_controllers(Decoder& decoder, Fields& fields, ControllersSpec& contro
                       fmt::format("{} combined controllers cannot run on {} broker{}", count,
                                   brokers, brokers == 1 ? "" : "s"),
                       "each needs its own broker, so add brokers or reduce the controller count");
-    if (Node const* racks = fields.get("racks"); racks != nullptr && controllers.combined)
+    if (Node const* racks = fields.get("racks");
+        racks != nullptr && controllers.combined && !controllers.racks.empty())
         decoder.error(*racks, "combined controllers use the racks of their brokers", "remove it");
     if (Node const* machine = fields.get("machine"); machine != nullptr && controllers.combined)
         decoder.error(*machine, "combined controllers run on the machines of their brokers",

@@ -154,6 +154,12 @@ class Routes(unittest.TestCase):
             self.assertEqual(receive(pending)[1]["reason"], "the server has stopped")
             self.assertEqual(odradek("replay", server.run_folder()).returncode, 0)
 
+    def test_steps_can_be_added_to_a_cluster_with_combined_controllers(self):
+        cluster = {"brokers": {"count": 3}, "controllers": {"count": 3, "combined": True}}
+        with Server({**ORDERS, "cluster": cluster}) as server:
+            server.step("crash", "broker:1")
+            self.assertIn("is down", server.control("/v1/cluster")["problem"])
+
     def test_a_verdict_does_not_heal_the_served_cluster(self):
         with Server(ORDERS) as server:
             lose_a_record(server)
