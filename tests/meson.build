@@ -966,6 +966,7 @@ serve_tests = [
   'fuzz_test.py',
   'groups_test.py',
   'growth_limits_test.py',
+  'migration_test.py',
   'records_api_test.py',
   'records_test.py',
   'replay_test.py',

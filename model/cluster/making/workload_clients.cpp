@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/making/machines.h"
+#include "model/cluster/making/zookeeper_servers.h"
 #include "model/cluster/steps/admin_steps.h"
 #include "sim/ensure.h"
 
@@ -185,7 +186,10 @@ Process make_admin(Scenario const& scenario, std::uint32_t client,
 
 bool has_quotas(Scenario const& scenario)
 {
-    return !scenario.quotas.empty() || scenario.has_external_workload() ||
+    // External clients can set quotas, except in a migration, which does not simulate them.
+    if (scenario.has_external_workload())
+        return controllers_to_come(scenario) == 0;
+    return !scenario.quotas.empty() ||
            std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](Step const& step) {
                auto const* const config = std::get_if<ConfigDetails>(&step.action.with);
                return config != nullptr && !(config->user.empty() && config->client_id.empty());

@@ -5,6 +5,7 @@
 
 #include <fmt/ranges.h>
 
+#include "model/broker/broker.h"
 #include "model/protocol/client_quota_entity.h"
 #include "model/wire/handlers/admin/config_changes.h"
 #include "model/wire/handlers/admin/quota_values.h"
@@ -175,6 +176,10 @@ void handle(Call& call, AlterClientQuotasRequest const& request)
             continue;
         }
         changes.push_back(quota_change_of(names, entry.ops));
+        if (!call.broker().config().clients)
+            changes.back().problem = {
+                Error::invalid_request,
+                "Odradek does not simulate quotas in a migration from ZooKeeper."};
         auto& result = response.entries.emplace_back();
         for (auto const& [type, name] : names)
             result.entity.push_back({type, name});
