@@ -1,6 +1,7 @@
 // The private state of a Cluster.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,6 +41,7 @@ struct Cluster::Parts {
     // -- External clients.
     std::optional<InputQueue> inputs;
     bool flush_is_scheduled{false};
+    std::map<NodeId, std::uint32_t> stopped_producers;  // The incarnation that was told to stop.
     // -- Metrics and observations.
     Measures measures;
     Figures figures;

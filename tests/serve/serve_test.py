@@ -186,6 +186,17 @@ class Stopping(unittest.TestCase):
             self.assertIn("unseen", [one["name"] for one in only_run(result)["violations"]])
             self.assert_replays(result)
 
+    def test_a_stop_before_a_timed_step_is_inconclusive(self):
+        step = {"at": "1h", "do": "crash", "target": "broker:1"}
+        with Server({**ORDERS, "timeline": [step]}) as server:
+            code, result = server.stop()
+        self.assertEqual((code, only_run(result)["notices"][0]["name"]), (2, "step-unfinished"))
+
+    def test_a_simulated_producer_does_not_write_during_an_early_settle_phase(self):
+        late = {"type": "producer", "topic": "orders", "start": "25s"}
+        with Server({**ORDERS, "workloads": {"late": late}}) as server:
+            self.assertLessEqual(only_run(server.stop()[1])["records"]["sent"], 1)
+
     def test_the_end_of_the_duration_and_a_closed_stdin(self):
         for options in (["--duration", "500ms"], ["--stop-on-stdin-close"]):
             with tempfile.TemporaryDirectory() as directory:

@@ -215,6 +215,10 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
             if (waits)
                 notices.push_back({"step-never-came", one.id,
                                    name + " never ran because its trigger did not fire", false});
+            else if (layout.scenario.external)
+                notices.push_back({"step-unfinished", one.id,
+                                   name + " never ran because the server stopped before its time",
+                                   true});
         } else if (!one.action.target.empty() && !met.contains(number)) {
             notices.push_back(
                 {"step-met-nobody", one.id,
