@@ -713,6 +713,10 @@ model_dep = declare_dependency(link_with: model_libs, dependencies: sim_dep)
 model_run_libs = [model_libs[0], model_libs[1], model_libs[3]]
 model_analysis_lib = model_libs[2]
 
+if as_library
+  subdir_done()
+endif
+
 # For the kafka-* commands and `serve`.
 model_describe_lib = static_library('model_describe', sources_of['model_describe'],
   dependencies: sim_dep,
