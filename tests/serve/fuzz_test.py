@@ -112,7 +112,7 @@ class FuzzTest(unittest.TestCase):
                 route, body = control_request(random)
                 statuses.add(post(server, route, body.replace(b'{"do"', b'{"at": "9h", "do"', 1)))
             self.assertLessEqual({200, 400}, statuses)
-            self.assertEqual(server.stop()[0], 0)
+            self.assertEqual(server.stop()[0], 2)  # The postponed steps never ran.
 
 
 if __name__ == "__main__":

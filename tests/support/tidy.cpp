@@ -302,7 +302,7 @@ std::vector<Ban> const& bans()
          "two engines may live in one process; pass what is needed"},
         {{"sleep", "usleep", "nanosleep", "sleep_for", "sleep_until"},
          all,
-         {},
+         {"tools/serve/transport/event_loop.cpp"},  // It paces a served cluster in real time.
          "nothing waits for wall time; arm a timer in virtual time"},
         {{"float", "double"},
          run,

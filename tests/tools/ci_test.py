@@ -97,11 +97,11 @@ class Ci(unittest.TestCase):
         for name in ("tests/clients", "tests/serve", "model"):
             (self.root / name).symlink_to(ROOT / name)
         self.stub("bin/go", "")  # Like Go 1.19, it prints nothing for `go env GOTOOLCHAIN`.
-        self.stub("tools/odradek", "exit 70")
         self.assertIn("Go 1.26", self.exits(69, "tools/test", "clients", "sarama", ci=""))
         self.assertIn("not declared", self.exits(1, "tools/test", "clients", "sarama"))
         self.declare("suite clients")
         self.exits(0, "tools/test", "clients", "sarama")
+        self.stub("tools/odradek", "exit 70")
         self.exits(70, "tools/test", "clients", "kafkajs")
 
     def test_skipped_programs_and_cases_are_printed_and_must_be_declared(self):
