@@ -1,7 +1,7 @@
 """Faults that are aimed at the requests of external clients."""
 import unittest
 
-from served_orders import only_run
+from served_orders import odradek, only_run
 from server import Server
 from wire_client import Connection, record_batch
 
@@ -20,9 +20,9 @@ class RequestFaults(unittest.TestCase):
         self.addCleanup(connection.close)
         return connection.call(api, version, **fields)
 
-    def produce(self, topic="orders", **options):
+    def produce(self, topic="orders", acks=-1, **options):
         """Returns the offset of the record."""
-        response = self.call("Produce", 9, **options, acks=-1, timeout_ms=30000, topic_data=[
+        response = self.call("Produce", 9, **options, acks=acks, timeout_ms=30000, topic_data=[
             {"name": topic, "partition_data": [{"records": record_batch([b"x"])}]}])
         return response["responses"][0]["partition_responses"][0]["base_offset"]
 
@@ -59,12 +59,15 @@ class RequestFaults(unittest.TestCase):
         self.assertEqual(code, 2)
         self.assertIn("step-met-nobody", [one["name"] for one in only_run(result)["notices"]])
 
-    def test_a_broker_can_crash_at_a_request(self):
+    def test_a_broker_can_crash_between_an_append_and_its_response(self):
         self.server.step("crash", "there", when={
             "event": "RequestReceived", "where": {"api": "Produce", "clientId": "shop"}})
         self.assertEqual(self.produce(), 0)
-        self.assertRaises(ConnectionError, self.produce, client_id="shop")
+        self.assertRaises(ConnectionError, self.produce, acks=1, client_id="shop")
         self.assertRaises(ConnectionRefusedError, self.produce)
+        self.server.stop()
+        traced = odradek("explain", self.server.run_folder(), "--record", "shop#0")
+        self.assertRegex(traced.stdout, r"broker-1: .*appends it at offset 1")
 
     def test_a_partition_cuts_a_client_off_until_it_heals(self):
         self.server.step("partition", between=["client:external", "broker:1"])
