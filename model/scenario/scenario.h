@@ -14,6 +14,7 @@
 
 #include "model/config/config_map.h"
 #include "model/scenario/action.h"
+#include "model/scenario/application.h"
 #include "model/scenario/machine.h"
 #include "model/scenario/terms.h"
 #include "model/switches/switches.h"
@@ -313,8 +314,14 @@ struct TransformWorkload {
     bool operator==(TransformWorkload const&) const = default;
 };
 
-// Real clients, which connect to `odradek serve`.
+// Real clients: they connect to `odradek serve`, or `odradek test` starts them ("type": "program").
 struct ExternalWorkload {
+    bool is_program{false};
+    std::vector<std::string> command;  // Empty: the command line names it.
+    std::map<std::string, std::string> environment;
+    sim::Duration stop_timeout{30'000'000'000};  // From SIGTERM to SIGKILL.
+    bool restarts_on_failure{false};             // Otherwise a failure fails the run.
+
     bool operator==(ExternalWorkload const&) const = default;
 };
 
@@ -487,6 +494,7 @@ struct Scenario {
     std::vector<Workload> workloads;          // Sorted by name.
     std::vector<Step> timeline;               // In the file's order.
     std::optional<Chaos> chaos;
+    Application application;
     Expect expect;
     std::vector<Exhibit> exhibits;  // In the file's order.
     // Not in the file. Set if external clients are served or replayed (model/external/setup.h).
@@ -504,7 +512,8 @@ struct Scenario {
     bool operator==(Scenario const&) const = default;
 
     sim::Instant start_date() const;  // The wall-clock time at time 0, since 1970.
-    bool has_external_workload() const;
+    bool has_external_workload() const;  // Includes programs.
+    bool has_program_workload() const;
 };
 
 }  // namespace odradek::kafka

@@ -1,0 +1,120 @@
+// Runs unmodified Linux x86-64 programs deterministically: one thread at a time, in virtual time,
+// with seeded randomness. The caller is the other end of their TCP connections. See README.md.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace odradek::supervisor {
+
+using Time = std::chrono::nanoseconds;  // Virtual, since the supervisor was created.
+inline constexpr Time never = Time::max();
+
+// A program is a process and its descendants. The caller chooses its ID, and may reuse it once the
+// program has exited or was killed.
+using ProgramId = std::uint32_t;
+using ConnectionId = std::uint64_t;
+
+// Programs see Settings::private_directory at this path, which is the same in every run.
+inline constexpr std::string_view private_mount = "/odradek";
+
+enum class PortState : std::uint8_t {
+    listening,
+    refusing,
+    unknown,  // Connecting to it is an Error.
+};
+
+struct Settings {
+    std::uint64_t seed{0};
+    std::chrono::nanoseconds start_date{};  // The wall-clock time at time 0, since 1970.
+    std::string private_directory;          // An absolute path.
+    // The real CPU time that a thread may use without a system call.
+    std::chrono::milliseconds spin_limit{10'000};
+    // Called when a program connects to a loopback port. It must not call the supervisor.
+    std::function<PortState(ProgramId, std::uint16_t port)> port_state;
+    std::function<bool()> is_cancelled;  // Optional. Polled while a thread runs for a long time.
+};
+
+struct Launch {
+    std::string executable;                // A path: PATH is not searched.
+    std::vector<std::string> arguments;    // Including argv[0].
+    std::vector<std::string> environment;  // "NAME=value". Nothing else is inherited.
+    std::string directory;                 // Empty: the current one.
+};
+
+struct Event {
+    enum class Kind : std::uint8_t {
+        connected,
+        received,      // Any part of the byte stream.
+        disconnected,  // By the program, or by its exit.
+        standard_output,
+        standard_error,
+        exited,  // The first process has ended, and the others were killed. Not sent by kill().
+    };
+
+    Kind kind{};
+    ProgramId program{0};
+    ConnectionId connection{0};
+    std::uint16_t port{0};  // connected
+    int status{0};          // exited: the exit code, or the negated number of a fatal signal.
+    std::string bytes{};
+};
+
+// The supervisor can only be destroyed afterwards. The message of `unsupported` is a predicate
+// without a subject: "connects to 127.0.0.1:5432".
+struct Error : std::runtime_error {
+    enum class Kind : std::uint8_t {
+        unavailable,   // This machine does not permit ptrace or seccomp.
+        cannot_start,  // The executable or the directory is unusable.
+        unsupported,   // The program does something that cannot be controlled.
+        cancelled,
+    };
+
+    Error(Kind error_kind, std::string const& message) : runtime_error(message), kind(error_kind) {}
+
+    Kind kind;
+    ProgramId program{0};
+};
+
+// One thread must create, use and destroy a supervisor. Other threads may have their own. All
+// programs are killed when it is destroyed, or when this process dies.
+class Supervisor {
+public:
+    explicit Supervisor(Settings settings);
+    ~Supervisor();
+    Supervisor(Supervisor const&) = delete;
+    Supervisor& operator=(Supervisor const&) = delete;
+
+    void start(ProgramId id, Launch const& launch);
+    // These four ignore a program that is not running.
+    void signal(ProgramId id, int number);  // To its first process.
+    void kill(ProgramId id);
+    void pause(ProgramId id);
+    void resume(ProgramId id);
+
+    // These three ignore a closed connection. Sent bytes are buffered, and precede the close.
+    void send(ConnectionId id, std::string_view bytes);
+    void close(ConnectionId id);
+    // While this is false, the program's writes fill the socket buffer and then block.
+    void set_receiving(ConnectionId id, bool is_receiving);
+
+    // Runs one thread until it blocks or is preempted, which advances the time slightly. Returns
+    // false if every thread is waiting: then advance the time, at most to next_wakeup().
+    bool run_slice();
+    std::vector<Event> take_events();
+    Time now() const;
+    Time next_wakeup() const;
+    void advance_to(Time time);  // Ignores a time in the past.
+
+private:
+    struct State;
+    std::unique_ptr<State> state_;
+};
+
+}  // namespace odradek::supervisor
