@@ -987,6 +987,20 @@ foreach name : serve_tests
   )
 endforeach
 
+if with_virtual_time
+  test('supervisor',
+    executable('supervisor_tests', 'supervisor/supervisor_test.cpp',
+      cpp_args: '-DSUPERVISOR_PROBES="@0@/supervisor/probes.py"'.format(meson.current_source_dir()),
+      link_whole: test_main,
+      link_with: supervisor_libs,
+      dependencies: [sim_dep, threads_dep, doctest_dep],
+      override_options: test_options,
+    ),
+    suite: 'programs',
+    timeout: 300,
+  )
+endif
+
 test('wire',
   executable('wire_tests', 'wire/client_batch_test.cpp', 'wire/codec_test.cpp', wire_messages[0],
     link_whole: test_main,

@@ -51,6 +51,7 @@ with_real = get_option('real').require(host_machine.system() == 'linux',
   error_message: '--real needs Linux').allowed()
 
 subdir('real')
+subdir('supervisor')
 
 # The page of reports is committed as it was built, so that who builds the program needs no Node.
 page_source = custom_target('page',

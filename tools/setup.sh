@@ -23,6 +23,7 @@ run   hdr:zstd.h                 libzstd-dev         libzstd-devel       zstd   
 run   hdr:re2/re2.h              libre2-dev          re2-devel           re2             re2-dev       re2-devel              re2
 run   hdr:md4c.h                 libmd4c-dev         md4c-devel          md4c            md4c-dev      md4c-devel             md4c
 run   hdr:mimalloc.h             libmimalloc-dev     -                   -               -             -                      -
+run   hdr:seccomp.h              libseccomp-dev      libseccomp-devel    libseccomp      libseccomp-dev libseccomp-devel      -
 run   hdr:editline/readline.h    libedit-dev         libedit-devel       libedit         libedit-dev   libedit-devel          -
 test  hdr:doctest/doctest.h      doctest-dev         doctest-devel       doctest         doctest-dev   doctest-devel          doctest
 test  py:jsonschema              python3-jsonschema  python3-jsonschema  python-jsonschema py3-jsonschema python3-jsonschema  -

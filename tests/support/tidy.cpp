@@ -195,6 +195,7 @@ std::vector<Home> const& homes()
          "Asio is slow to compile: use it only inside the servers, the relays and LineReader"},
         {"boost/beast/", {"tools/serve/http/"}, false, web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
+        {"seccomp.h", {"tools/supervisor/host/call_filter"}, false, "use call_filter.h"},
         {"md4c.h", {"tools/course/markdown"}, false, "Markdown is read in tools/course"},
         {"zlib.h", {"model/record_bytes/codec_"}, false, codecs_live},
         {"snappy.h", {"model/record_bytes/codec_"}, false, codecs_live},

@@ -82,6 +82,10 @@ struct Error : std::runtime_error {
     ProgramId program{0};
 };
 
+// False if address randomization cannot be turned off, as under Docker's default seccomp profile.
+// Programs still run, but those that depend on their addresses do not repeat.
+bool can_fix_addresses();
+
 // One thread must create, use and destroy a supervisor. Other threads may have their own. All
 // programs are killed when it is destroyed, or when this process dies.
 class Supervisor {

@@ -1,0 +1,217 @@
+"""Programs for supervisor_test.cpp. The argument names a function, which asserts what it observes
+and prints the values that must repeat. Port 7 echoes, port 8 refuses, and port 9 closes at once."""
+
+import contextlib
+import errno
+import os
+import select
+import signal
+import socket
+import subprocess
+import sys
+import threading
+import time
+
+LARGE = bytes(range(256)) * 8192  # More than any pipe or socket buffer holds.
+
+
+@contextlib.contextmanager
+def takes(seconds):
+    start = time.monotonic()
+    yield
+    assert seconds <= time.monotonic() - start + 0.02 < seconds + 0.1, time.monotonic() - start
+
+
+@contextlib.contextmanager
+def raises(kind):
+    try:
+        yield
+    except kind:
+        return
+    raise AssertionError(f"no {kind}")
+
+
+def timeouts():
+    assert int(time.time()) == 1_700_000_000
+    reader, _ = os.pipe()
+    poll, epoll = select.poll(), select.epoll()
+    poll.register(reader)
+    epoll.register(reader)
+    for wait in (
+        time.sleep,
+        threading.Event().wait,
+        epoll.poll,
+        lambda seconds: poll.poll(seconds * 1000),
+        lambda seconds: select.select([reader], [], [], seconds)[0],
+        lambda seconds: signal.sigtimedwait([signal.SIGUSR1], seconds),
+    ):
+        with takes(3600):
+            assert not wait(3600)
+    end = time.time() + 5
+    while time.time() < end:
+        pass
+
+
+def wakeups():
+    reader, writer = os.pipe()
+    poll, epoll = select.poll(), select.epoll()
+    poll.register(reader)
+    epoll.register(reader)
+    for wait in (poll.poll, epoll.poll, lambda: select.select([reader], [], [], 9), lambda: True):
+        with takes(2):
+            threading.Timer(2, os.write, (writer, b"x")).start()
+            assert wait() and os.read(reader, 9) == b"x"
+    with takes(2):
+        threading.Timer(2, os.close, (writer,)).start()
+        assert os.read(reader, 9) == b""
+
+
+def randomness():
+    with open("/dev/urandom", "rb") as device:
+        print(device.read(8), os.urandom(8), hash("text"))
+
+
+def identity():
+    print(os.getpid(), os.getppid(), threading.get_native_id(), id(object()), os.times())
+    assert os.path.samefile(f"/proc/{os.getpid()}", "/proc/self")
+    with raises(ProcessLookupError):
+        os.kill(int(os.environ["SUPERVISOR"]), 0)
+
+
+def thread_order():
+    def work(name):
+        for _ in range(20):
+            os.write(1, name)
+            os.sched_yield()
+
+    for name in (b"a", b"b", b"c", b"d"):
+        threading.Thread(target=work, args=(name,)).start()
+
+
+def private_directory():
+    os.makedirs("/odradek/a/b")
+    with open("/odradek/a/b/new", "w") as file:
+        file.write("kept")
+    os.rename("/odradek/a/b/new", "/odradek/file")
+    assert sorted(os.listdir("/odradek")) == ["a", "file"]
+
+
+def children():
+    assert subprocess.check_output(["sh", "-c", "cat | cat"], input=LARGE) == LARGE
+    with takes(100):
+        assert os.system("sleep 100 & sleep 50; wait; exit 3") == 3 << 8
+    with takes(4), raises(subprocess.TimeoutExpired):
+        subprocess.run(["sleep", "100"], timeout=4)
+    with raises(FileNotFoundError):
+        subprocess.run(["/no/such/file"])
+    group = subprocess.Popen(["sleep", "100"], start_new_session=True)
+    os.killpg(group.pid, signal.SIGTERM)
+    assert group.wait() == -signal.SIGTERM
+
+
+def process_pool():
+    import multiprocessing
+
+    with multiprocessing.get_context("fork").Pool(2) as pool, takes(20):
+        pool.map(time.sleep, [10] * 4, 1)
+
+
+def file_locks():
+    import fcntl
+
+    first, second = (open("/odradek/lock", "w") for _ in range(2))
+    fcntl.flock(first, fcntl.LOCK_EX)
+    with takes(1):
+        threading.Timer(1, first.close).start()
+        fcntl.flock(second, fcntl.LOCK_EX)
+
+
+def signals():
+    signal.signal(signal.SIGALRM, signal.default_int_handler)
+    reader, _ = os.pipe()
+    for wait in (signal.pause, threading.Event().wait, lambda: os.read(reader, 1)):
+        with takes(7), raises(KeyboardInterrupt):
+            signal.alarm(7)
+            wait()
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
+    with takes(2):
+        threading.Timer(2, os.kill, (os.getpid(), signal.SIGUSR1)).start()
+        assert signal.sigwait([signal.SIGUSR1]) == signal.SIGUSR1
+    # Only the second thread can receive this signal.
+    reader, writer = os.pipe2(os.O_NONBLOCK)
+    signal.signal(signal.SIGALRM, lambda *_: None)
+    signal.set_wakeup_fd(writer)
+    threading.Thread(target=time.sleep, args=(99,), daemon=True).start()
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+    with takes(3):
+        signal.alarm(3)
+        select.select([reader], [], [])
+
+
+def connections():
+    with socket.create_connection(("localhost", 7)) as echo:
+        assert echo.getpeername() == ("127.0.0.1", 7)
+        assert echo.send(LARGE) == len(LARGE)
+        assert echo.recv(len(LARGE), socket.MSG_WAITALL) == LARGE
+        echo.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, (6).to_bytes(16, "little"))
+        with takes(6), raises(BlockingIOError):
+            echo.recv(1)
+    for timeout in (None, 5):
+        with takes(0), raises(ConnectionRefusedError):
+            socket.create_connection(("127.0.0.1", 8), timeout)
+    assert socket.create_connection(("127.0.0.1", 9)).recv(1) == b""
+
+
+def event_loop():
+    import asyncio
+
+    async def echo(reader, writer):
+        writer.write(await reader.readexactly(len(LARGE)))
+
+    async def main():
+        await asyncio.start_server(echo, "127.0.0.1", 8080)
+        for port in (7, 8080):
+            reader, writer = await asyncio.open_connection("127.0.0.1", port)
+            writer.write(LARGE)
+            assert await reader.readexactly(len(LARGE)) == LARGE
+
+    asyncio.run(main())
+
+
+def bad_address():
+    import ctypes
+
+    assert ctypes.CDLL(None, use_errno=True).nanosleep(8, 0) == -1
+    assert ctypes.get_errno() == errno.EFAULT
+
+
+def crash_in_thread():
+    threading.Timer(1, os.abort).start()
+    time.sleep(9)
+
+
+def spin():
+    while True:
+        pass
+
+
+def named_pipe():
+    os.mkfifo("/odradek/pipe")
+    open("/odradek/pipe")
+
+
+def unknown_port():
+    socket.create_connection(("127.0.0.1", 10))
+
+
+def datagram():
+    with socket.socket(type=socket.SOCK_DGRAM) as own:
+        own.bind(("127.0.0.1", 8125))
+        own.sendto(b"", own.getsockname())
+
+
+def unsupported_call():
+    os.chroot("/no/such/directory")
+
+
+globals()[sys.argv[1]]()

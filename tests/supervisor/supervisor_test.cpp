@@ -1,0 +1,173 @@
+// The supervisor on its own, with an echo service in place of a cluster.
+#include "tools/supervisor/supervisor.h"
+
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <future>
+#include <optional>
+#include <utility>
+
+#include <doctest/doctest.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+namespace odradek::tests::supervision {
+
+using namespace supervisor;
+using namespace std::chrono_literals;
+
+class Host {
+public:
+    explicit Host(std::uint64_t seed = 1, std::chrono::milliseconds spin_limit = 60s)
+        : control({seed, 1'700'000'000s, ::mkdtemp(directory.data()), spin_limit, port_state})
+    {
+    }
+    ~Host() { std::filesystem::remove_all(directory); }
+
+    void start(std::string const& command)
+    {
+        control.start(0, {"/bin/sh",
+                          {"sh", "-c", command},
+                          {"PATH=/usr/bin:/bin", "SUPERVISOR=" + std::to_string(::getpid())}});
+    }
+
+    // Until the program exits, or waits for a later time.
+    void run(Time until = 24h)
+    {
+        while (!status && control.now() < until) {
+            if (!control.run_slice())
+                control.advance_to(std::min(until, control.next_wakeup()));
+            for (Event const& event : control.take_events())
+                handle(event);
+        }
+    }
+
+    // Returns its output.
+    std::string probe(std::string const& name)
+    {
+        start("exec python3 -BSu \"" SUPERVISOR_PROBES "\" " + name);
+        run();
+        return output;
+    }
+
+    std::string directory = std::filesystem::temp_directory_path() / "supervisor-XXXXXX";
+    Supervisor control;
+    std::string output;
+    std::optional<int> status;
+
+private:
+    static PortState port_state(ProgramId, std::uint16_t port)
+    {
+        return port == 8                ? PortState::refusing
+               : port == 7 || port == 9 ? PortState::listening
+                                        : PortState::unknown;
+    }
+
+    void handle(Event const& event)
+    {
+        if (event.kind == Event::Kind::received)
+            control.send(event.connection, event.bytes);
+        else if (event.kind == Event::Kind::connected && event.port == 9)
+            control.close(event.connection);
+        else if (event.kind == Event::Kind::exited)
+            status = event.status;
+        else
+            output += event.bytes;
+    }
+};
+
+TEST_CASE("programs see Linux's behaviour, and concurrent runs of a seed agree to the nanosecond")
+{
+    for (std::string const name :
+         {"timeouts", "wakeups", "randomness", "identity", "thread_order", "children",
+          "process_pool", "file_locks", "signals", "connections", "event_loop", "bad_address"}) {
+        auto second = std::async(std::launch::async, [&] {
+            Host host;
+            host.probe(name);
+            return std::pair{host.output, host.control.now()};
+        });
+        Host host;
+        host.probe(name);
+        INFO(name, ": ", host.output);
+        CHECK(host.status == 0);
+        auto const [output, end] = second.get();
+        CHECK(output == host.output);
+        CHECK(end.count() == host.control.now().count());
+    }
+}
+
+TEST_CASE("the seed decides random numbers and the order of threads")
+{
+    for (char const* const name : {"randomness", "thread_order"}) {
+        std::string const first = Host(1).probe(name);
+        CHECK(first != Host(2).probe(name));
+    }
+}
+
+TEST_CASE("the private directory has the same path in every run")
+{
+    Host host;
+    CHECK(host.probe("private_directory") == "");
+    CHECK(std::filesystem::file_size(host.directory + "/file") == 4);
+}
+
+TEST_CASE("a fatal signal in any thread is the exit status")
+{
+    Host host;
+    host.probe("crash_in_thread");
+    CHECK(host.status == -SIGABRT);
+}
+
+TEST_CASE("a paused program handles its signal after it is resumed")
+{
+    Host host;
+    host.start("trap 'date +%s; exit 5' TERM; sleep 1000 & wait");
+    host.run(1s);
+    host.control.pause(0);
+    host.control.signal(0, SIGTERM);
+    host.run(60s);
+    host.control.resume(0);
+    host.run();
+    CHECK(host.output == "1700000060\n");
+    CHECK(host.status == 5);
+}
+
+TEST_CASE("a kill ends all processes of a program, and its restart gets new random numbers")
+{
+    Host host;
+    std::string const command =
+        "od -An -N8 /dev/urandom; setsid sh -c 'sleep 2; echo alive' & wait";
+    host.start(command);
+    host.run(1s);
+    host.control.kill(0);
+    std::string const first = std::exchange(host.output, {});
+    CHECK(::waitpid(-1, nullptr, WNOHANG | __WALL) == -1);
+    host.run(10s);
+    CHECK(host.output == "");
+    host.start(command);
+    host.run();
+    CHECK(host.output.ends_with("alive\n"));
+    CHECK(!host.output.starts_with(first));
+}
+
+TEST_CASE("behaviour that cannot be controlled is named")
+{
+    auto const message = [](char const* name) -> std::string {
+        try {
+            return Host(1, 500ms).probe(name);
+        } catch (Error const& error) {
+            CHECK(error.kind == Error::Kind::unsupported);
+            return error.what();
+        }
+    };
+    CHECK(message("spin").starts_with("has a spinning thread: \"python3\""));
+    CHECK(message("named_pipe").find("system call openat") != std::string::npos);
+    CHECK(message("unknown_port") == "connects to 127.0.0.1:10");
+    CHECK(message("datagram") == "sends a datagram to 127.0.0.1:8125");
+    CHECK(message("unsupported_call") == "uses the system call chroot");
+    CHECK_THROWS_WITH(Host().control.start(0, {"/no/such/file", {"file"}}),
+                      "/no/such/file: No such file or directory");
+}
+
+}  // namespace odradek::tests::supervision
