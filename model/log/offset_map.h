@@ -43,7 +43,8 @@ inline std::optional<CompactionKey> compaction_key(RecordBatch const& batch, std
     std::optional<std::uint64_t> const number = batch.key(place);
     if (!number)
         return std::nullopt;
-    if (batch.shape->description().key_format == RecordShape::KeyFormat::int32)
+    if (batch.shape->description().key_format == RecordShape::KeyFormat::int32 ||
+        batch.shape->description().binding.compacts_by_bytes)
         return spelled(batch.shape->key_text(*number));
     return CompactionKey{*number, batch.key_bytes(place)};
 }

@@ -59,7 +59,7 @@ std::int32_t RecordBatch::key_bytes(std::int32_t place) const
 {
     if (external())
         return external_records_of(*this).key_size_at(place);
-    return shape ? shape->key_bytes() : null_bytes;
+    return shape ? shape->key_bytes(record(place).number) : null_bytes;
 }
 
 std::int32_t RecordBatch::value_bytes(std::int32_t place) const

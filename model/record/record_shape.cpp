@@ -34,13 +34,14 @@ RecordShape::RecordShape(Description description) : description_(std::move(descr
 {
     description_.cardinality = std::max<std::uint64_t>(description_.cardinality, 1);
     sender_hash_ = hash_of(description_.sender);
-    if (keyed())
-        key_bytes_ =
-            description_.key_format == KeyFormat::int32
-                ? int32_bytes
-                : static_cast<std::int32_t>(description_.key_prefix.size() +
-                                            std::to_string(description_.cardinality - 1).size());
-    some_key_.assign(static_cast<std::size_t>(std::max(key_bytes_, 0)), '0');
+    if (keyed()) {
+        key_digits_ =
+            static_cast<std::uint8_t>(std::to_string(description_.cardinality - 1).size());
+        key_bytes_ = description_.key_format == KeyFormat::int32
+                         ? int32_bytes
+                         : static_cast<std::int32_t>(description_.key_prefix.size() + key_digits_);
+        some_key_ = key_placeholder({.key = 0});
+    }
     bool const same = description_.tombstones.is_never() || description_.tombstones.is_always();
     fixed_ = same && description_.value_bytes.is_constant() &&
              (description_.filling != Filling::text || description_.tombstones.is_always());
@@ -53,7 +54,31 @@ RecordShape::RecordShape(Description description) : description_(std::move(descr
 
 TextTemplate::Facts RecordShape::text_facts(Facts const& facts, std::string const& key) const
 {
-    return {facts.number, key, description_.sender, facts.create_time_ms, sender_hash_};
+    TemplateBinding const& binding = description_.binding;
+    std::uint64_t const id = binding.first_id + facts.number * binding.id_step;
+    return {facts.number, key, description_.sender, facts.create_time_ms, sender_hash_, id};
+}
+
+std::int32_t RecordShape::template_key_bytes(std::uint64_t number) const
+{
+    return static_cast<std::int32_t>(
+        description_.binding.key->size(text_facts({key_by_number(number), {}, 0}, some_key_)));
+}
+
+std::string RecordShape::padded_key_number(std::uint64_t key) const
+{
+    std::string digits = std::to_string(key);
+    if (digits.size() < key_digits_)
+        digits.insert(0, key_digits_ - digits.size(), '0');
+    return digits;
+}
+
+std::string RecordShape::key_placeholder(Facts const& facts) const
+{
+    if (!facts.key)
+        return {};
+    return description_.binding.has_template() ? padded_key_number(*facts.key)
+                                               : key_text(*facts.key);
 }
 
 std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
@@ -69,7 +94,7 @@ std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
 
 std::vector<RecordHeader> RecordShape::headers(Facts const& facts) const
 {
-    std::string const key = facts.key ? key_text(*facts.key) : std::string{};
+    std::string const key = key_placeholder(facts);
     std::vector<RecordHeader> headers;
     for (Header const& header : description_.headers) {
         RecordHeader& made = headers.emplace_back();
@@ -87,12 +112,13 @@ std::string RecordShape::key_text(std::uint64_t key) const
         put_i32(bytes, static_cast<std::int32_t>(key));
         return bytes;
     }
-    std::string const digits = std::to_string(key);
-    std::string const& prefix = description_.key_prefix;
-    std::size_t const width =
-        static_cast<std::size_t>(std::max(key_bytes_, 0)) - (keyed() ? prefix.size() : 0);
-    std::string const zeros(width - std::min(width, digits.size()), '0');
-    return prefix + zeros + digits;
+    std::string const digits = padded_key_number(key);
+    if (!description_.binding.key)
+        return description_.key_prefix + digits;
+    // A key with {id} has the number of its record.
+    std::string text;
+    description_.binding.key->write(text_facts({key, {}, 0}, digits), text);
+    return text;
 }
 
 std::int32_t RecordShape::drawn_value_bytes(std::uint64_t number) const
@@ -114,7 +140,7 @@ void RecordShape::write_value(Facts const& facts, std::string& bytes) const
     if (size <= 0)
         return;
     if (description_.filling == Filling::text) {
-        std::string const key = facts.key ? key_text(*facts.key) : std::string{};
+        std::string const key = key_placeholder(facts);
         description_.text.write(text_facts(facts, key), bytes);
         return;
     }

@@ -62,6 +62,7 @@ public:
         std::uint64_t seed{0};          // Of what differs from record to record.
         std::vector<Header> headers{};
         TextTemplate text{};
+        TemplateBinding binding{};
     };
     // Of one record, as far as it is not told by its number.
     struct Facts {
@@ -75,9 +76,12 @@ public:
     Description const& description() const { return description_; }
     Keys keys() const { return description_.keys; }
     bool keyed() const { return keys() != Keys::none; }
-    // Of every key: four bytes; or the prefix, and its number in decimal, with leading zeros to one
-    // length. null_bytes: no keys.
-    std::int32_t key_bytes() const { return key_bytes_; }
+    // The size of that record's key; null_bytes: no keys. Only keys with {id} differ in size,
+    // because a key's number is padded with zeros.
+    std::int32_t key_bytes(std::uint64_t number) const
+    {
+        return description_.binding.key ? template_key_bytes(number) : key_bytes_;
+    }
     // The number of the key of a record whose key is by_number.
     std::uint64_t key_by_number(std::uint64_t number) const
     {
@@ -99,6 +103,9 @@ public:
     }
 
 private:
+    std::int32_t template_key_bytes(std::uint64_t number) const;
+    std::string padded_key_number(std::uint64_t key) const;
+    std::string key_placeholder(Facts const& facts) const;  // The text of {key}.
     std::int32_t drawn_value_bytes(std::uint64_t number) const;
     std::uint32_t text_header_bytes(std::uint64_t number) const;
     TextTemplate::Facts text_facts(Facts const& facts, std::string const& key) const;
@@ -106,11 +113,12 @@ private:
     Description description_;
     std::uint64_t sender_hash_{0};
     std::int32_t key_bytes_{null_bytes};
+    std::uint8_t key_digits_{0};
     bool fixed_{true};  // Every value has the same size.
     std::int32_t fixed_bytes_{0};
     bool headers_fixed_{true};
     std::uint32_t header_bytes_{1};
-    std::string some_key_;  // As long as every key.
+    std::string some_key_;  // As long as every key_placeholder().
 };
 
 using ShapeRef = sim::Ref<RecordShape>;

@@ -18,8 +18,8 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::array<std::string_view, 6> fills{"number", "key",     "sender",
-                                                "time",   "integer", "pick"};
+constexpr std::array<std::string_view, 7> fills{"number",  "key",  "sender", "time",
+                                                "integer", "pick", "id"};
 
 constexpr std::size_t time_size = 24;  // 2026-11-22T09:05:07.012Z
 
@@ -153,7 +153,15 @@ bool TextTemplate::numeric() const
 {
     return places_.size() == 1 && places_.front().before.empty() && rest_.empty() &&
            ((places_.front().fill == Fill::number && places_.front().least == 1) ||
-            places_.front().fill == Fill::integer);
+            places_.front().fill == Fill::integer || places_.front().fill == Fill::id);
+}
+
+std::size_t TextTemplate::count(Fill fill) const
+{
+    std::size_t found = 0;
+    for (Place const& place : places_)
+        found += place.fill == fill ? 1 : 0;
+    return found;
 }
 
 // Drawn for the record and the place, whatever was drawn before.
@@ -204,6 +212,9 @@ std::size_t TextTemplate::size(Facts const& facts) const
         case Fill::pick:
             size += pick(facts, i).size();
             break;
+        case Fill::id:
+            size += digits_of(facts.id);
+            break;
         }
     }
     return size;
@@ -232,6 +243,9 @@ void TextTemplate::write(Facts const& facts, std::string& into) const
             break;
         case Fill::pick:
             into += pick(facts, i);
+            break;
+        case Fill::id:
+            into += std::to_string(facts.id);
             break;
         }
     }

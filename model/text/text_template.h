@@ -3,6 +3,7 @@
 //
 // {number}           the record's number; {number:8}: with zeros in front, at least eight digits
 // {key}              the record's key; nothing without one
+// {id}               a number that is unique in the run; only in a producer's `template`
 // {sender}           who sends it
 // {time}             its CreateTime, as 2026-11-22T09:05:07.012Z
 // {integer:1-500}    one of these, drawn for each record
@@ -12,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,7 +29,9 @@ public:
         std::string_view sender;
         std::int64_t time_ms{0};  // Since 1970.
         std::uint64_t seed{0};    // Of what is drawn.
+        std::uint64_t id{0};
     };
+    enum class Fill : std::uint8_t { number, key, sender, time, integer, pick, id };
     // `problem` says what is wrong with the text; empty: nothing.
     struct Parsed;
 
@@ -45,13 +49,13 @@ public:
     bool numeric() const;
     std::size_t plain_size() const;  // Of what stands between the places.
     std::size_t places() const { return places_.size(); }
+    std::size_t count(Fill fill) const;
     std::size_t size(Facts const& facts) const;
     void write(Facts const& facts, std::string& into) const;
 
     bool operator==(TextTemplate const& other) const { return text_ == other.text_; }
 
 private:
-    enum class Fill : std::uint8_t { number, key, sender, time, integer, pick };
     struct Place {
         std::string before;  // What stands between the place before and this one.
         Fill fill{Fill::number};
@@ -71,6 +75,18 @@ private:
 struct TextTemplate::Parsed {
     TextTemplate value;
     std::string problem;
+};
+
+// The settings with which one client renders its workload's `template`.
+struct TemplateBinding {
+    std::optional<TextTemplate> key;
+    // The client's record n has the ID first_id + n * id_step. Both are 0 without a template.
+    std::uint32_t first_id{0};
+    std::uint32_t id_step{0};
+    bool compacts_by_bytes{false};  // Compaction compares the keys' bytes, not their numbers.
+
+    bool has_template() const { return id_step != 0; }
+    bool operator==(TemplateBinding const&) const = default;
 };
 
 }  // namespace odradek::kafka

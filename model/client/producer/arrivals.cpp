@@ -35,6 +35,7 @@ Arrivals::Arrivals(ProducerWorkload const& workload, Instant stop, std::string s
       stop_(stop),
       topics_(static_cast<std::uint32_t>(std::max<std::size_t>(workload.topics.size(), 1))),
       value_(workload.value),
+      binding_(workload.binding),
       sender_(std::move(sender)),
       rate_(workload.rate)
 {
@@ -64,6 +65,7 @@ void Arrivals::make_shape(Env const& env)
     is.cardinality = static_cast<std::uint64_t>(std::max<std::int64_t>(key_.cardinality, 1));
     is.key_prefix = key_.prefix;
     is.text = value_.text;
+    is.binding = binding_;
     if (key_.int32)
         is.key_format = RecordShape::KeyFormat::int32;
     switch (value_.gen) {
@@ -87,7 +89,7 @@ void Arrivals::make_shape(Env const& env)
     if (!is.value_bytes.is_constant() || !is.tombstones.is_never())
         is.seed = env.below(values_site, std::uint64_t{1} << 62);
     alike_ = topics_ == 1 && is.value_bytes.is_constant() && is.tombstones.is_never() &&
-             is.filling != RecordShape::Filling::text && is.headers.empty();
+             is.filling != RecordShape::Filling::text && is.headers.empty() && !binding_.key;
     shape_ = sim::share<RecordShape>(std::move(is));
 }
 
@@ -267,11 +269,13 @@ bool Arrivals::peek(Env const& env, std::size_t ahead, Record& record)
 void Arrivals::measure(Record& record) const
 {
     std::uint32_t const header_bytes = shape_->header_bytes(record.number);
-    if (measured_.value_bytes != record.value_bytes || measured_.header_bytes != header_bytes)
-        measured_ = {
-            record.value_bytes, header_bytes,
-            1 + field_bytes(shape_->key_bytes()) + field_bytes(record.value_bytes) + header_bytes,
-            single_record_batch_bound(shape_->key_bytes(), record.value_bytes, header_bytes)};
+    if (measured_.value_bytes != record.value_bytes || measured_.header_bytes != header_bytes ||
+        binding_.key) {
+        std::int32_t const key_bytes = shape_->key_bytes(record.number);
+        measured_ = {record.value_bytes, header_bytes,
+                     1 + field_bytes(key_bytes) + field_bytes(record.value_bytes) + header_bytes,
+                     single_record_batch_bound(key_bytes, record.value_bytes, header_bytes)};
+    }
     record.own_bytes = measured_.own_bytes;
     record.batch_bound = measured_.batch_bound;
 }

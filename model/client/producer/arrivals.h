@@ -245,6 +245,7 @@ private:
     Instant stop_;
     std::uint32_t topics_{1};
     ValueSpec value_;
+    TemplateBinding binding_;
     std::string sender_;
     ShapeRef shape_;
     // The sizes of the last record that was looked at: most are as large as the one before.
