@@ -145,6 +145,88 @@ constexpr std::string_view triggers = R"json({
   ]
 })json";
 
+// About 12 faults per minute. Only about three are kills or stops, because a restart costs CPU time
+// and a killed member blocks its group for a session timeout. Request faults wait for their API, so
+// a program gets only those that can affect it.
+constexpr std::string_view application_profile = R"json({
+  "from": "5s",
+  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "keepQuorum": true },
+  "faults": [
+    { "every": { "dist": "exponential", "mean": "70s" }, "do": "crash", "target": "broker:*(1)",
+      "for": { "dist": "uniform", "min": "2s", "max": "15s" } },
+    { "every": { "dist": "exponential", "mean": "60s" },
+      "do": "shutdown", "target": "broker:*(1)",
+      "for": { "dist": "uniform", "min": "2s", "max": "8s" } },
+    { "every": { "dist": "exponential", "mean": "120s" }, "do": "pause", "target": "broker:*(1)",
+      "for": { "dist": "uniform", "min": "1s", "max": "15s" } },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "partition", "between": ["there", ["all", "!clients", "!there"]],
+      "for": { "dist": "uniform", "min": "10s", "max": "15s" },
+      "_why": "a deposed leader still accepts writes" },
+    { "every": { "dist": "exponential", "mean": "60s" }, "do": "elect-leaders" },
+    { "every": { "dist": "exponential", "mean": "90s" }, "do": "isolate", "target": "programs(1)",
+      "for": { "dist": "uniform", "min": "2s", "max": "25s" } },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "do": "partition", "between": ["broker:*(1)", "programs(1)"],
+      "for": { "dist": "uniform", "min": "5s", "max": "25s" } },
+    { "every": { "dist": "exponential", "mean": "90s" }, "do": "link", "target": "programs(1)",
+      "with": { "latency": "200ms" }, "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "40s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "drop-response", "target": "requester", "with": { "api": "Produce" }, "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "180s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "drop-response", "target": "requester",
+      "with": { "api": "Produce", "disconnect": false }, "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "90s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "drop-request", "target": "requester", "with": { "api": "Produce", "count": 1000 },
+      "for": { "dist": "uniform", "min": "5s", "max": "20s" },
+      "_why": "sends time out while commits succeed" },
+    { "every": { "dist": "exponential", "mean": "90s" },
+      "when": { "event": "RequestReceived", "where": { "api": "OffsetCommit" } },
+      "do": "drop-response", "target": "requester", "with": { "api": "OffsetCommit" },
+      "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "OffsetCommit" } },
+      "do": "drop-request", "target": "requester", "with": { "api": "OffsetCommit" },
+      "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "TxnOffsetCommit" } },
+      "do": "drop-response", "target": "requester", "with": { "api": "TxnOffsetCommit" },
+      "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "70s" },
+      "when": { "event": "RequestReceived", "where": { "api": "EndTxn" } },
+      "do": "drop-response", "target": "requester", "with": { "api": "EndTxn" }, "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "EndTxn" } },
+      "do": "drop-request", "target": "requester", "with": { "api": "EndTxn" }, "for": "10s" },
+    { "every": { "dist": "exponential", "mean": "120s" }, "do": "pause", "target": "programs(1)",
+      "for": { "dist": "uniform", "min": "1s", "max": "20s" } },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "pause", "target": "requester",
+      "for": { "dist": "uniform", "min": "1s", "max": "20s" } },
+    { "every": { "dist": "exponential", "mean": "100s" },
+      "do": "kill-client", "target": "programs(1)", "for": "2s" },
+    { "every": { "dist": "exponential", "mean": "70s" },
+      "when": { "event": "ResponseSent", "where": { "api": "OffsetCommit" } },
+      "do": "kill-client", "target": "requester", "for": "2s" },
+    { "every": { "dist": "exponential", "mean": "80s" },
+      "when": { "event": "RequestReceived", "where": { "api": "EndTxn" } },
+      "do": "kill-client", "target": "requester", "for": "2s" },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "kill-client", "target": "requester", "for": "2s" },
+    { "every": { "dist": "exponential", "mean": "90s" },
+      "do": "shutdown", "target": "programs(1)", "for": "2s" },
+    { "every": { "dist": "exponential", "mean": "120s" },
+      "when": { "event": "RequestReceived", "where": { "api": "Produce" } },
+      "do": "shutdown", "target": "requester", "for": "2s" }
+  ]
+})json";
+
 }  // namespace
 
 std::vector<ChaosProfile> const& chaos_profiles()
@@ -165,6 +247,10 @@ std::vector<ChaosProfile> const& chaos_profiles()
          "Faults at critical points: between an append and the high watermark update, during a "
          "leader election, and between the prepare and commit phases of a transaction.",
          triggers},
+        {"application",
+         "For `odradek test`: faults on one broker at a time, lost requests and responses, and "
+         "programs that are isolated, paused, stopped or killed.",
+         application_profile},
     };
     return profiles;
 }

@@ -26,6 +26,7 @@ void Decoder::check_all()
     check_quotas();
     check_keys();
     check_intent();
+    check_programs();
     check_sizes();
 }
 

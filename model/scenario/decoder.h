@@ -149,6 +149,7 @@ private:
     void check_after();
     void check_intent();
     void check_transactions();
+    void check_programs();  // fields_program.cpp
     void check_sizes();  // check_sizes.cpp
     // check_setup.cpp
     bool expects(std::string_view notice) const;

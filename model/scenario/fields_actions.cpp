@@ -178,6 +178,43 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
                       "between two sides");
 }
 
+bool selects_only_programs(Decoder& decoder, SelectorTerm const& term)
+{
+    if (term.kind == SelectorKind::client) {
+        Workload const* const workload = decoder.workload_named(term.name);
+        return workload != nullptr && workload->is_program();
+    }
+    return term.kind == SelectorKind::programs ||
+           (term.kind == SelectorKind::requester && decoder.scenario().has_program_workload());
+}
+
+bool can_select_program(Selector const& selector, Workload const& program)
+{
+    bool selected = false;
+    for (SelectorTerm const& term : selector.terms) {
+        using enum SelectorKind;
+        bool const matches =
+            term.kind == all || term.kind == clients || term.kind == programs ||
+            (term.kind == requester && !term.negated) ||
+            (term.kind == rack && term.name == program.rack) ||
+            (term.kind == client && (term.name.empty() || term.name == program.name));
+        if (matches && !(term.negated && (term.count || term.first)))
+            selected = !term.negated;
+    }
+    return selected;
+}
+
+// A program's clock and consumer positions are not part of the simulation.
+void refuse_program_targets(Decoder& decoder, Node const& target, Action const& action)
+{
+    for (Workload const& workload : decoder.scenario().workloads)
+        if (workload.is_program() && can_select_program(action.target, workload))
+            decoder.error(target,
+                          fmt::format("\"{}\" cannot target the program {}", to_string(action.verb),
+                                      workload.name),
+                          R"(select other processes, as in ["clients", "!programs"])");
+}
+
 void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom whom)
 {
     auto const& features = decoder.scenario().cluster.features;
@@ -186,8 +223,15 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
         decoder.error(target, "voters cannot be added to or removed from a static quorum",
                       "set \"cluster.features\": { \"kraft.version\": 1 } (KIP-853)");
     std::string_view const verb = to_string(action.verb);
+    if (action.verb == Verb::clock || action.verb == Verb::seek)
+        refuse_program_targets(decoder, target, action);
     for (SelectorTerm const& term : action.target.terms) {
-        bool const client = term.kind == SelectorKind::client || term.kind == SelectorKind::clients;
+        bool const program = selects_only_programs(decoder, term);
+        if (program && (term.negated || action.verb == Verb::crash || action.verb == Verb::restart))
+            continue;
+        bool const client = program || term.kind == SelectorKind::client ||
+                            term.kind == SelectorKind::clients ||
+                            term.kind == SelectorKind::requester;
         bool const controller =
             term.kind == SelectorKind::controller || term.kind == SelectorKind::controllers;
         if (term.kind == SelectorKind::directory && action.verb != Verb::disk_fail &&
@@ -195,10 +239,12 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
             decoder.error(target, fmt::format("\"{}\" cannot target a log directory", verb),
                           "target the broker, or use \"disk-fail\" or \"disk-corrupt\"");
         if (whom == Whom::nodes && client)
-            decoder.error(
-                target,
-                fmt::format("\"{}\" can target only brokers and controllers, not clients", verb),
-                action.verb == Verb::crash ? "use \"kill-client\"" : "");
+            decoder.error(target,
+                          fmt::format("\"{}\" can target only brokers and controllers, not {}",
+                                      verb, program ? "programs" : "clients"),
+                          program ? R"(use "crash", "shutdown", "restart" or "bounce")"
+                          : action.verb == Verb::crash ? "use \"kill-client\""
+                                                       : "");
         if (whom == Whom::controllers && !controller)
             decoder.error(target, fmt::format("\"{}\" can target only controllers", verb),
                           "for example, \"controller:3\"");
@@ -208,13 +254,28 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
     }
 }
 
-void refuse_there(Decoder& decoder, Node const& node, Action const& action)
+bool awaits_external_request(Node const& condition)
 {
+    for (Member const& member : condition.members)
+        if (member.name == "event"
+                ? member.value.text == "RequestReceived" || member.value.text == "ResponseSent"
+                : member.name != "not" && awaits_external_request(member.value))
+            return true;
+    return std::any_of(condition.items.begin(), condition.items.end(), awaits_external_request);
+}
+
+void check_trigger_selectors(Decoder& decoder, Node const& node, Action const& action)
+{
+    Member const* const when = node.member("when");
     std::vector<Selector> selectors = action.between;
     selectors.push_back(action.target);
     for (Selector const& selector : selectors)
         for (SelectorTerm const& term : selector.terms)
-            if (term.kind == SelectorKind::there)
+            if (term.kind == SelectorKind::requester &&
+                (when == nullptr || !awaits_external_request(when->value)))
+                decoder.error(node, R"(the selector "requester" needs a request in "when")",
+                              "wait for the event RequestReceived or ResponseSent");
+            else if (term.kind == SelectorKind::there && when == nullptr)
                 decoder.error(node,
                               "the selector \"there\" refers to the process that triggered "
                               "\"when\", but \"when\" is missing",
@@ -270,8 +331,7 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
     read_details(decoder, fields, action, verb);
     if (Node const* const target = fields.get("target"))
         check_whom(decoder, *target, action, row.whom);
-    if (fields.node().member("when") == nullptr)
-        refuse_there(decoder, fields.node(), action);
+    check_trigger_selectors(decoder, fields.node(), action);
     return true;
 }
 

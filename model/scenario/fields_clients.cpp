@@ -68,8 +68,9 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
     }
     if (std::holds_alternative<ExternalWorkload>(of->is)) {
         decoder.error(fields.node(),
-                      fmt::format("{} is an external workload, which set-workload cannot change",
-                                  details.workload));
+                      fmt::format("{} is {} workload, which set-workload cannot change",
+                                  details.workload,
+                                  of->is_program() ? "a program" : "an external"));
         return true;
     }
     if (std::holds_alternative<TransformWorkload>(of->is)) {

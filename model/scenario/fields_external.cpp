@@ -47,7 +47,8 @@ bool check_drop(Decoder& decoder, Fields& fields, DropDetails& details)
 {
     if (!decoder.scenario().has_external_workload())
         decoder.error(fields.node(), "only the requests of external clients can be dropped",
-                      "add a workload of type \"external\" and use `odradek serve`");
+                      "add a workload of type \"external\" for `odradek serve`, or \"program\" for "
+                      "`odradek test`");
     if (Node const* const topic = fields.get("topic");
         topic != nullptr && fields.is_sound("api") && details.api != "Produce")
         decoder.error(*topic, fmt::format("\"topic\" cannot select {} requests", details.api),

@@ -41,6 +41,42 @@ bool check_transactions(Decoder& decoder, Fields& fields, TransactionsSpec& tran
 constexpr Shape transactions_shape =
     shape<TransactionsSpec, check_transactions>("\"transactions\"", transactions_fields);
 
+// -- The effect of "template" on "key" and "value"
+
+// The key is constant, or contains {id}.
+bool replaces_key_generator(RecordTemplate const& record)
+{
+    return record.key && record.key->count(TextTemplate::Fill::key) == 0;
+}
+
+void resolve_template_keys(Decoder& decoder, Fields& fields, RecordTemplate const& record,
+                           KeySpec& key)
+{
+    if (replaces_key_generator(record)) {
+        fields.refuse("key", "the key generator is unused, because the template's key has no {key}",
+                      "remove the generator, or use {key}");
+        key = {KeySpec::Gen::sequence, record.key->plain() ? 1 : std::int64_t{1} << 31};
+    } else if (record.key && fields.get("key") == nullptr) {
+        key = {KeySpec::Gen::uniform, 10};
+    } else if (record.key && (key.int32 || !key.prefix.empty())) {
+        decoder.error(*fields.get("key"), "the template already defines the text of the key",
+                      R"(remove "prefix" and "format")");
+    }
+    if ((key.gen == KeySpec::Gen::none || replaces_key_generator(record)) &&
+        fields.is_sound("key") && uses_placeholder(record, TextTemplate::Fill::key))
+        decoder.error(*fields.get("template"), "{key} has no value, because no keys are generated",
+                      R"(use {key} in the template's key, and a "gen" other than "none")");
+}
+
+void refuse_replaced_values(Decoder& decoder, Node const& value, RecordTemplate const& record)
+{
+    for (Member const& member : value.members)
+        if (member.name == "text" || member.name == "json" || member.name == "headers" ||
+            (record.value && (member.name == "gen" || member.name == "size")))
+            decoder.key_error(member, "this field cannot be combined with \"template\"",
+                              "describe the value and the headers in the template");
+}
+
 // -- A producer
 
 constexpr std::array producer_fields{
@@ -65,6 +101,10 @@ constexpr std::array producer_fields{
     field<&ProducerWorkload::value>(
         "value", "Generator for record values and headers. Default: values of 100 bytes.")
         .as(value_shape),
+    field<&ProducerWorkload::record_template>(
+        "template", "Key, value and headers for a real application to parse. {id} is a number that "
+                    "is unique in the run, and {key} is the number from the `key` generator.")
+        .as(record_template_shape),
     field<&ProducerWorkload::behind>(
         "behind", "Time by which each record's CreateTime timestamp precedes the call to send()."),
     field<&ProducerWorkload::processing>(
@@ -89,6 +129,11 @@ bool check_producer(Decoder& decoder, Fields& fields, ProducerWorkload& producer
 {
     fields.refuse("topics", "a producer takes \"topic\", not \"topics\"",
                   "use a range such as \"t-[0-3]\" for several topics");
+    if (producer.record_template) {
+        resolve_template_keys(decoder, fields, *producer.record_template, producer.key);
+        if (Node const* const given = fields.get("value"))
+            refuse_replaced_values(decoder, *given, *producer.record_template);
+    }
     if (Node const* given = fields.get("config"))
         check_producer_config(decoder, *given, producer.config);
     ProducerConfig const resolved = resolve_producer_config(decoder.kafka(), producer.config);
@@ -107,16 +152,23 @@ bool check_producer(Decoder& decoder, Fields& fields, ProducerWorkload& producer
     return true;
 }
 
-void leave_out_transactions(ProducerWorkload const& producer, Node& json)
+void leave_out_unused_fields(ProducerWorkload const& producer, Node& json)
 {
     if (!producer.config.contains("transactional.id"))
         leave_out(json, "transactions");
+    if (!producer.record_template)
+        return;
+    if (replaces_key_generator(*producer.record_template))
+        leave_out(json, "key");
+    if (producer.record_template->value)
+        for (char const* const name : {"gen", "size"})
+            leave_out(member_named(json, "value"), name);
 }
 
 }  // namespace
 
 Shape const producer_shape = shape<ProducerWorkload, check_producer>("a producer", producer_fields)
-                                 .tidied<ProducerWorkload, leave_out_transactions>();
+                                 .tidied<ProducerWorkload, leave_out_unused_fields>();
 
 void check_producer_config(Decoder& decoder, Node const& given, ConfigMap const& config)
 {

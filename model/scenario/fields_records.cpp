@@ -132,9 +132,9 @@ TextTemplate template_of(Decoder& decoder, Node const& at, std::string const& te
 {
     TextTemplate::Parsed parsed = TextTemplate::parse(text);
     if (!parsed.problem.empty())
-        decoder.error(
-            at, parsed.problem,
-            "valid placeholders: {number}, {key}, {sender}, {time}, {integer:1-500}, {pick:a|b}");
+        decoder.error(at, parsed.problem,
+                      "valid placeholders: {number}, {key}, {sender}, {time}, {integer:1-500}, "
+                      "{pick:a|b}, and in \"template\" also {id}");
     return std::move(parsed.value);
 }
 
@@ -227,6 +227,9 @@ constexpr std::array value_fields{
 
 bool check_value(Decoder& decoder, Fields& fields, ValueSpec& value)
 {
+    if (uses_placeholder({{}, value.text, value.headers}, TextTemplate::Fill::id))
+        decoder.error(fields.node(), "{id} is available only in a producer's \"template\"",
+                      "use \"template\", or {number}");
     bool const is_text = fields.get("text") != nullptr;
     if (!is_text && fields.get("json") == nullptr)
         return true;
@@ -245,6 +248,52 @@ void tell_text(ValueSpec const& value, Node& json)
         return;
     leave_out(json, "size");
     member_named(json, "text") = text_node(value.text.text());
+}
+
+// -- A producer's "template"
+
+bool read_template_value(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
+{
+    if (node.kind == Node::Kind::null) {
+        decoder.error(node, "a template's value cannot be null",
+                      R"(for tombstones, give the producer "value": { "tombstones": 1 })");
+        return false;
+    }
+    FieldType const& type = node.kind == Node::Kind::string ? text_template : json_template;
+    return type.read(decoder, node, field, into);
+}
+
+Node write_template_text(FieldRow const&, void const* from)
+{
+    return text_node(static_cast<TextTemplate const*>(from)->text());
+}
+
+constexpr FieldType template_key_type{read_text, write_template_text, R"({"type": "string"})"};
+constexpr FieldType template_value_type{
+    read_template_value, write_template_text,
+    R"({"type": ["string", "object", "array", "number", "boolean"]})"};
+
+constexpr std::array record_template_fields{
+    field<&RecordTemplate::key>("key", "Text of the key, with either {key} or {id}.")
+        .as(template_key_type),
+    field<&RecordTemplate::value>("value", "Text of the value, or any JSON. Inside JSON, a string "
+                                           "that is exactly \"{id}\" becomes a number.")
+        .as(template_value_type),
+    field<&RecordTemplate::headers>(
+        "headers", "Headers added to every record, by name. Each value is a text template or null.")
+        .whole(headers_type),
+};
+
+// The model identifies a key by one number, so the key's text can depend on nothing else.
+bool check_record_template(Decoder& decoder, Fields& fields, RecordTemplate& record)
+{
+    if (!record.key || record.key->count(TextTemplate::Fill::key) == record.key->places() ||
+        record.key->count(TextTemplate::Fill::id) == record.key->places())
+        return true;
+    decoder.error(*fields.get("key"),
+                  "a key can contain either {key} or {id}, and no other placeholder",
+                  R"(for example, "customer-{key}" or "order-{id}")");
+    return false;
 }
 
 // -- Partitions: { "keys": { "0-9": 2 }, "shares": [3, 1, 1] }
@@ -338,6 +387,17 @@ Node write_partitioner(FieldRow const&, void const* from)
 
 }  // namespace
 
+bool uses_placeholder(RecordTemplate const& record, TextTemplate::Fill fill)
+{
+    for (auto const& [name, text] : record.headers)
+        if (text && text->count(fill) != 0)
+            return true;
+    return (record.key && record.key->count(fill) != 0) ||
+           (record.value && record.value->count(fill) != 0);
+}
+
+Shape const record_template_shape =
+    shape<RecordTemplate, check_record_template>("a template", record_template_fields);
 Shape const key_shape = shape<KeySpec, check_key>("a key", key_fields).kinds();
 Shape const value_shape =
     shape<ValueSpec, check_value>("a value", value_fields).tidied<ValueSpec, tell_text>();

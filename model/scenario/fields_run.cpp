@@ -110,6 +110,10 @@ constexpr std::array scenario_fields{
         .as(step_shape),
     field<&Scenario::chaos>("chaos", "Random fault injection, determined by the seed.")
         .as(chaos_shape),
+    field<&Scenario::application>("application",
+                                  "Expected behavior of the programs that `odradek test` runs.")
+        .as(application_shape)
+        .quiet(),
     field<&Scenario::expect>("expect", "Pass criteria: invariants, allowed and required "
                                        "violations, metric bounds and final states.")
         .as(expect_shape),

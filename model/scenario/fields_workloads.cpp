@@ -16,17 +16,18 @@ namespace {
 
 // -- The types
 
-constexpr std::array<std::string_view, 5> workload_types{"producer", "reader", "consumer-group",
-                                                         "transform", "external"};
-constexpr std::array<Shape const*, 5> workload_shapes{&producer_shape, &reader_shape, &group_shape,
-                                                      &transform_shape, &external_shape};
+constexpr std::array<std::string_view, 6> workload_types{"producer",  "reader",   "consumer-group",
+                                                         "transform", "external", "program"};
+constexpr std::array<Shape const*, 6> workload_shapes{&producer_shape, &reader_shape,
+                                                      &group_shape,    &transform_shape,
+                                                      &external_shape, &program_shape};
 
 std::size_t type_index(Workload const& workload)
 {
     if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
         return reader->group ? 2 : 1;
     if (std::holds_alternative<ExternalWorkload>(workload.is))
-        return 4;
+        return workload.is_program() ? 5 : 4;
     return std::holds_alternative<ProducerWorkload>(workload.is) ? 0 : 3;
 }
 
@@ -36,7 +37,7 @@ void* make_workload(Workload& workload, std::size_t type)
         return &workload.is.emplace<ProducerWorkload>();
     if (type == 3)
         return &workload.is.emplace<TransformWorkload>();
-    if (type == 4)
+    if (type == 4 || type == 5)
         return &workload.is.emplace<ExternalWorkload>();
     auto& reader = workload.is.emplace<ReaderWorkload>();
     if (type == 2)
@@ -59,7 +60,8 @@ constexpr std::array workload_fields{
             "Type of the workload: \"producer\" sends records; \"reader\" consumes assigned "
             "partitions without a group; \"consumer-group\" consumes as a group and commits "
             "offsets; \"transform\" runs a consume-transform-produce loop; \"external\" stands for "
-            "real clients that connect to `odradek serve`.",
+            "real clients that connect to `odradek serve`; \"program\" is a real program that "
+            "`odradek test` starts.",
             type_name)
         .varies(),
     field<&Workload::count>("count", "Number of clients in the workload.").within(1, 100'000),
@@ -107,9 +109,9 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
 {
     Member const* const given = node.member("type");
     if (given == nullptr) {
-        decoder.error(
-            node, "a workload needs \"type\"",
-            "use \"producer\", \"reader\", \"consumer-group\", \"transform\" or \"external\"");
+        decoder.error(node, "a workload needs \"type\"",
+                      "use \"producer\", \"reader\", \"consumer-group\", \"transform\", "
+                      "\"external\" or \"program\"");
         return std::nullopt;
     }
     std::string const& text = given->value.text;

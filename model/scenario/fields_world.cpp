@@ -50,6 +50,7 @@ bool is_fixed(SelectorTerm const& term)
     case SelectorKind::brokers:
     case SelectorKind::controllers:
     case SelectorKind::clients:
+    case SelectorKind::programs:
     case SelectorKind::zookeeper:
     case SelectorKind::zookeepers:
         return !term.count && !term.active;

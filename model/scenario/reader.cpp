@@ -282,6 +282,7 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
         assign_pointers(*root, "");
         if (!options.exhibit.empty()) {
             put_profile(*root, diagnostics);
+            add_program_defaults(*root, options.with_programs);
             apply_exhibit(*root, options, diagnostics);
         }
         Member const* const run = root->member("run");
@@ -299,6 +300,7 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
                 name += (name.empty() ? "" : ",") + name_of(axes[i], value);
             }
             put_profile(variant, diagnostics);
+            add_program_defaults(variant, options.with_programs);
             assign_pointers(variant, "");
             Scenario scenario = Decoder{diagnostics, variant, options}.decode();
             if (!name.empty())

@@ -32,7 +32,8 @@ struct ReadOptions {
     // For `serve`: adds an external workload if there is none. By default the run has no time or
     // event limit.
     bool served{false};
-    // For `odradek test`: adds the program workload `app` if the file declares none.
+    // For `odradek test`: adds the program workload `app` if the file declares none, or turns
+    // its external workloads into programs. A file that refers to programs always gets `app`.
     bool with_programs{false};
 };
 

@@ -24,6 +24,18 @@ bool Scenario::has_external_workload() const
     });
 }
 
+bool Workload::is_program() const
+{
+    auto const* const external = std::get_if<ExternalWorkload>(&is);
+    return external != nullptr && external->is_program;
+}
+
+bool Scenario::has_program_workload() const
+{
+    return std::any_of(workloads.begin(), workloads.end(),
+                       [](Workload const& workload) { return workload.is_program(); });
+}
+
 bool AllOf::operator==(AllOf const& other) const { return of == other.of; }
 bool AnyOf::operator==(AnyOf const& other) const { return of == other.of; }
 bool NoneOf::operator==(NoneOf const& other) const { return of == other.of; }

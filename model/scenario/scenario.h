@@ -218,6 +218,15 @@ struct ValueSpec {
     bool operator==(ValueSpec const&) const = default;
 };
 
+// Records that a real application can parse. Here, {key} is the key's number, not the whole key.
+struct RecordTemplate {
+    std::optional<TextTemplate> key;
+    std::optional<TextTemplate> value;
+    decltype(ValueSpec::headers) headers;
+
+    bool operator==(RecordTemplate const&) const = default;
+};
+
 // How an application uses a producer with a transactional.id.
 struct TransactionsSpec {
     std::int64_t records{100};            // A transaction ends after so many records ...
@@ -238,6 +247,8 @@ struct ProducerWorkload {
     std::optional<std::int64_t> records;  // Per producer; nothing: until `stop`.
     KeySpec key;
     ValueSpec value;
+    std::optional<RecordTemplate> record_template{};
+    TemplateBinding binding{};   // Not in the file. Set for each client when it is created.
     sim::Duration behind{};      // How much earlier than send() a record's CreateTime is.
     sim::Duration processing{};  // What the application works on each record before send().
     PartitionerSpec partitioner{};
@@ -356,6 +367,7 @@ struct Workload {
     // The client.id of what it produces with, and of all else; its name, where the file says none.
     std::string producer_id() const;
     std::string consumer_id() const;
+    bool is_program() const;
 };
 
 struct Fault {

@@ -23,7 +23,7 @@ struct KindRow {
     std::string_view example;
 };
 
-constexpr std::array<KindRow, 22> kinds{{
+constexpr std::array<KindRow, 24> kinds{{
     {SelectorKind::all, "all", SelectorForm::word, "all"},
     {SelectorKind::brokers, "brokers", SelectorForm::word, "brokers"},
     {SelectorKind::controllers, "controllers", SelectorForm::word, "controllers"},
@@ -47,6 +47,8 @@ constexpr std::array<KindRow, 22> kinds{{
      "txn-coordinator:biller-1"},
     {SelectorKind::directory, "directory", SelectorForm::directory, "directory:1/0"},
     {SelectorKind::there, "there", SelectorForm::word, "there"},
+    {SelectorKind::programs, "programs", SelectorForm::word, "programs"},
+    {SelectorKind::requester, "requester", SelectorForm::word, "requester"},
 }};
 
 KindRow const& row_of(SelectorKind kind)

@@ -29,6 +29,9 @@ extern Shape const reader_shape;  // Both of a ReaderWorkload.
 extern Shape const group_shape;
 extern Shape const transform_shape;
 extern Shape const external_shape;
+extern Shape const program_shape;
+extern Shape const application_shape;
+extern Shape const record_template_shape;
 extern Shape const key_shape;
 extern Shape const value_shape;
 extern Shape const action_shape;
@@ -70,6 +73,7 @@ void finish_transform(Decoder& decoder, Fields& fields, Workload& workload);
 // Of "processing" and "processingPerRecord", which are one member.
 bool is_per_record(Decoder& decoder, Fields& fields);
 void keep_one_processing(bool per_record, Node& json);
+bool uses_placeholder(RecordTemplate const& record, TextTemplate::Fill fill);
 ConfigMap quotas_in(Decoder& decoder, Node const& node);
 // What the servers allow to single groups.
 GroupBounds group_bounds(Decoder& decoder);
@@ -84,5 +88,9 @@ std::vector<Word> const& known_judges();
 
 // Implements ReadOptions::served.
 void add_serve_defaults(Node& root);
+// Implements ReadOptions::with_programs.
+void add_program_defaults(Node& root, bool with_programs);
+void check_program_timeout(Decoder& decoder, Fields& fields, std::string_view name,
+                           sim::Duration timeout);
 
 }  // namespace odradek::kafka

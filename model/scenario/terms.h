@@ -116,6 +116,8 @@ enum class SelectorKind : std::uint8_t {
     txn_coordinator,  // Of a group or transactional id.
     directory,        // directory:1/0
     there,            // Whose event the step's `when` has waited for.
+    programs,         // Every instance of every program workload.
+    requester,        // The client that sent the request in the step's `when`.
 };
 
 struct SelectorTerm {

@@ -81,6 +81,33 @@ TopicsByAsking created_by_asking(Scenario const& scenario, std::vector<std::stri
     return creates;
 }
 
+// Returns `producer` as the client `index` of `workload` uses it. The clients with a template take
+// turns in one sequence of IDs, so their IDs stay small and never collide.
+ProducerWorkload bind_template(ProducerWorkload producer, Scenario const& scenario,
+                               Workload const& workload, std::int32_t index)
+{
+    std::uint32_t clients = 0;
+    for (Workload const& other : scenario.workloads) {
+        auto const* const sender = std::get_if<ProducerWorkload>(&other.is);
+        if (sender == nullptr || !sender->record_template)
+            continue;
+        if (&other == &workload)
+            producer.binding.first_id = 1 + clients + static_cast<std::uint32_t>(index);
+        clients += static_cast<std::uint32_t>(other.count + other.later);
+    }
+    producer.binding.compacts_by_bytes = clients != 0 || scenario.has_program_workload();
+    if (auto const& record = producer.record_template) {
+        producer.binding.id_step = clients;
+        producer.binding.key = record->key;
+        producer.value.headers = record->headers;
+        if (record->value) {
+            producer.value.gen = ValueSpec::Gen::text;
+            producer.value.text = *record->value;
+        }
+    }
+    return producer;
+}
+
 Transformer make_transformer(Scenario const& scenario, Workload const& workload,
                              std::uint32_t client, std::string const& name,
                              std::vector<NodeId> const& bootstrap)
@@ -125,8 +152,8 @@ Transformer make_transformer(Scenario const& scenario, Workload const& workload,
     return Transformer(
         {client, is.pattern, is.abort, is.rewinds},
         Reader(client, name, consumer, reads, start, stop, bootstrap, scenario.protocol),
-        Producer(client, name, producer, writes, start, sim::Instant::never(), bootstrap,
-                 scenario.protocol));
+        Producer(client, name, producer, bind_template(writes, scenario, workload, 0), start,
+                 sim::Instant::never(), bootstrap, scenario.protocol));
 }
 
 Process make_client(Scenario const& scenario, Workload const& workload, std::uint32_t client,
@@ -143,8 +170,9 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
             config.transactional_id += "-" + std::to_string(index_in_workload);
         config.send_call = time_of_send(scenario, workload, config, producer->value);
         config.creates = created_by_asking(scenario, producer->topics);
-        return Process(
-            Producer(client, name, config, *producer, start, stop, bootstrap, scenario.protocol));
+        return Process(Producer(client, name, config,
+                                bind_template(*producer, scenario, workload, index_in_workload),
+                                start, stop, bootstrap, scenario.protocol));
     }
     if (std::holds_alternative<ExternalWorkload>(workload.is))
         return Process(ExternalClient{});

@@ -322,7 +322,14 @@ std::vector<UnsupportedWorkload> unsupported_workloads(kafka::Scenario const& sc
 {
     std::vector<UnsupportedWorkload> found;
     for (kafka::Workload const& workload : scenario.workloads) {
-        if (std::holds_alternative<kafka::ExternalWorkload>(workload.is))
+        if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+            producer != nullptr && producer->record_template)
+            found.push_back({workload.source, workload.name + " has a \"template\"",
+                             R"(describe its records with "key" and "value")"});
+        if (workload.is_program())
+            found.push_back(
+                {workload.source, workload.name + " is a program workload", "use `odradek test`"});
+        else if (std::holds_alternative<kafka::ExternalWorkload>(workload.is))
             found.push_back({workload.source, workload.name + " is an external workload",
                              "use `odradek serve`"});
         auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);

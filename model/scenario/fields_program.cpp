@@ -1,0 +1,192 @@
+// Workloads of type "program", which `odradek test` starts.
+#include <array>
+
+#include <fmt/format.h>
+
+#include "model/scenario/decoder.h"
+#include "model/scenario/selector.h"
+#include "model/scenario/shapes.h"
+#include "model/scenario/write.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+constexpr std::int32_t max_program_instances = 100;
+
+bool read_program_argument(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+{
+    auto const text = decoder.scalar_text(node);
+    if (text && text->find('\0') != std::string::npos)
+        decoder.error(node, "a program cannot receive a NUL character", "remove it");
+    *static_cast<std::string*>(into) = text.value_or("");
+    return text.has_value();
+}
+
+using ProgramVariables = decltype(ExternalWorkload::environment);
+
+bool read_program_variables(Decoder& decoder, Node const& node, FieldRow const& field, void* into)
+{
+    if (!decoder.is_object(node, "env"))
+        return false;
+    for (Member const& member : node.members) {
+        if (member.name.empty() || member.name.find_first_of("=\0", 0, 2) != std::string::npos)
+            decoder.key_error(member, "invalid name of an environment variable",
+                              R"(for example, "env": { "LOG_LEVEL": "debug" })");
+        read_program_argument(decoder, member.value, field,
+                              &(*static_cast<ProgramVariables*>(into))[member.name]);
+    }
+    return true;
+}
+
+Node write_program_variables(FieldRow const&, void const* from)
+{
+    Node json;
+    for (auto const& [name, value] : *static_cast<ProgramVariables const*>(from))
+        member_named(json, name) = text_node(value);
+    return json;
+}
+
+constexpr FieldType program_argument_type{read_program_argument, name_node, "#scalar"};
+constexpr FieldType program_variables_type{
+    read_program_variables, write_program_variables,
+    R"({"type": "object", "propertyNames": {"pattern": "^[^=]+$"},
+    "additionalProperties": {"$ref": "#/definitions/scalar"}})"};
+
+constexpr std::array program_fields{
+    field<&ExternalWorkload::command>("command",
+                                      "Program and its arguments, used only with --allow-programs. "
+                                      "{bootstrap}, {instance} and {data} are replaced.")
+        .as(program_argument_type)
+        .quiet(),
+    field<&ExternalWorkload::environment>(
+        "env", "Environment variables of the program, used only with --allow-programs.")
+        .as(program_variables_type),
+    field<&ExternalWorkload::stop_timeout>(
+        "stopTimeout", "Time from SIGTERM to SIGKILL when an instance is stopped."),
+    field<&ExternalWorkload::restarts_on_failure>(
+        "onFailure", "Behavior when an instance fails by itself: \"fail\" violates "
+                     "`program-failed`; \"restart\" starts it again.")
+        .words("fail restart"),
+};
+
+bool check_program_workload(Decoder& decoder, Fields& fields, ExternalWorkload& program)
+{
+    program.is_program = true;
+    fields.refuse("machine", "a program has no simulated machine", "remove \"machine\"");
+    fields.refuse("config", "a program configures its own Kafka clients",
+                  R"(pass settings in "command" or "env")");
+    if (Node const* const command = fields.get("command");
+        command != nullptr && fields.is_sound("command") &&
+        (program.command.empty() || program.command.front().empty()))
+        decoder.error(*command, "the command names no program",
+                      R"(for example, ["python3", "billing.py"])");
+    check_program_timeout(decoder, fields, "stopTimeout", program.stop_timeout);
+    return true;
+}
+
+// The first selector below `node` that refers to the default program workload, or null.
+Node const* find_program_selector(Node const& node, bool app_is_free, bool is_selector = false)
+{
+    if (is_selector && node.kind == Node::Kind::string) {
+        SelectorTerm const term = parse_selector_term(node.text).value.value_or(SelectorTerm{});
+        bool const is_app = app_is_free && term.kind == SelectorKind::client && term.name == "app";
+        return is_app || term.kind == SelectorKind::programs ? &node : nullptr;
+    }
+    for (Node const& item : node.items)
+        if (Node const* const found = find_program_selector(item, app_is_free, is_selector))
+            return found;
+    for (auto const& [name, place, value] : node.members) {
+        bool const selects = name == "target" || name == "between";
+        if (selects || name == "timeline" || name == "chaos" || name == "faults" ||
+            name == "network" || name == "links")
+            if (Node const* const found = find_program_selector(value, app_is_free, selects))
+                return found;
+    }
+    return nullptr;
+}
+
+// The "type" values of the workloads of that type.
+std::vector<Node*> workload_type_nodes(Node& root, std::string_view type)
+{
+    std::vector<Node*> found;
+    if (Member* const workloads = root.member("workloads"))
+        for (Member& workload : workloads->value.members)
+            if (Member* const given = workload.value.member("type");
+                given != nullptr && given->value.text == type)
+                found.push_back(&given->value);
+    return found;
+}
+
+}  // namespace
+
+Shape const program_shape =
+    shape<ExternalWorkload, check_program_workload>("a program", program_fields);
+
+void check_program_timeout(Decoder& decoder, Fields& fields, std::string_view name,
+                           sim::Duration timeout)
+{
+    constexpr sim::Duration one_day{86'400'000'000'000};
+    if (timeout <= sim::Duration{} || timeout > one_day)
+        decoder.error(*fields.get(name),
+                      fmt::format("\"{}\" must be greater than zero and at most 1d", name),
+                      "for example, \"30s\"");
+}
+
+void add_program_defaults(Node& root, bool with_programs)
+{
+    Node const* reason = with_programs ? &root : value_at(root, "/application");
+    if (reason == nullptr)
+        reason = find_program_selector(root, value_at(root, "/workloads/app/type") == nullptr);
+    bool const is_declared = !workload_type_nodes(root, "program").empty();
+    if (reason == nullptr && !is_declared)
+        return;
+    Place const place = reason == nullptr ? root.place : reason->place;
+    auto const put_text = [&](std::string const& pointer, char const* text) {
+        Node value = text_node(text);
+        value.place = place;
+        put_value(root, pointer, std::move(value));
+    };
+    if (root.member("name") == nullptr)
+        put_text("/name", "test");
+    if (is_declared)
+        return;
+    if (auto const types = workload_type_nodes(root, "external"); with_programs && !types.empty()) {
+        for (Node* const type : types)
+            type->text = "program";
+        return;
+    }
+    std::string pointer = "/workloads/app";
+    while (value_at(root, pointer + "/type") != nullptr)
+        pointer += "-program";
+    put_text(pointer + "/type", "program");
+}
+
+void Decoder::check_programs()
+{
+    if (!scenario_.has_program_workload())
+        return;
+    for (Workload const& workload : scenario_.workloads) {
+        if (!std::holds_alternative<ExternalWorkload>(workload.is))
+            continue;
+        auto const at = [&](char const* field) -> Node const& {
+            Node const* const node = value_at(root_, workload.source.pointer + field);
+            return node == nullptr ? root_ : *node;
+        };
+        if (options_.served && workload.is_program())
+            error(
+                at("/type"),
+                fmt::format("`odradek serve` cannot start the program workload {}", workload.name),
+                "use `odradek test`");
+        else if (!options_.served && !workload.is_program())
+            error(at("/type"),
+                  fmt::format("the external workload {} cannot be combined with programs",
+                              workload.name),
+                  "change its type to \"program\", and use `odradek test`");
+        else if (workload.is_program() && workload.count > max_program_instances)
+            error(at("/count"),
+                  fmt::format("a program can have at most {} instances", max_program_instances));
+    }
+}
+
+}  // namespace odradek::kafka
