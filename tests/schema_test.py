@@ -29,6 +29,7 @@ BEYOND_THE_SCHEMA = {
     "duplicate-key",
     "link-between-changing-nodes",
     "more-racks-than-brokers",
+    "program-actions",
     "replication-factor-above-brokers",
     "selector-of-what-is-not-there",
     "steps-that-wait-for-themselves",
