@@ -437,7 +437,8 @@ TEST_CASE("the house: every law that is declared has a judge")
 {
     std::string judges;
     for (auto const& [path, source] : tree())
-        if (source.is_in("model/check"))
+        if (source.is_in("model/check") || source.is_in("model/wire/application") ||
+            source.is_in("model/wire/programs"))
             for (std::string const& line : source.lines)
                 judges += line;
     for (kafka::Law const& law : kafka::laws) {

@@ -18,8 +18,9 @@ struct Law {
     };
     enum class Judged : std::uint8_t {
         always,
-        on_request,    // An application may want it, and Kafka does not promise it.
-        in_histories,  // Of clients only (model/check/history/), not while a cluster runs.
+        on_request,     // An application may want it, and Kafka does not promise it.
+        in_histories,   // Of clients only (model/check/history/), not while a cluster runs.
+        with_programs,  // Only in runs with program workloads (model/wire/).
     };
 
     std::string_view name;
@@ -31,10 +32,7 @@ struct Law {
     // What is said of it where a history of clients has broken it.
     std::string_view broken{};
 
-    constexpr bool is_judged_in_runs() const
-    {
-        return judged == Judged::always || judged == Judged::on_request;
-    }
+    constexpr bool is_judged_in_runs() const { return judged != Judged::in_histories; }
 };
 
 inline constexpr Law laws[] = {
@@ -401,6 +399,45 @@ inline constexpr Law laws[] = {
                  "records that it has not received, even in new partitions (checked on request)",
      .counts = "offset",
      .judged = Law::Judged::on_request},
+    // -- Applications (`odradek test`)
+    {.name = "program-failed",
+     .sentence = "a program exits only with status 0, or because it was stopped or killed, unless "
+                 "its workload restarts it on failure",
+     .judged = Law::Judged::with_programs},
+    {.name = "check-failed",
+     .sentence = "the check command exits with status 0 after the programs have finished",
+     .judged = Law::Judged::with_programs},
+    {.name = "output-missing",
+     .sentence = "every input of an at-least-once or exactly-once flow has an output when the "
+                 "programs have finished",
+     .counts = "item",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_programs},
+    {.name = "output-duplicated",
+     .sentence = "no input of an at-most-once or exactly-once flow yields more than one output",
+     .counts = "item",
+     .judged = Law::Judged::with_programs},
+    {.name = "output-reordered",
+     .sentence = "in a flow with keyOrder, the outputs for each key first appear in the order of "
+                 "their inputs",
+     .counts = "item",
+     .judged = Law::Judged::with_programs},
+    {.name = "output-without-input",
+     .sentence = "every output of a flow has an input with the same ID",
+     .counts = "item",
+     .judged = Law::Judged::with_programs},
+    {.name = "commit-past-unfetched",
+     .sentence = "a program never commits an offset past records that were not fetched",
+     .counts = "record",
+     .judged = Law::Judged::with_programs},
+    {.name = "group-stuck",
+     .sentence = "a program's consumer group makes progress after all faults are healed",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_programs},
+    {.name = "request-storm",
+     .sentence = "a program does not repeat a request without progress more than "
+                 "application.maxRepeatedRequests times per second",
+     .judged = Law::Judged::with_programs},
     // -- Checked only in client histories (`odradek check`)
     {.name = "int-nonmonotonic-send",
      .sentence =

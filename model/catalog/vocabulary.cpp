@@ -9,10 +9,11 @@ namespace odradek::kafka {
 std::vector<Word> const& known_verbs()
 {
     static std::vector<Word> const words{
-        {"crash", "kills a server process without losing its page cache; with `for`, restarts it "
-                  "after that time"},
+        {"crash",
+         "kills a server or program without losing its page cache; with `for`, restarts it "
+         "after that time"},
         {"restart",
-         "starts a server; a running server is first killed without a controlled shutdown"},
+         "starts a server or program; a running one is first killed without a controlled shutdown"},
         {"clean-restart", "restarts a server after a controlled shutdown; with `kafka`, restarts "
                           "it with that version"},
         {"rolling-restart", "cleanly restarts servers one at a time, waiting for each to be back "

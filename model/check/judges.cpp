@@ -41,7 +41,7 @@
 namespace odradek::kafka::check {
 
 struct Judges::Bench {
-    explicit Bench(Options const& options)
+    explicit Bench(Options const& options) : has_programs(options.has_programs)
     {
         registrations.require_all_targets(options.reassignment_needs_all_targets);
         auto const named = [](std::vector<std::string> const& list, std::string_view name) {
@@ -60,6 +60,7 @@ struct Judges::Bench {
 
     bool see_frequent(Fact const& fact, Names const& names);
 
+    bool has_programs;
     Verdicts verdicts;
     Ledger ledger;
     Removals removals;
@@ -246,6 +247,9 @@ std::map<std::string, Delivery> Judges::deliveries() const
 
 std::vector<Violation> const& Judges::violations() const { return bench_->verdicts.violations(); }
 
-std::vector<sim::Property> Judges::properties() const { return bench_->verdicts.properties(); }
+std::vector<sim::Property> Judges::properties() const
+{
+    return bench_->verdicts.properties(bench_->has_programs);
+}
 
 }  // namespace odradek::kafka::check

@@ -28,6 +28,7 @@ public:
         std::vector<std::string> only;
         std::vector<std::string> skip;
         bool reassignment_needs_all_targets{false};  // See RegistrationLaws.
+        bool has_programs{false};
     };
 
     Judges();  // Every law.

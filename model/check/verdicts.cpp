@@ -92,11 +92,20 @@ bool Verdicts::violated_again(LawId law, TopicPartition partition, std::uint64_t
     return true;
 }
 
-std::vector<sim::Property> Verdicts::properties() const
+void Verdicts::discard(LawId law)
+{
+    std::erase_if(heard(law),
+                  [&](Violation const& one) { return one.name == laws[law.value].name; });
+    seen_[law.value].exercised = 0;
+    seen_[law.value].violated = 0;
+}
+
+std::vector<sim::Property> Verdicts::properties(bool with_programs) const
 {
     std::vector<sim::Property> all;
     for (std::size_t i = 0; i < std::size(laws); ++i)
-        if (laws[i].is_judged_in_runs())
+        if (laws[i].is_judged_in_runs() &&
+            (with_programs || laws[i].judged != Law::Judged::with_programs))
             all.push_back({.name = std::string(laws[i].name),
                            .kind = laws[i].kind,
                            .law = std::string(laws[i].sentence),

@@ -47,11 +47,12 @@ public:
     // True: that law was violated there before, and now it is counted again; nobody needs words.
     bool violated_again(LawId law, TopicPartition partition, std::uint64_t count = 1);
     Violation* find(LawId law, TopicPartition partition);  // Null if none was recorded.
+    void discard(LawId law);                               // As if it had never been checked.
 
     std::vector<Violation> const& violations() const { return violations_; }
     std::vector<Violation> const& asides() const { return asides_; }
     // Each that is judged, in the order of the table.
-    std::vector<sim::Property> properties() const;
+    std::vector<sim::Property> properties(bool with_programs = true) const;
 
 private:
     struct Seen {

@@ -31,6 +31,7 @@ struct CheckMode {
 constexpr CheckMode check_modes[] = {
     {kafka::Law::Judged::always, "default", "by default"},
     {kafka::Law::Judged::on_request, "on-request", "on request (not a Kafka guarantee)"},
+    {kafka::Law::Judged::with_programs, "programs", "only in runs with programs (`odradek test`)"},
     {kafka::Law::Judged::in_histories, "histories", "only in client histories (`odradek check`)"},
 };
 

@@ -10,6 +10,8 @@ namespace odradek::tests::violation_coverage_test {
 TEST_CASE("every invariant has failed in one of the preceding checker tests")
 {
     for (kafka::Law const& invariant : kafka::laws) {
+        if (invariant.judged == kafka::Law::Judged::with_programs)
+            continue;  // These are violated in tests/programs/.
         auto const& violated =
             invariant.is_judged_in_runs() ? violated_in_runs : violated_in_histories;
         CHECK_MESSAGE(
