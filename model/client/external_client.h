@@ -8,9 +8,18 @@
 namespace odradek::kafka {
 
 struct ExternalClient {
+    // Set for a program instance, whose connections stay open until the real process has exited.
+    bool waits_for_program{false};
+    bool stop_requested{false};
+
     void on_start(Env const&, Out&) {}
     void on_timer(Env const&, Timer, Out&) {}
-    void on_shutdown(Env const&, Out& out) { out.exit(); }
+    void on_shutdown(Env const&, Out& out)
+    {
+        stop_requested = true;
+        if (!waits_for_program)
+            out.exit();
+    }
     void on_channel(Env const&, ChannelEvent const& event, Out& out)
     {
         WireEvent seen{WireEvent::Kind::disconnected, event.peer.channel, {}};

@@ -39,6 +39,7 @@ static check::Judges::Options judged_in(Scenario const& scenario)
     Expect const& expect = scenario.expect;
     check::Judges::Options options{expect.all_invariants, expect.invariants, expect.skip};
     options.reassignment_needs_all_targets = !relaxes_reassignments(scenario);
+    options.has_programs = scenario.has_program_workload();
     if (expect.all_invariants) {
         for (Require const& require : expect.require)
             options.only.push_back(require.violation);
@@ -64,7 +65,8 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
       roster_(populate(*engine_, names_, *scenario_, seed, storage)),
       parts_(std::in_place, scenario_, engine_->node_count()),
       docket_(judged_in(*scenario_)),
-      settle_begin_(sim::Instant{} + scenario_->run.duration),
+      heal_time_(sim::Instant{} + scenario_->run.duration),
+      settle_begin_(heal_time_),
       end_(settle_begin_ + scenario_->run.settle)
 {
     connect_links(*engine_, situation());
@@ -78,6 +80,7 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
                 names_.mark_external(i);
         gateway_ = scenario_->external->make_gateway(situation());
         parts_->inputs.emplace(scenario_->external->recording);
+        plan_programs();
     }
 }
 
@@ -163,6 +166,9 @@ void Cluster::disturb()
 
 void Cluster::heal()
 {
+    if (std::exchange(healed_, true))
+        return;
+    heal_time_ = now();
     Actions actions(*this);
     // If there is nothing to heal, parked fetches stay parked.
     if (!parts_->steps.active_faults.empty() || parts_->links.any() ||
@@ -174,12 +180,12 @@ void Cluster::heal()
     actions.sequencer.heal();
 }
 
-void Cluster::begin_settle()
+void Cluster::begin_settle(std::string const& reason)
 {
     if (std::exchange(settling_, true))
         return;
     if (gateway_)
-        gateway_->apply(gateway_world(), {ExternalInput::Kind::settle});
+        gateway_->apply(gateway_world(), {.kind = ExternalInput::Kind::settle, .bytes = reason});
     heal();
     tell("", "the settle phase begins",
          {words_of(words::AllHealed{scenario_->run.settle}, engine_->who())});
@@ -214,13 +220,16 @@ void Cluster::begin()
         parts_->figures.measure_reading(scenario_->start_date());
     for (std::uint32_t i = 0; i < roster_.plans().size(); ++i) {
         Roster::Client const& client = roster_.plans()[i];
-        if (client.later)
+        if (client.later || parts_->steps.processes[client.node].excluded)
             continue;
         schedule(engine_->agenda(), client.start, TickKind::start_client, i);
         if (client.stop)
             schedule(engine_->agenda(), *client.stop, TickKind::stop_client, i);
     }
     schedule(engine_->agenda(), settle_begin_, TickKind::settle);
+    if (has_programs_)
+        for (sim::Instant const at : {zero, heal_time_})
+            schedule(engine_->agenda(), at, TickKind::programs);
     parts_->steps.script.timeline().begin(engine_->agenda(), engine_->chance());
     if (!scenario_->chaos)
         return;
@@ -354,13 +363,19 @@ void Cluster::on_tick(sim::Event const& event)
             now() +
             std::max(engine_->chance().sample(site, 0, scenario_->chaos->rotate->distribution()),
                      sim::Duration{1'000'000});
-        if (next < settle_begin_)
+        if (next < heal_time_)
             schedule(engine_->agenda(), next, TickKind::rotate);
         break;
     }
-    case TickKind::restart:
+    case TickKind::programs:
+        gateway_->advance_programs(gateway_world());
+        break;
     case TickKind::close_client:
     case TickKind::kill_client:
+        if (has_programs_ && healed_)
+            break;  // The rest of a staggered bounce would disturb the drain phase.
+        [[fallthrough]];
+    case TickKind::restart:
     case TickKind::restart_in_order:
         Actions(*this).sequencer.on_event(event);
         break;

@@ -4,6 +4,7 @@
 //
 // A run has two phases. Until `duration` the timeline and chaos do what they like and nothing false
 // may be said; then everything is healed, and within `settle` everything must be well again.
+// With programs, a drain phase lies between the two (model/wire/programs/program_phases.h).
 #pragma once
 
 #include <cstdint>
@@ -24,6 +25,7 @@
 #include "model/cluster/names.h"
 #include "model/cluster/result.h"
 #include "model/cluster/roster.h"
+#include "model/external/program_event.h"
 #include "model/scenario/scenario.h"
 #include "sim/containers/boxed.h"
 #include "sim/containers/cloned.h"
@@ -69,7 +71,9 @@ public:
     bool over() const { return over_; }
     sim::Instant now() const;
     sim::Instant next_event_time() const;  // Includes external inputs.
+    // With programs, this and end() are upper bounds until the programs have finished.
     sim::Instant settle_begin() const { return settle_begin_; }
+    sim::Instant heal_time() const { return heal_time_; }  // The end of all faults.
 
     // -- External clients; requires Scenario::external
     // Inputs must be submitted in the order of their times, and not for a time before now().
@@ -78,6 +82,12 @@ public:
     RequestFaults const& request_faults() const;
     TimelineState const& timeline() const;
     Operator const& operators() const;
+
+    // -- For the gateway's program lifecycle
+    void set_excluded(NodeId node, bool excluded);  // No step starts an excluded process.
+    void report(ProgramEvent const& event);
+    void begin_drain();
+    void settle_early(std::string const& reason = {});  // The reason for killing any programs.
 
     // -- Listening. Changes nothing but what is told.
     // Is called with each event that somebody had something to say about.
@@ -91,6 +101,8 @@ public:
     // Is given every fact that the judges are; not copied with the cluster either.
     using FactListener = std::function<void(check::Fact const&)>;
     void listen_to_facts(FactListener listener) { ear_.of_facts = std::move(listener); }
+    using ProgramListener = std::function<void(ProgramEvent const&)>;  // Not copied either.
+    void listen_to_programs(ProgramListener listener) { ear_.of_programs = std::move(listener); }
     // Without it every round of a fetch is made and records are taken one by one (model/README.md),
     // and all comes to the same. Say it before the first step.
     void allow_reckoning(bool allowed);
@@ -157,6 +169,7 @@ private:
     struct Ear {
         Listener listener;
         FactListener of_facts;
+        ProgramListener of_programs;
 
         Ear() = default;
         Ear(Ear const&) {}
@@ -165,6 +178,7 @@ private:
         {
             listener.swap(other.listener);
             of_facts.swap(other.of_facts);
+            of_programs.swap(other.of_programs);
             return *this;
         }
         ~Ear() = default;
@@ -176,14 +190,14 @@ private:
     void on_tick(sim::Event const& event);
     void disturb();
     void heal();
-    void begin_settle();
+    void begin_settle(std::string const& reason = {});
     void finish();
 
     // external/cluster_inputs.cpp
     ExternalGateway::World gateway_world();
+    void plan_programs();
     void schedule_external_input();
     void apply_external_input();
-    void settle_early();
     void flush_gateway();
     void schedule_gateway_flush();
 
@@ -209,9 +223,12 @@ private:
     sim::Boxed<Parts> parts_;
     mutable Docket docket_;
     RunResult result_;
+    sim::Instant heal_time_;
     sim::Instant settle_begin_;
     sim::Instant end_;
     bool begun_{false};
+    bool has_programs_{false};
+    bool healed_{false};
     bool settling_{false};
     bool over_{false};
     sim::Cloned<ExternalGateway> gateway_;

@@ -140,7 +140,7 @@ void Cluster::keep_machine(NodeId node)
     engine_->crash(node);
     keep_halt(node);
     parts_->figures.outages().disturbed(now());
-    if (settling_)
+    if (healed_)
         Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
 }
 
@@ -162,7 +162,7 @@ void Cluster::after_event()
         roster_.is_server(node)) {
         keep_halt(node);
         // Who migrates a cluster sees that the copy has failed, and starts the controller again.
-        if (!settling_ && engine_->process(node).as<KRaftMigrationDriver>() != nullptr)
+        if (!healed_ && engine_->process(node).as<KRaftMigrationDriver>() != nullptr)
             Actions(*this).lifecycle.start_later(node, sim::Duration{5'000'000'000});
     }
     if (!engine_->running(node) && roster_.is_broker(node))
@@ -181,7 +181,7 @@ void Cluster::after_event()
     if (node == roster_.admin() && parts_->operators.resets_any())
         Actions(*this).clients.advance_resets();
     // Once all is healed a server that gives up all the same is started again, as its host would.
-    if (settling_ && !engine_->running(node) && roster_.is_server(node))
+    if (healed_ && !engine_->running(node) && roster_.is_server(node))
         Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
     if (engine_->machine(node) != nullptr && engine_->running(node))
         keep_machine(node);

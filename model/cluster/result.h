@@ -217,6 +217,7 @@ struct CoverageLimit {
 struct ExternalResult {
     sim::Duration duration;  // Before the settle phase.
     std::vector<CoverageLimit> limits;
+    std::optional<sim::Instant> programs_finished{};
 };
 
 struct RunResult {

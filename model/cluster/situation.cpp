@@ -12,6 +12,12 @@ Partition const* Situation::replica(BrokerId broker, TopicPartition id) const
     return node ? engine.process(*node).as<Broker>()->replicas().partition(id) : nullptr;
 }
 
+ExternalWorkload const* Situation::program(Roster::Client const& client) const
+{
+    auto const* const external = std::get_if<ExternalWorkload>(&workload(client).is);
+    return external != nullptr && external->is_program ? external : nullptr;
+}
+
 std::string const& Situation::name(NodeId node) const { return engine.name_of_node(node); }
 
 }  // namespace odradek::kafka

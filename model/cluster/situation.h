@@ -31,6 +31,7 @@ struct Situation {
     {
         return scenario.workloads[client.workload];
     }
+    ExternalWorkload const* program(Roster::Client const& client) const;  // Null for other clients.
 };
 
 }  // namespace odradek::kafka

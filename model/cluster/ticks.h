@@ -21,6 +21,7 @@ enum class TickKind : std::uint8_t {
     restart_in_order,  // [number of the restarts]
     external_input,
     gateway_flush,
+    programs,  // A deadline of the program lifecycle.
 };
 
 inline void schedule(sim::Agenda& agenda, sim::Instant at, TickKind kind, std::uint64_t payload = 0)

@@ -71,7 +71,8 @@ void Sequencer::perform(sim::Timeline::Due due)
 {
     Script& script = state_.script;
     Action const& action = script.action(due.step);
-    Selection selection(due.step, script.there(due.step));
+    TriggerSource const source = script.source(due.step);
+    Selection selection(due.step, source.there, source.requester);
     ResolvedStep step{action, script.is_chaos(due.step), {}, {}, {due, {}, {}}};
     step.targets = drivers_.steps.resolve(action.target, selection, due.step);
     for (Selector const& side : action.between)

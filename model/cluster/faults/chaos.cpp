@@ -53,7 +53,8 @@ void Ambushes::spring(Engine& engine, Script& script, std::optional<NodeId> ther
         if (now < ambush.from || now >= until_ || !ambush.condition.became_true(now, metrics))
             continue;
         // Behind the event, not beside it: written out as a step with a moment, it is the same run.
-        script.condition_met(engine.agenda(), ambush.step, there, sim::Duration{1});
+        script.condition_met(engine.agenda(), ambush.step, {there, ambush.condition.requester()},
+                             sim::Duration{1});
         ambush.from = next(ambush, now, engine.chance());
     }
 }

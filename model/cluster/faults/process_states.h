@@ -15,7 +15,9 @@ public:
     struct State {
         std::uint32_t down_faults{0};
         std::uint32_t pauses{0};
-        bool excluded{false};  // A KRaft controller before a migration or after its rollback.
+        // A KRaft controller before a migration or after its rollback, or a program instance before
+        // its first start or after its final exit.
+        bool excluded{false};
         bool stopping{false};  // It was asked to stop and has not been started since.
 
         bool must_stay_down() const { return down_faults != 0 || excluded; }

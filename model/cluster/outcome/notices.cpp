@@ -216,9 +216,12 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
                 notices.push_back({"step-never-came", one.id,
                                    name + " never ran because its trigger did not fire", false});
             else if (layout.scenario.external)
-                notices.push_back({"step-unfinished", one.id,
-                                   name + " never ran because the server stopped before its time",
-                                   true});
+                notices.push_back(
+                    {"step-unfinished", one.id,
+                     name + (layout.scenario.has_program_workload()
+                                 ? " never ran because the programs ended before its time"
+                                 : " never ran because the server stopped before its time"),
+                     true});
         } else if (!one.action.target.empty() && !met.contains(number)) {
             notices.push_back(
                 {"step-met-nobody", one.id,
@@ -240,6 +243,9 @@ std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
     // Added last, so that no scenario can allow it.
     if (auto const& setup = cluster.scenario.external; setup && !setup->recording_gap.empty())
         notices.insert(notices.begin(), {"recording-incomplete", "", setup->recording_gap, true});
+    if (!cluster.scenario.external && cluster.scenario.has_program_workload())
+        notices.insert(notices.begin(), {"programs-not-tested", "",
+                                         "no program was started; use `odradek test`", true});
     return notices;
 }
 

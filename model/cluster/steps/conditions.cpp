@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/observations/wire.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -80,8 +82,11 @@ void ConditionState::count(Event const& event)
 void ConditionState::see(Observation const& fact, Names const& names)
 {
     for (Event const& event : *events_)
-        if (event.is.is(fact, names))
+        if (event.is.is(fact, names)) {
             count(event);
+            if (auto const* const request = get_if<ExternalRequest>(&fact))
+                requester_ = request->client;
+        }
 }
 
 void ConditionState::see(WorldEvent const& happened)

@@ -52,6 +52,8 @@ public:
     // True once each time the condition becomes the case; an event condition counts anew after
     // that. Where nothing but events can make it so, it is not looked at before one has.
     bool became_true(sim::Instant now, MetricSource const& metrics);
+    // The client that sent the last matching external request.
+    std::optional<std::uint32_t> requester() const { return requester_; }
 
 private:
     // What the condition names, in the order in which evaluate() meets it.
@@ -75,6 +77,7 @@ private:
     Condition const* condition_;
     std::shared_ptr<std::vector<Event> const> events_;  // Copies share what does not change.
     std::vector<Leaf> leaves_;
+    std::optional<std::uint32_t> requester_;
     bool was_true_{false};
     bool only_events_{false};      // It has no metric.
     bool waits_for_event_{false};  // Nothing else can make it true,

@@ -98,19 +98,17 @@ std::uint32_t Script::lengthen(std::shared_ptr<Scenario const> const& longer, si
     return first;
 }
 
-void Script::condition_met(sim::Agenda& agenda, std::uint32_t step, std::optional<NodeId> there,
+void Script::condition_met(sim::Agenda& agenda, std::uint32_t step, TriggerSource source,
                            sim::Duration later)
 {
-    there_.erase(step);
-    if (there)
-        there_.emplace(step, *there);
+    sources_[step] = source;
     timeline_.condition_met(agenda, step, later);
 }
 
-std::optional<NodeId> Script::there(std::uint32_t step) const
+TriggerSource Script::source(std::uint32_t step) const
 {
-    auto const found = there_.find(step);
-    return found == there_.end() ? std::nullopt : std::optional{found->second};
+    auto const found = sources_.find(step);
+    return found == sources_.end() ? TriggerSource{} : found->second;
 }
 
 }  // namespace odradek::kafka

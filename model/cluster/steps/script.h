@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/cluster/engine.h"
+#include "model/cluster/steps/trigger_source.h"
 #include "model/scenario/scenario.h"
 #include "sim/engine/timeline.h"
 
@@ -44,9 +45,9 @@ public:
                            sim::Chance& chance);
 
     // What a step waits for has come to pass, by what that process did; nobody: by itself.
-    void condition_met(sim::Agenda& agenda, std::uint32_t step, std::optional<NodeId> there,
+    void condition_met(sim::Agenda& agenda, std::uint32_t step, TriggerSource source,
                        sim::Duration later = {});
-    std::optional<NodeId> there(std::uint32_t step) const;
+    TriggerSource source(std::uint32_t step) const;
 
 private:
     std::uint32_t first_added() const { return first_fault() + faults_; }
@@ -55,7 +56,7 @@ private:
     std::uint32_t faults_{0};
     std::vector<std::shared_ptr<Step const>> added_;
     sim::Timeline timeline_;
-    std::map<std::uint32_t, NodeId> there_;  // By step.
+    std::map<std::uint32_t, TriggerSource> sources_;  // By step.
 };
 
 }  // namespace odradek::kafka

@@ -199,6 +199,15 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
                 nodes.push_back(*node);
         break;
     }
+    case SelectorKind::programs:
+        for (Roster::Client const& client : roster.plans())
+            if (cluster.program(client) != nullptr)
+                nodes.push_back(client.node);
+        break;
+    case SelectorKind::requester:
+        if (requester_)
+            nodes.push_back(roster.clients()[*requester_]);
+        break;
     case SelectorKind::there:
         if (there_)
             nodes.push_back(*there_);

@@ -16,7 +16,11 @@ class Selection {
 public:
     Selection() = default;  // Before the first step.
     // `there`: where that came to pass which the step has waited for.
-    Selection(std::uint32_t step, std::optional<NodeId> there) : step_(step), there_(there) {}
+    Selection(std::uint32_t step, std::optional<NodeId> there,
+              std::optional<std::uint32_t> requester = {})
+        : step_(step), there_(there), requester_(requester)
+    {
+    }
 
     std::vector<NodeId> resolve(Selector const& selector, Situation const& cluster,
                                 sim::Chance& chance);
@@ -28,6 +32,7 @@ private:
 
     std::uint32_t step_{0};
     std::optional<NodeId> there_;
+    std::optional<std::uint32_t> requester_;
     std::vector<NodeId> minority_;  // Of brokers and of controllers.
     std::vector<NodeId> majority_;  // Everybody else.
 };

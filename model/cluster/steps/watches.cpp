@@ -62,7 +62,7 @@ void Watches::check(sim::Agenda& agenda, Script& script, std::optional<NodeId> t
     sim::Instant const now = agenda.now();
     for (auto& [step, condition] : awaited_) {
         if (script.timeline().waits_for_condition(step) && condition.became_true(now, metrics))
-            script.condition_met(agenda, step, there);
+            script.condition_met(agenda, step, {there, condition.requester()});
         std::optional<sim::Instant> const due = condition.due();
         if (!due || *due <= now || due == recheck_at_)
             continue;

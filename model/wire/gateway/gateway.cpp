@@ -1,13 +1,13 @@
 #include "model/wire/gateway/gateway.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "model/cluster/faults/request_faults.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/wire/broker/readiness.h"
+#include "model/wire/gateway/gateway_state.h"
 #include "model/wire/gateway/request_intake.h"
 
 namespace odradek::kafka::wire {
@@ -18,97 +18,51 @@ namespace {
 constexpr std::uint64_t max_outstanding_bytes = std::uint64_t{4} << 20;
 constexpr std::int32_t max_outstanding_requests = 32;
 
-class Gateway final : public ExternalGateway {
-public:
-    explicit Gateway(Situation const& cluster);
-
-    std::unique_ptr<ExternalGateway> clone() const override
-    {
-        return std::make_unique<Gateway>(*this);
-    }
-    std::vector<ExternalOutput> take_outputs() override { return std::exchange(outputs_, {}); }
-    bool has_room(ConnectionId id) const override;
-    bool is_listening(Engine const& engine, NodeId broker) const override;
-    void apply(World const& world, ExternalInput const& input) override;
-    void translate_observations(World const& world) override;
-    bool poll(World const& world) override;
-    bool flush(World const& world) override;
-    void check_end(check::ClusterEnd const& end, Names const& names,
-                   check::Verdicts& verdicts) const override
-    {
-        observer_.check_end(end, names, verdicts);
-    }
-    void describe(ExternalResult& external, std::vector<Notice>& notices) const override
-    {
-        observer_.describe(external, notices);
-    }
-
-private:
-    struct Connection {
-        Origin origin;
-        Peer peer;
-        enum class State : std::uint8_t { created, connecting, open } state{};
-        // The socket is closed. The requests that were read from it are still sent.
-        bool closing{false};
-        // A fault has dropped a frame without closing the socket. TCP delivers in order, so no
-        // later frame gets through either.
-        bool drops_requests{false};
-        bool drops_responses{false};
-        std::uint32_t sent{0};
-        std::int32_t outstanding_requests{0};
-        std::uint64_t outstanding_bytes{0};
-        std::vector<sim::Ref<RequestPayload>> unsent{};
-        std::vector<sim::Ref<DispatchPayload>> dispatched{};  // Their outcome is not reported yet.
-    };
-    // One external client's process.
-    struct Endpoint {
-        NodeId node;
-        std::string user;
-        std::uint32_t incarnation{0};
-        std::uint16_t next_channel{0};
-        std::map<std::uint16_t, ConnectionId> channels{};
-        std::vector<ConnectionId> pending{};  // They need to connect, send or close.
-    };
-
-    ClientObserver::Context context(World const& world, Origin const& origin)
-    {
-        return {origin, world.engine.now(), world.names, observations_};
-    }
-    Connection* find(ConnectionId id);
-    void emit(ExternalOutput::Kind kind, ConnectionId id, std::string const& bytes = {});
-    void open(World const& world, ExternalInput const& input);
-    void receive(World const& world, Connection& connection, std::string_view bytes);
-    bool drops(World const& world, Verb verb, Connection& connection,
-               RequestPayload const& request);
-    void schedule(Connection const& connection);
-    void close(World const& world, Connection& connection);
-    void disconnect(World const& world, Connection& connection);
-    void erase(Connection const& connection);
-    void transmit(Connection& connection, Out& out);
-    void on_client_event(World const& world, WireEvent const& event);
-    void on_broker_event(World const& world, WireEvent const& event);
-    void deliver(World const& world, Connection& connection, ResponsePayload const& response);
-    void finish(RequestPayload const& request);
-    std::optional<NodeId> next_to_flush(World const& world) const;
-
-    std::shared_ptr<ExternalSetup const> setup_;
-    bool has_machines_;
-    std::map<std::uint32_t, Endpoint> endpoints_;
-    std::map<ConnectionId, Connection> connections_;
-    ClientObserver observer_;
-    std::vector<Observation> observations_;  // For the next handler call.
-    std::vector<sim::Note> notes_;           // The same.
-    std::vector<ExternalOutput> outputs_;
-};
+}  // namespace
 
 Gateway::Gateway(Situation const& cluster)
-    : setup_(cluster.scenario.external), has_machines_(cluster.scenario.cluster.has_machines())
+    : setup_(cluster.scenario.external),
+      has_machines_(cluster.scenario.cluster.has_machines()),
+      observer_(cluster.scenario)
 {
+    if (cluster.scenario.has_program_workload())
+        programs_.emplace(cluster);
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i) {
         Roster::Client const& client = cluster.roster.plans()[i];
         if (std::holds_alternative<ExternalWorkload>(cluster.workload(client).is))
             endpoints_[i] = {client.node, cluster.workload(client).user};
     }
+}
+
+ProgramContext Gateway::program_context(World const& world)
+{
+    auto const emit_order = [this](ExternalOutput::Kind kind, std::uint32_t client) {
+        if (!setup_->recording)
+            outputs_.push_back({kind, 0, {}, client});
+    };
+    auto const has_unsent = [this](std::uint32_t client) {
+        auto const& channels = endpoints_.at(client).channels;
+        return std::any_of(channels.begin(), channels.end(), [this](auto const& channel) {
+            return !connections_.at(channel.second).unsent.empty();
+        });
+    };
+    return {world.cluster, world.names, observer_, observations_, emit_order, has_unsent};
+}
+
+void Gateway::check_end(check::ClusterEnd const& end, Names const& names,
+                        check::Verdicts& verdicts) const
+{
+    if (programs_)
+        programs_->check_end(observer_, end, names, verdicts);
+    else
+        observer_.check_end(end, names, verdicts);
+}
+
+void Gateway::describe(ExternalResult& external, std::vector<Notice>& notices) const
+{
+    observer_.describe(external, notices);
+    if (programs_)
+        programs_->describe(observer_, external, notices);
 }
 
 Gateway::Connection* Gateway::find(ConnectionId id)
@@ -142,7 +96,12 @@ bool Gateway::is_listening(Engine const& engine, NodeId broker) const
 
 void Gateway::apply(World const& world, ExternalInput const& input)
 {
-    if (input.kind == ExternalInput::Kind::settle) {
+    if (input.is_from_program()) {
+        if (programs_)
+            programs_->apply(program_context(world), input);
+    } else if (input.kind == ExternalInput::Kind::settle) {
+        if (programs_)
+            programs_->interrupt(program_context(world), input.bytes);
         for (auto& [id, connection] : connections_)
             disconnect(world, connection);
         observer_.on_settle(context(world, {}));
@@ -262,6 +221,8 @@ void Gateway::transmit(Connection& connection, Out& out)
 
 bool Gateway::poll(World const& world)
 {
+    if (programs_)
+        programs_->follow_processes(program_context(world));
     for (auto& [client, endpoint] : endpoints_) {
         std::uint32_t const incarnation = world.engine.incarnation(endpoint.node);
         if (std::exchange(endpoint.incarnation, incarnation) == incarnation &&
@@ -341,6 +302,7 @@ void Gateway::deliver(World const& world, Connection& connection, ResponsePayloa
     --connection.outstanding_requests;
     connection.outstanding_bytes -= request.size_bytes;
     if (connection.closing || connection.drops_responses ||
+        (programs_ && programs_->has_exited(request.origin.client)) ||
         drops(world, Verb::drop_response, connection, request))
         return;
     std::erase_if(connection.dispatched,
@@ -392,8 +354,6 @@ void Gateway::on_broker_event(World const& world, WireEvent const& event)
         emit(ExternalOutput::Kind::rejected, response.request->origin.connection, response.bytes);
     }
 }
-
-}  // namespace
 
 std::unique_ptr<ExternalGateway> make_gateway(Situation const& cluster)
 {

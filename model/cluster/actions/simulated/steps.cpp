@@ -15,6 +15,22 @@ static std::string step_heading(ResolvedStep const& step, Situation const& clust
     return step.targets.empty() ? text + " (no match)" : text;
 }
 
+std::vector<NodeId> SimulatedSteps::resolve(Selector const& selector, Selection& selection,
+                                            std::uint32_t step)
+{
+    std::vector<NodeId> nodes =
+        selection.resolve(selector, context_.cluster, context_.engine.chance());
+    // A program instance has no process before its first start and after its final exit.
+    if (Verb const verb = admission_.timeline.script.action(step).verb;
+        verb == Verb::crash || verb == Verb::kill_client || verb == Verb::shutdown ||
+        verb == Verb::pause || verb == Verb::restart || verb == Verb::bounce)
+        std::erase_if(nodes, [&](NodeId node) {
+            return admission_.timeline.processes[node].excluded &&
+                   !context_.cluster.roster.is_server(node);
+        });
+    return nodes;
+}
+
 bool SimulatedSteps::admits(ResolvedStep const& step)
 {
     if (!admission_.swarm.has(step.number() - admission_.timeline.script.first_fault()))

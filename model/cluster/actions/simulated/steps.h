@@ -24,10 +24,7 @@ public:
     }
 
     std::vector<NodeId> resolve(Selector const& selector, Selection& selection,
-                                std::uint32_t /*step*/) override
-    {
-        return selection.resolve(selector, context_.cluster, context_.engine.chance());
-    }
+                                std::uint32_t step) override;
     bool admits(ResolvedStep const& step) override;
     void before_step(ResolvedStep const& step, Deed const& record) override;
     void apply(ResolvedStep& step, Deed& record) override;

@@ -1,0 +1,16 @@
+// Formats the output and the exit status of a program for messages and the trace.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace odradek::kafka::wire {
+
+// "exited with status 1" or "was terminated by signal 11".
+std::string exit_status_text(std::int32_t status);
+// Escapes control characters and invalid UTF-8 as \xNN, joins lines with " | ", and truncates.
+std::string printable_line(std::string_view bytes, std::size_t max_bytes);
+
+}  // namespace odradek::kafka::wire
