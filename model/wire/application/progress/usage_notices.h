@@ -1,0 +1,44 @@
+// Notices for requests that suggest an application bug, which only a flow could prove.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+
+#include "model/check/replication/ledger.h"
+#include "model/messages/produce.h"
+#include "model/process/message.h"
+#include "model/record_bytes/client_batch.h"
+#include "model/wire/application/progress/readable_records.h"
+#include "model/wire/observer/findings.h"
+
+namespace odradek::kafka::wire {
+
+class UsageNotices {
+public:
+    void on_batch(std::string const& workload, std::string const& topic, ClientBatch const& parsed);
+    void on_response(std::string const& workload, Message const& request, Message const& response);
+    void see(Observation const& observation);
+    void finish(ReadableRecords const& records, Names const& names, Findings& findings) const;
+
+private:
+    using Contents = std::pair<std::string, std::uint64_t>;  // The topic and a hash.
+    struct Refusal {
+        std::string workload;
+        Error error{Error::none};
+    };
+
+    void on_produced(std::string const& workload, kafka::ProduceRequest const& request,
+                     kafka::ProduceResponse const& response);
+
+    std::map<check::BatchIdentity, Contents> unwritten_;
+    std::set<Contents> written_;
+    std::map<Contents, Refusal> refused_;
+    // These three are keyed by workload.
+    std::set<std::string> transactional_;
+    std::map<std::string, std::set<std::string>> plain_commits_;  // Their groups.
+    std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> read_uncommitted_;
+};
+
+}  // namespace odradek::kafka::wire
