@@ -12,8 +12,17 @@
 
 namespace odradek::kafka::wire {
 
+ClientObserver::ClientObserver(Scenario const& scenario)
+{
+    if (scenario.has_program_workload())
+        programs_.emplace(ProgramCheckers{ProgressChecker(scenario.application),
+                                          FlowChecker(scenario.application)});
+}
+
 void ClientObserver::on_received(Context const& context, std::any const& body)
 {
+    if (programs_)
+        programs_->progress.on_received(context, body);
     auto const continues = [&](std::int64_t producer, std::int16_t epoch) {
         transactions_.on_activity(context, clients_.sender(context), {ProducerId{producer}, epoch});
     };
@@ -38,6 +47,10 @@ void ClientObserver::identify(Context const& context, std::string const& topic,
 {
     produces_.identify(produce_context(context), clients_.sender(context), topic, partition, acks,
                        parsed);
+    if (programs_) {
+        programs_->progress.on_batch(context, topic, parsed);
+        programs_->flows.on_batch(context, topic, parsed);
+    }
 }
 
 void ClientObserver::use_group(Context const& context, std::string const& group)
@@ -48,6 +61,10 @@ void ClientObserver::use_group(Context const& context, std::string const& group)
 
 void ClientObserver::on_dispatched(Context const& context, Message const& request)
 {
+    if (programs_) {
+        programs_->progress.on_dispatched(context, request);
+        programs_->flows.on_dispatched(context, request);
+    }
     if (auto const* const produce = get_if<kafka::ProduceRequest>(&request)) {
         produces_.on_dispatched(produce_context(context), *produce);
     } else if (auto const* const join = get_if<kafka::JoinGroupRequest>(&request)) {
@@ -81,6 +98,8 @@ void ClientObserver::on_delivered(Context const& context, ResponsePayload const&
         on_response(context, exchange.request->message, exchange.response);
     if (response.request->batches.size() > 1)
         report_replaced_batches(context, response);
+    if (programs_)
+        programs_->progress.on_delivered(context, response, findings_);
 }
 
 // If a request repeats a partition, the broker sees only the last batch.
@@ -107,6 +126,8 @@ void ClientObserver::report_replaced_batches(Context const& context,
 void ClientObserver::on_response(Context const& context, Message const& request,
                                  Message const& response)
 {
+    if (programs_)
+        programs_->flows.on_response(context, request, response);
     if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
         produces_.on_response(produce_context(context), get<kafka::ProduceRequest>(request),
                               *produced);
@@ -174,6 +195,8 @@ void ClientObserver::on_closed(Context const& context)
 {
     transactions_.on_closed(context.origin.connection);
     commits_.on_closed(context.origin.connection);
+    if (programs_)
+        programs_->progress.on_closed(context);
 }
 
 // A simulated producer can write only numbered keys.
@@ -195,6 +218,10 @@ void ClientObserver::forward(Context const& context, Observation observation)
     partitions_.see(observation);
     commits_.see(observation);
     offsets_topic_.see(observation);
+    if (programs_) {
+        programs_->progress.see(observation, context.now);
+        programs_->flows.see(context, observation);
+    }
     if (auto const* const leader = get_if<BecameLeader>(&observation))
         produces_.on_elected(*leader);
     else if (auto const* const transformed = get_if<RecordsTransformed>(&observation))
@@ -216,12 +243,18 @@ void ClientObserver::check_end(check::ClusterEnd const& end, Names const& names,
 {
     commits_.finish({partitions_, offsets_topic_, names, findings_, end.time}, end);
     produces_.finish(names, findings_);
+    if (programs_) {
+        programs_->flows.finish(names, findings_);
+        programs_->progress.finish(names, findings_);
+    }
     findings_.add_to(verdicts);
 }
 
 void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& notices) const
 {
     findings_.add_to(notices);
+    if (programs_)
+        programs_->flows.describe(external);
     if (std::uint64_t const count = transactions_.ambiguous_boundaries(); count != 0)
         notices.push_back(
             {"transactions-not-checked", "",
@@ -229,7 +262,56 @@ void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& not
                          "succeeded (occurrences: {}); the records of those transactions were not "
                          "checked for loss or isolation",
                          count)});
-    add_coverage_limits(external, notices);
+    add_coverage_limits(external, notices,
+                        programs_ ? ExternalKind::programs : ExternalKind::served_clients);
+}
+
+// -- Runs with programs
+
+void ClientObserver::on_program_started(Context const& context)
+{
+    programs_->progress.on_program_started(context);
+}
+
+void ClientObserver::on_program_line(Context const& context, std::string_view line)
+{
+    programs_->flows.on_program_line(context, line);
+}
+
+void ClientObserver::on_program_ended(Context const& context)
+{
+    programs_->progress.on_program_ended(context);
+}
+
+void ClientObserver::on_drain(Context const& context)
+{
+    programs_->progress.on_drain(context);
+    programs_->flows.on_drain(context);
+}
+
+bool ClientObserver::has_caught_up(check::ClusterEnd const& cluster, Names const&,
+                                   sim::Instant now) const
+{
+    using State = ExpectedOutputs::State;
+    FlowChecker const& flows = programs_->flows;
+    ExpectedOutputs outputs{State::undeclared, flows.last_output_line(), flows.input_topics()};
+    if (flows.expects_outputs())
+        outputs.state = flows.has_caught_up(now) ? State::complete : State::missing;
+    return programs_->progress.has_caught_up(cluster, outputs, now);
+}
+
+void ClientObserver::on_drain_end(Context const& context)
+{
+    programs_->progress.on_drain_end(context, findings_);
+    programs_->flows.on_drain_end(context);
+}
+
+std::string ClientObserver::inconclusive_reason() const
+{
+    if (!programs_)
+        return {};
+    std::string const reason = programs_->progress.inconclusive_reason();
+    return reason.empty() ? programs_->flows.inconclusive_reason() : reason;
 }
 
 }  // namespace odradek::kafka::wire

@@ -3,11 +3,16 @@
 
 #include <any>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/process/message.h"
+#include "model/scenario/scenario.h"
+#include "model/wire/application/flows/flow_checker.h"
+#include "model/wire/application/progress/progress_checker.h"
 #include "model/wire/observer/commit_checker.h"
 #include "model/wire/observer/ownership_checker.h"
 #include "model/wire/observer/produce_observer.h"
@@ -19,6 +24,8 @@ namespace odradek::kafka::wire {
 class ClientObserver {
 public:
     using Context = ObserverContext;
+
+    explicit ClientObserver(Scenario const& scenario);
 
     // A decoded wire request enters the cluster.
     void on_received(Context const& context, std::any const& body);
@@ -39,12 +46,29 @@ public:
     void forward(Context const& context, Observation observation);
     void on_settle(Context const& context);
 
+    // Only in runs with programs. The instance is `context.origin.client`.
+    void on_program_started(Context const& context);
+    void on_program_line(Context const& context, std::string_view line);
+    void on_program_ended(Context const& context);
+    void on_drain(Context const& context);
+    bool has_caught_up(check::ClusterEnd const& cluster, Names const& names,
+                       sim::Instant now) const;
+    // Just before the final SIGTERM. Not called if the run is cut short.
+    void on_drain_end(Context const& context);
+
     // At the end of the run.
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;
     void describe(ExternalResult& external, std::vector<Notice>& notices) const;
+    // After check_end(). Empty unless the run shows too little of its programs to pass.
+    std::string inconclusive_reason() const;
 
 private:
+    struct ProgramCheckers {
+        ProgressChecker progress;
+        FlowChecker flows;
+    };
+
     ProduceObserver::Context produce_context(Context const& context)
     {
         return {context, partitions_, transactions_, findings_};
@@ -63,6 +87,7 @@ private:
     CommitChecker commits_;
     OffsetsTopic offsets_topic_;
     OwnershipChecker owners_;
+    std::optional<ProgramCheckers> programs_;  // Empty in runs without programs.
     std::set<std::string> groups_;
     mutable Findings findings_;  // check_end() adds notices for describe().
 };

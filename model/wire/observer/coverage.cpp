@@ -6,8 +6,9 @@
 
 namespace odradek::kafka::wire {
 
-static void add_invariant_limits(std::vector<CoverageLimit>& limits)
+static void add_invariant_limits(std::vector<CoverageLimit>& limits, ExternalKind kind)
 {
+    bool const programs = kind == ExternalKind::programs;
     auto const skip = [&](std::initializer_list<LawId> invariants, char const* reason) {
         for (LawId const invariant : invariants)
             limits.push_back({std::string{laws[invariant.value].name}, "invariant", reason});
@@ -17,16 +18,21 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits)
         limits.back().partial = true;
     };
     skip({law("lost-processing"), law("double-processing")},
-         "requests do not show whether an application processed the records that it fetched");
+         programs
+             ? "requests do not show processing; application.flows or --check can verify it"
+             : "requests do not show whether an application processed the records that it fetched");
     skip({law("poll-skip"), law("nonmonotonic-poll"), law("reset-skips-nothing")},
-         "requests do not show polls, seeks or resets; a client may fetch any offset");
+         programs ? "requests do not show polls, seeks or resets; commit-past-unfetched covers "
+                    "skipped records"
+                  : "requests do not show polls, seeks or resets; a client may fetch any offset");
     skip({law("nonmonotonic-send"), law("key-order")},
          "requests do not show the order of send() calls; sequences-contiguous covers idempotent "
          "producers");
     skip({law("group-owns-all")},
          "requests do not show when an application starts or stops reading a partition");
     skip({law("group-rebalance-ends")},
-         "external members are disconnected when the settle phase begins");
+         programs ? "programs stop before the settle phase; group-stuck covers the drain phase"
+                  : "external members are disconnected when the settle phase begins");
     skip({law("offset-retention-kept")},
          "it depends on partition ownership, and a client may choose its own retention time");
     skip({law("fenced-is-told"), law("fenced-for-a-reason")},
@@ -48,10 +54,10 @@ static void add_invariant_limits(std::vector<CoverageLimit>& limits)
         "the client's copy of the session is not visible, so only withheld updates are detected");
 }
 
-void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices)
+void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices, ExternalKind kind)
 {
     std::vector<CoverageLimit>& limits = external.limits;
-    add_invariant_limits(limits);
+    add_invariant_limits(limits, kind);
     for (char const* metric :
          {"consume.latency", "group.partitions.moved", "group.idle.time", "group.records.repeated"})
         limits.push_back(
@@ -65,9 +71,13 @@ void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices)
             {state, "final", "external clients are disconnected when the settle phase begins"});
     notices.push_back(
         {"not-checked", "",
-         "not checked for external clients: processing, poll and send order, "
-         "duplicates without idempotence, classic group ownership, group progress, offset "
-         "expiry, fencing error codes and quotas"});
+         kind == ExternalKind::programs
+             ? "not checked for programs: classic group ownership, offset expiry, fencing error "
+               "codes and quotas; processing, order and duplicates without idempotence are checked "
+               "only by application.flows or --check"
+             : "not checked for external clients: processing, poll and send order, "
+               "duplicates without idempotence, classic group ownership, group progress, offset "
+               "expiry, fencing error codes and quotas"});
 }
 
 }  // namespace odradek::kafka::wire

@@ -1,11 +1,15 @@
 // The invariants, metrics and final states that do not fully apply to external clients.
 #pragma once
 
+#include <cstdint>
+
 #include "model/cluster/result.h"
 
 namespace odradek::kafka::wire {
 
+enum class ExternalKind : std::uint8_t { served_clients, programs };
+
 // Adds the list to the result, and a notice that summarizes it.
-void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices);
+void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices, ExternalKind kind);
 
 }  // namespace odradek::kafka::wire

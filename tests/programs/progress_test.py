@@ -1,0 +1,157 @@
+"""The checks that need only a program's requests, and the end of the drain phase."""
+
+import unittest
+
+from harness import ProgramTest, fixture
+
+CONFIG = {
+    "offsets.topic.num.partitions": 1,
+    "offsets.topic.replication.factor": 1,
+    "transaction.state.log.num.partitions": 1,
+    "transaction.state.log.replication.factor": 1,
+    "transaction.state.log.min.isr": 1,
+    "group.initial.rebalance.delay.ms": 0,
+    "message.max.bytes": 2000,
+}
+SHOP = {"type": "producer", "topic": "orders", "rate": "2/s", "template": {"value": "{id}"}}
+KILL = {"at": "8s", "do": "kill-client", "target": "programs", "for": "3s"}
+
+
+def scenario(seconds=15, feed=True, timeline=(), **application):
+    return {
+        "version": 1,
+        "name": "progress",
+        "run": {"kafka": "4.4", "duration": f"{seconds}s"},
+        "cluster": {"brokers": {"count": 1}, "config": CONFIG},
+        "topics": {"orders": {"partitions": 1, "replicationFactor": 1}},
+        "workloads": {"app": {"type": "program"}, **({"shop": SHOP} if feed else {})},
+        "timeline": list(timeline),
+        "application": {"drain": "120s", "maxRepeatedRequests": 30, **application},
+    }
+
+
+class ProgressCase(ProgramTest):
+    def run_client(self, behaviour, **options):
+        code, document, stderr = self.run_test(
+            scenario(**options), "--seed", 1, command=fixture("progress_client", behaviour)
+        )
+        self.assertIn("results", document, (document, stderr))
+        result = document["results"][0]
+        self.virtual_seconds = result["virtualSeconds"]
+        self.violations = {one["name"]: one["message"] for one in result["violations"]}
+        self.notices = {one["name"] for one in document["variants"][0]["notices"]} - {"not-checked"}
+        return code
+
+    def assert_passes(self, behaviour, *notices, **options):
+        code = self.run_client(behaviour, **options)
+        self.assertEqual((code, self.violations, self.notices), (0, {}, set(notices)))
+
+    def assert_violates(self, behaviour, name, pattern, **options):
+        self.assertEqual((self.run_client(behaviour, **options), set(self.violations)), (1, {name}))
+        self.assertRegex(self.violations[name], pattern)
+
+
+class SkippedRecordsTest(ProgressCase):
+    def test_a_commit_past_unfetched_records_is_reported(self):
+        self.assert_violates("skips", "commit-past-unfetched", r"app\[0\] committed .* orders-0")
+
+    def test_a_transactional_commit_is_checked(self):
+        self.assert_violates("skips-in-transaction", "commit-past-unfetched", "fetched offset 0")
+
+    def test_records_may_be_fetched_after_the_commit(self):
+        self.assert_passes("skips-and-rereads")
+
+    def test_aborted_records_and_markers_may_be_skipped(self):
+        self.assert_passes("skips-aborted", "commit-outside-transaction", feed=False)
+
+    def test_a_first_start_at_latest_is_a_notice(self):
+        self.assert_passes("latest", "started-at-latest")
+
+    def test_a_step_may_reset_offsets(self):
+        reset = {"group": "billing", "topics": ["orders"], "to": "latest"}
+        step = {"at": "10s", "do": "reset-offsets", "with": reset}
+        self.assert_passes("correct", timeline=[KILL, step])
+
+    def test_deleted_records_may_be_skipped(self):
+        step = {"at": "5s", "do": "delete-records", "with": {"topic": "orders", "offset": 3}}
+        self.assert_passes("late", timeline=[step])
+
+
+class StuckGroupTest(ProgressCase):
+    def test_a_consumer_that_stops_fetching_is_stuck(self):
+        self.assert_violates("hangs", "group-stuck", "no running instance has fetched")
+
+    def test_a_consumer_that_retries_one_record_is_stuck(self):
+        self.assert_violates("poison", "group-stuck", "keeps fetching the same records")
+
+    def test_endless_rebalances_are_reported(self):
+        self.assert_violates("rejoins", "group-stuck", "keeps rebalancing")
+
+    def test_commits_must_not_stop_while_records_arrive(self):
+        self.assert_violates("stops-committing", "group-stuck", "commits stopped", seconds=70)
+
+    def test_the_last_commits_may_be_missing(self):
+        self.assert_passes("stops-committing", "group-lag-remains")
+
+    def test_a_group_need_not_commit(self):
+        self.assert_passes("never-commits", seconds=70)
+
+    def test_slow_and_finished_programs_are_not_stuck(self):
+        self.assert_passes("slow", "group-lag-remains")
+        self.assert_passes("finishes", "group-lag-remains")
+
+    def test_a_group_may_be_abandoned(self):
+        self.assert_passes("throw-away", "group-lag-remains", "started-at-latest", timeline=[KILL])
+
+
+class RequestStormTest(ProgressCase):
+    def test_a_sustained_storm_is_reported(self):
+        self.assert_violates("storm", "request-storm", r"app\[0\] repeated Fetch", feed=False)
+
+    def test_a_short_burst_is_a_notice(self):
+        self.assert_passes("burst", "request-burst", feed=False)
+
+    def test_the_limit_is_configurable(self):
+        self.assert_passes("storm", feed=False, maxRepeatedRequests=200)
+
+    def test_high_throughput_and_idle_polling_are_no_storms(self):
+        self.assert_passes("fast-writes", feed=False)
+        self.assert_passes("idle-polls", feed=False)
+
+
+class DrainTest(ProgressCase):
+    def test_it_ends_soon_after_the_last_commit(self):
+        self.assert_passes("correct", timeline=[KILL])
+        self.assertLess(self.virtual_seconds, 35)
+
+    def test_it_ends_for_an_endless_producer_whose_kill_loses_no_write(self):
+        self.assert_passes("writes-forever", feed=False, timeline=[KILL])
+        self.assertLess(self.virtual_seconds, 90)
+
+    def test_it_waits_for_a_dead_member_to_expire(self):
+        self.assert_passes("dead-member", feed=False, timeline=[KILL])
+        self.assertGreater(self.virtual_seconds, 70)
+
+    def test_a_missing_output_does_not_cost_the_whole_drain_phase(self):
+        source = {"topic": "orders", "id": "value"}
+        flows = [{"name": "order", "input": source, "output": {"line": "billed {id}"}}]
+        self.assert_violates("correct", "output-missing", "order", flows=flows, drain="6m")
+        self.assertLess(self.virtual_seconds, 120)
+
+
+class NoticeTest(ProgressCase):
+    def test_a_refused_write_is_noticed(self):
+        self.assert_passes("large-write", "write-refused", "client-errors", feed=False)
+
+    def test_fetching_aborted_records_is_noticed(self):
+        self.assert_passes(
+            "reads-aborted", "aborted-data-fetched", "commit-outside-transaction", feed=False
+        )
+
+    def test_a_program_without_requests_is_inconclusive(self):
+        self.assertNotIn(self.run_client("silent"), (0, 1))
+        self.assertIn("programs-not-tested", self.notices)
+
+
+if __name__ == "__main__":
+    unittest.main()
