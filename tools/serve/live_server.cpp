@@ -21,20 +21,6 @@ constexpr sim::Duration shortest_server_sleep{1'000'000};
 // Sockets, signals and control requests get a turn this often if the simulation is behind.
 constexpr sim::Duration longest_server_slice{10'000'000};
 
-std::shared_ptr<kafka::Scenario const> with_external_setup(kafka::Scenario scenario,
-                                                           kafka::ExternalSetup setup)
-{
-    scenario.external = std::make_shared<kafka::ExternalSetup const>(std::move(setup));
-    return std::make_shared<kafka::Scenario const>(std::move(scenario));
-}
-
-sim::Instant current_system_date()
-{
-    auto const since_1970 = std::chrono::system_clock::now().time_since_epoch();
-    return {std::chrono::nanoseconds{std::chrono::floor<std::chrono::milliseconds>(since_1970)}
-                .count()};
-}
-
 }  // namespace
 
 LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "model/cluster/situation.h"
 #include "sim/ensure.h"
 #include "tools/replay/more_steps.h"
 #include "tools/text/user_error.h"
@@ -29,31 +28,13 @@ static void refuse_new_processes(kafka::Scenario const& before, kafka::Scenario 
                                before.workloads[i].name));
 }
 
-std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster)
-{
-    kafka::Situation const layout = cluster.situation();
-    std::vector<BrokerPort> ports;
-    std::vector<int> counts(cluster.scenario().workloads.size());
-    for (std::uint32_t i = 0; i < layout.roster.plans().size(); ++i) {
-        kafka::Roster::Client const& client = layout.roster.plans()[i];
-        kafka::Workload const& workload = layout.workload(client);
-        if (!std::holds_alternative<kafka::ExternalWorkload>(workload.is))
-            continue;
-        std::string const name = fmt::format("{}[{}]", workload.name, counts[client.workload]++);
-        for (sim::NodeId const broker : cluster.brokers())
-            ports.push_back({i, name, cluster.broker_id(broker)});
-    }
-    return ports;
-}
-
 ServedCluster::ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario,
                              std::uint64_t seed, sim::Storage* storage, ServedData& data,
                              InputRecorder& recorder)
-    : scenario_(scenario),
+    : RecordedCluster(scenario, seed, storage, recorder),
+      scenario_(scenario),
       storage_(storage),
-      data_(data),
-      recorder_(recorder),
-      cluster_(scenario, seed, storage)
+      data_(data)
 {
     data_.follow(cluster_);
 }
@@ -71,45 +52,6 @@ bool ServedCluster::advance(sim::Instant time)
         cluster_.run_until(time);
     recorder_.flush_if_due(now());
     return true;
-}
-
-void ServedCluster::submit(ExternalInput input)
-{
-    input.time = now();
-    recorder_.append(input);
-    cluster_.submit(std::move(input));
-    advance(now());
-}
-
-bool ServedCluster::is_listening(kafka::BrokerId broker)
-{
-    auto const node = cluster_.broker_node(broker);
-    return node && cluster_.gateway().is_listening(cluster_.engine(), *node);
-}
-
-kafka::ConnectionId ServedCluster::open(BrokerPort const& port)
-{
-    submit({.kind = ExternalInput::Kind::open,
-            .connection = ++last_connection_,
-            .client = port.client,
-            .broker = port.broker});
-    return last_connection_;
-}
-
-bool ServedCluster::has_room(kafka::ConnectionId connection)
-{
-    return cluster_.gateway().has_room(connection);
-}
-
-void ServedCluster::send(kafka::ConnectionId connection, std::string frame)
-{
-    submit(
-        {.kind = ExternalInput::Kind::frame, .connection = connection, .bytes = std::move(frame)});
-}
-
-void ServedCluster::close(kafka::ConnectionId connection)
-{
-    submit({.kind = ExternalInput::Kind::close, .connection = connection});
 }
 
 std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()

@@ -1,5 +1,4 @@
-// A cluster that serves external clients and records their inputs. It has no sockets and no clock:
-// its owner advances it, and every input takes effect at its current virtual time.
+// The cluster of `odradek serve`, which also accepts live steps and can save its data.
 #pragma once
 
 #include <cstdint>
@@ -9,16 +8,12 @@
 
 #include "model/cluster/cluster.h"
 #include "tools/run/one_run.h"
-#include "tools/serve/cluster/client_endpoint.h"
-#include "tools/serve/cluster/input_recorder.h"
+#include "tools/serve/cluster/recorded_cluster.h"
 #include "tools/serve/data/served_data.h"
 
 namespace odradek::cli {
 
-// In the order of the clients, then of the brokers. Their ports are not assigned yet.
-std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster);
-
-class ServedCluster final : public ClientEndpoint {
+class ServedCluster final : public RecordedCluster {
 public:
     static constexpr std::size_t max_added_steps = 2000;
 
@@ -26,21 +21,14 @@ public:
     ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
                   sim::Storage* storage, ServedData& data, InputRecorder& recorder);
 
-    kafka::Cluster const& cluster() const { return cluster_; }
-    sim::Instant now() const { return cluster_.now(); }
     // Handles a bounded number of events. Returns false if more are due at or before `time`.
-    bool advance(sim::Instant time);
+    bool advance(sim::Instant time) override;
     // The run has reached run.duration or run.maxEvents, or its state cannot be saved.
     bool has_ended() const
     {
         return cluster_.over() || now() >= cluster_.settle_begin() || !data_.failure().empty();
     }
 
-    bool is_listening(kafka::BrokerId broker) override;
-    kafka::ConnectionId open(BrokerPort const& port) override;
-    bool has_room(kafka::ConnectionId connection) override;
-    void send(kafka::ConnectionId connection, std::string frame) override;
-    void close(kafka::ConnectionId connection) override;
     std::vector<kafka::ExternalOutput> take_outputs() override;
 
     // Adds a JSON array of steps, applies those that are due, and returns warnings. If any step is
@@ -57,14 +45,9 @@ public:
     void settle(RunRecord& record, Watch& progress);
 
 private:
-    void submit(kafka::ExternalInput input);
-
     std::shared_ptr<kafka::Scenario const> scenario_;
     sim::Storage* storage_;
     ServedData& data_;
-    InputRecorder& recorder_;
-    kafka::Cluster cluster_;
-    kafka::ConnectionId last_connection_{0};
 };
 
 }  // namespace odradek::cli

@@ -89,6 +89,15 @@ std::optional<InputFile::Entry> InputFile::entry_at(std::uint64_t position) cons
         input.client = endpoints.u32();
         input.broker = kafka::BrokerId{endpoints.i32()};
         input.bytes.clear();
+    } else if (layout::is_from_program(input.kind)) {
+        if (payload_bytes < layout::program_prefix_bytes)
+            reject(position, "lacks the program's client index and status");
+        kafka::ByteReader prefix(input.bytes);
+        input.client = prefix.u32();
+        input.status = prefix.i32();
+        if (input.status < -UINT8_MAX || input.status > UINT8_MAX)
+            reject(position, "has an invalid exit status");
+        input.bytes.erase(0, layout::program_prefix_bytes);
     }
     return entry;
 }

@@ -10,6 +10,7 @@
 #include "model/wire/gateway/gateway.h"
 #include "tools/replay/more_steps.h"
 #include "tools/run/folder.h"
+#include "tools/serve/recording/entry.h"
 #include "tools/serve/recording/input_file.h"
 #include "tools/serve/recording/recording.h"
 #include "tools/serve/recording/setup_file.h"
@@ -40,8 +41,9 @@ public:
                                "there, and the rest of the run is not checked",
                                sim::to_string(last_time_), reason);
         settle_time_ = reason != nullptr ? last_time_ : std::max(last_time_, settle_at);
-        // A run settles by itself after its duration; another input would change the digest.
-        adds_settle_ = settle_time_ < sim::Instant{} + scenario.run.duration;
+        // A served run settles by itself after its duration; another input would change the digest.
+        adds_settle_ = scenario.has_program_workload() ||
+                       settle_time_ < sim::Instant{} + scenario.run.duration;
     }
 
     std::optional<kafka::ExternalInput> read(std::uint64_t& position) const override
@@ -87,6 +89,10 @@ private:
                 add_steps(timelines_.empty() ? scenario : *timelines_.rbegin()->second, input);
             } else if (input.kind == Kind::settle) {
                 settle_time_ = std::min(settle_time_, input.time);
+            } else if (recording_entry::is_from_program(input.kind)) {
+                if (!scenario.has_program_workload() ||
+                    (input.kind != Kind::check_result && !setup.ports.contains(input.client)))
+                    file_.reject(end_, "names a program that is not in scenario.json");
             }
             end_ = entry->end;
         }

@@ -72,12 +72,13 @@ void RecordingWriter::append(kafka::ExternalInput const& input)
     using recording_entry::kinds;
     auto const code = static_cast<std::uint8_t>(std::find(kinds.begin(), kinds.end(), input.kind) -
                                                 kinds.begin());
-    if (input.kind != recording_entry::Kind::open)
+    bool const opens = input.kind == recording_entry::Kind::open;
+    if (!opens && !recording_entry::is_from_program(input.kind))
         return file_->write(code, input.time, input.connection, input.bytes);
-    std::string endpoints;
-    kafka::put_u32(endpoints, input.client);
-    kafka::put_i32(endpoints, input.broker.value);
-    file_->write(code, input.time, input.connection, endpoints);
+    std::string payload;
+    kafka::put_u32(payload, input.client);
+    kafka::put_i32(payload, opens ? input.broker.value : input.status);
+    file_->write(code, input.time, input.connection, payload.append(input.bytes));
 }
 
 void RecordingWriter::flush() { file_->flush(); }

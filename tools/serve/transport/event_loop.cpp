@@ -25,7 +25,7 @@ namespace odradek::cli {
 struct EventLoop::State {
     boost::asio::io_context context{1};
     boost::asio::steady_timer timer{context};
-    boost::asio::signal_set signals{context, SIGINT, SIGTERM};
+    std::optional<boost::asio::signal_set> signals;
     boost::asio::posix::stream_descriptor stdin_closed{context};
     std::optional<boost::asio::thread_pool> background;
     std::optional<Clock::time_point> next_wake;
@@ -33,10 +33,13 @@ struct EventLoop::State {
     bool stop_requested{false};
 };
 
-EventLoop::EventLoop() : state_(std::make_unique<State>())
+EventLoop::EventLoop(Signals signals) : state_(std::make_unique<State>())
 {
+    if (signals == Signals::unchanged)
+        return;
     std::signal(SIGPIPE, SIG_IGN);  // The run folder is completed even if stderr has no reader.
-    state_->signals.async_wait([this](boost::system::error_code, int) { request_stop(); });
+    state_->signals.emplace(state_->context, SIGINT, SIGTERM);
+    state_->signals->async_wait([this](boost::system::error_code, int) { request_stop(); });
 }
 
 EventLoop::~EventLoop() = default;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 
@@ -18,8 +19,10 @@ public:
     using Clock = std::chrono::steady_clock;
     using Callback = std::function<void()>;
 
-    // From now on, SIGINT and SIGTERM request a stop.
-    EventLoop();
+    // The effect of SIGINT and SIGTERM from now on.
+    enum class Signals : std::uint8_t { request_stop, unchanged };
+
+    explicit EventLoop(Signals signals = Signals::request_stop);
     ~EventLoop();
     EventLoop(EventLoop const&) = delete;
     EventLoop& operator=(EventLoop const&) = delete;

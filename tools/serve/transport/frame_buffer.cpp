@@ -25,6 +25,16 @@ std::span<char> FrameBuffer::prepare()
     return {bytes_.data() + end_, bytes_.size() - end_};
 }
 
+void FrameBuffer::append(std::string_view bytes)
+{
+    while (!bytes.empty()) {
+        std::span<char> const space = prepare();
+        std::size_t const size = bytes.copy(space.data(), space.size());
+        commit(size);
+        bytes.remove_prefix(size);
+    }
+}
+
 std::uint32_t FrameBuffer::announced_size() const
 {
     std::uint32_t size = 0;

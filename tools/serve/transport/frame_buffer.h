@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace odradek::cli {
@@ -17,6 +18,7 @@ public:
     // Space for the next read. It stays valid until the next call of this function.
     std::span<char> prepare();
     void commit(std::size_t size) { end_ += size; }
+    void append(std::string_view bytes);
     void discard() { begin_ = end_; }
 
     // The reason why the next frame is not acceptable, or an empty string.
