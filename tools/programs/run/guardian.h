@@ -1,0 +1,35 @@
+// The parent process of a program that runs in real time. It kills the program and its descendants
+// when its control socket closes, which also happens if Odradek is killed.
+//
+// Each byte on that socket is a signal for the program: SIGTERM, SIGSTOP or SIGCONT.
+#pragma once
+
+#include <cstdint>
+
+namespace odradek::cli::guardian {
+
+// Prepared before fork(): afterwards, another thread's lock may block any allocation.
+struct Plan {
+    char const* executable;
+    char* const* arguments;
+    char* const* environment;
+    char const* directory;
+    int standard_output;
+    int standard_error;
+    int control;
+};
+
+struct Reply {
+    enum class Kind : std::int32_t {
+        done,    // The start or a signal. `value` is 0, or the errno of a failed start.
+        exited,  // No descendant is left. `value` is the exit code or the negated signal number.
+    };
+
+    Kind kind{};
+    std::int32_t value{0};
+};
+
+// Call it in the child of fork().
+[[noreturn]] void run(Plan const& plan);
+
+}  // namespace odradek::cli::guardian
