@@ -1,0 +1,49 @@
+"""Runs programs in virtual time."""
+
+import os
+import unittest
+from unittest import mock
+
+import driver_cases
+from harness import fixture
+
+
+class VirtualTimeTest(driver_cases.DriverCases):
+    def test_nothing_that_varies_between_runs_reaches_the_program(self):
+        runs = []
+        for name in "a", "longer":
+            temporary = self.directory / name
+            temporary.mkdir()
+            with mock.patch.dict(os.environ, TMPDIR=str(temporary), UNRELATED=name):
+                self.run_snippet("time.sleep(30); print(os.environ, time.time(), object())")
+            runs.append((self.result["digest"], self.logged()))
+            self.assertEqual(list(temporary.iterdir()), [])
+        self.assertEqual(runs[0], runs[1])
+        self.assertIn("127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094", self.logged()[0])
+
+    def test_a_spinning_program_is_named_with_the_time_and_a_remedy(self):
+        command = fixture("snippet", "while True: pass")
+        code, document, _ = self.run_test(
+            driver_cases.scenario(), "--spin-limit", "1s", command=command
+        )
+        self.assertEqual(code, 64)
+        self.assertRegex(str(document["errors"][0]), r"app\[0\].* at \d+\.\d+ s.*--real-time")
+
+    def test_an_invalid_frame_closes_the_connection_and_is_logged(self):
+        self.run_snippet(r"kafka.socket.send(b'\x16\x03\x01\x00'); print(kafka.socket.recv(1))")
+        self.assertEqual(self.logged(), ["b''"])
+        self.assertIn("TLS is not supported", " ".join(self.logged("odradek")))
+
+    def test_a_flood_of_output_ends_the_run_without_a_verdict(self):
+        self.run_snippet(r"while True: os.write(1, b'\n' * 4096)", exit_code=2)
+        self.assertIn("more than 1,000,000 lines", self.logged("odradek")[-1])
+
+    def test_a_request_storm_ends_the_run_early_and_replays(self):
+        self.run_snippet("while True: kafka.call('Metadata', 1, topics=[])", exit_code=1)
+        self.assertEqual([each["name"] for each in self.result["violations"]], ["request-storm"])
+        self.assertIn("after a request storm", self.logged("odradek")[-1])
+        self.assert_replays(exit_code=1)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
