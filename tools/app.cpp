@@ -35,6 +35,7 @@ public:
             known->allow_extras();  // We say ourselves what is not known: CLI11 lists it backwards.
             Options behind(*known, behind_verb);
             deeds[verb.name] = verb.declare(behind);
+            program_commands[verb.name] = behind.program_command();
             behind.flag("-h,--help", typed.help, "Show this help.");
         }
     }
@@ -42,6 +43,7 @@ public:
     CLI::App app;
     Command typed;
     std::map<std::string, Verb::Deed> deeds;
+    std::map<std::string, std::vector<std::string>*> program_commands;  // Null for most verbs.
 };
 
 OptionInfo info_of(CLI::Option const& option)
@@ -161,6 +163,12 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
     for (int i = 2; i < argc; ++i)
         behind += (i == 2 ? "" : " ") + std::string{argv[i]};
     Line line(verbs, behind);
+    if (auto* const program = named == words.end() ? nullptr : line.program_commands[*named]) {
+        auto const separator = std::find(named, words.end(), "--");
+        argc = static_cast<int>(separator - words.begin());
+        if (separator != words.end())
+            program->assign(separator + 1, words.end());
+    }
     try {
         line.app.parse(argc, argv);
     } catch (CLI::ParseError const& error) {
@@ -179,8 +187,10 @@ std::vector<VerbInfo> describe_commands()
 {
     Line const line(verbs());
     std::vector<VerbInfo> commands{info_of(line.app, {})};
-    for (CLI::App const* verb : line.app.get_subcommands({}))
+    for (CLI::App const* verb : line.app.get_subcommands({})) {
         commands.push_back(info_of(*verb, verb->get_name()));
+        commands.back().takes_program = line.program_commands.at(verb->get_name()) != nullptr;
+    }
     return commands;
 }
 

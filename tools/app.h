@@ -31,6 +31,7 @@ struct VerbInfo {
     std::string name;  // Empty: the program itself.
     std::string doc;
     std::vector<OptionInfo> options;
+    bool takes_program{false};  // After `--`.
 };
 
 // The program first, then its verbs in the order of the help.

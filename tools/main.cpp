@@ -33,7 +33,7 @@ struct Wishes {
 Wishes wishes_in(int argc, char const* const* argv)
 {
     Wishes wishes;
-    for (int i = 1; i < argc; ++i) {
+    for (int i = 1; i < argc && std::string_view{argv[i]} != "--"; ++i) {
         std::string_view const word = argv[i];
         std::string_view const next = i + 1 < argc ? argv[i + 1] : "";
         auto const says = [&](std::string_view option, std::string_view value) {

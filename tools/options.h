@@ -37,6 +37,9 @@ public:
     void several(std::string const& names, std::vector<std::string>& values,
                  std::string const& type, std::string const& doc);
     void flag(std::string const& names, bool& value, std::string const& doc);
+    // The words after `--` are a program's command line, and are not parsed.
+    void program_command(std::vector<std::string>& words) { program_command_ = &words; }
+    std::vector<std::string>* program_command() const { return program_command_; }
 
     // ---- What several verbs take.
     void format(OutputArguments& a, std::string const& forms = "text|json");
@@ -50,6 +53,7 @@ public:
 private:
     CLI::App& verb_;
     std::string line_;
+    std::vector<std::string>* program_command_{nullptr};
 };
 
 }  // namespace odradek::cli

@@ -63,6 +63,11 @@ class Launcher(unittest.TestCase):
         self.built("release", at=3000)
         self.assertEqual(self.says("run"), "release run")
 
+    def test_the_options_of_a_program_test_do_not_install_kafka(self) -> None:
+        self.built("release", at=3000)
+        line = "test x --real-time -- app --real 4.4.0"
+        self.assertEqual(self.says(*line.split()), "release " + line)
+
     def test_nor_if_it_was_built_in_another_place(self) -> None:
         self.built("optimized", at=2000, where=pathlib.Path("/elsewhere"))
         self.built("release", at=3000)

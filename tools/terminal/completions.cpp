@@ -117,6 +117,12 @@ void print_bash(std::vector<VerbInfo> const& commands)
                "        [[ ${{COMP_WORDS[i]}} == -* ]] || {{ verb=${{COMP_WORDS[i]}}; break; }}\n"
                "    done\n"
                "    COMPREPLY=()\n"
+               "    for (( ; i < COMP_CWORD; i++)); do\n"
+               "        [[ ${{COMP_WORDS[i]}} == -- ]] || continue\n"
+               "        ((i + 1 < COMP_CWORD)) || COMPREPLY=($(compgen -c -- \"$word\"))\n"
+               "        COMPREPLY+=($(compgen -f -- \"$word\"))\n"
+               "        return\n"
+               "    done\n"
                "    case $verb,$previous in\n");
     for (VerbInfo const& verb : commands)
         for (OptionInfo const& option : verb.options) {
@@ -194,7 +200,8 @@ void print_zsh(std::vector<VerbInfo> const& commands)
     for (VerbInfo const& verb : commands) {
         if (verb.name.empty())
             continue;
-        fmt::print("        {})\n            _arguments", verb.name);
+        fmt::print("        {})\n            _arguments{}", verb.name,
+                   verb.takes_program ? " -S" : "");
         int position = 0;
         for (OptionInfo const& option : verb.options) {
             if (option.positional) {
