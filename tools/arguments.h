@@ -29,6 +29,8 @@ struct ScenarioArguments : OutputArguments {
     bool lenient_config{false};
     std::string until;
     std::string jobs;
+    bool with_programs{false};  // The command starts the programs of the scenario.
+    std::string instances;      // Of each program.
 };
 
 }  // namespace odradek::cli

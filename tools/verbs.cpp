@@ -26,6 +26,7 @@ std::vector<Verb> verbs()
     using enum Component;
     return {
         command<base, run_verb>("run", "Run a scenario and check its invariants."),
+        command<test, test_verb>("test", "Test your own program under seeded faults."),
         command<serve, serve_verb>("serve", "Serve a simulated cluster to real Kafka clients."),
         command<serve, ctl_verb>("ctl", "Inspect a served cluster and inject faults."),
         command<analysis, new_verb>("new", "Generate a starter scenario for your cluster."),

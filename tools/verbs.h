@@ -9,6 +9,7 @@
 namespace odradek::cli {
 
 Verb run_verb();
+Verb test_verb();
 Verb serve_verb();
 Verb ctl_verb();
 Verb new_verb();

@@ -17,7 +17,8 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr std::array component_names{"base", "analysis", "kafka", "course", "real", "serve", "all"};
+constexpr std::array component_names{"base", "analysis", "kafka", "course",
+                                     "real", "serve",    "test",  "all"};
 char** original_arguments = nullptr;
 
 }  // namespace
@@ -27,6 +28,10 @@ constexpr EntryPoints entry_points{
     .real_run = is_linked(Component::real) ? run_beside_real : nullptr,
     .real_exhibits = is_linked(Component::real) ? run_real_exhibits : nullptr,
     .recording = is_linked(Component::serve) ? with_recording : nullptr,
+    .choose_programs = is_linked(Component::test) ? choose_programs : nullptr,
+    .run_programs = is_linked(Component::test) ? run_programs : nullptr,
+    .save_programs = is_linked(Component::test) ? save_programs : nullptr,
+    .test_command = is_linked(Component::test) ? test_command : nullptr,
 };
 
 void remember_command_line(char** argv) { original_arguments = argv; }

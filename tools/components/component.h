@@ -6,7 +6,7 @@
 
 namespace odradek::cli {
 
-enum class Component : std::uint8_t { base, analysis, kafka, course, real, serve, all };
+enum class Component : std::uint8_t { base, analysis, kafka, course, real, serve, test, all };
 
 // Stores main()'s arguments for require_component().
 void remember_command_line(char** argv);

@@ -7,6 +7,7 @@
 
 #include "sim/time.h"
 #include "tools/exit_code.h"
+#include "tools/programs/command/program_choice.h"
 #include "tools/serve/recording/recording.h"
 
 namespace odradek::cli {
@@ -31,6 +32,11 @@ struct EntryPoints {
     decltype(&run_beside_real) real_run;
     decltype(&run_real_exhibits) real_exhibits;
     decltype(&with_recording) recording;  // Component::serve
+    // Component::test
+    decltype(&cli::choose_programs) choose_programs;
+    decltype(&cli::run_programs) run_programs;
+    decltype(&cli::save_programs) save_programs;
+    decltype(&cli::test_command) test_command;
 };
 extern EntryPoints const entry_points;
 

@@ -84,12 +84,14 @@ std::string Sweep::command(std::size_t run) const
         return "odradek replay " +
                shell_word(slash == std::string::npos ? "." : file.substr(0, slash));
     }
-    std::string command = "odradek run " + shell_word(file);
+    std::string command =
+        (variant.scenario->has_program_workload() ? "odradek test " : "odradek run ") +
+        shell_word(file);
     if (variants_in_file > 1)
         command +=
             " --variant " + shell_word(variant.name_in_file.value_or(variant.scenario->variant));
     return command + fmt::format(" --seed {}", seed_of(run)) + settings + variant.settings +
-           options;
+           options + out_option + programs;
 }
 
 std::string Sweep::command() const

@@ -44,6 +44,10 @@ struct Sweep {
     // What changes a run, as a shell takes it: the file (" --set ..."), and how it is run.
     std::string settings;
     std::string options;
+    // For `test`, the end of its command line: " --real-time -- python3 billing.py".
+    std::string programs{};
+    // " --out DIR", because a new `out` directory beside a program can change its run.
+    std::string out_option{};
 
     std::size_t run_count() const;
     // Runs are numbered by variant, then seed.

@@ -29,11 +29,12 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<char const*, 8> our_files{
-    "history.ndjson",     "result.json",         "run.json",          "scenario.json", "story.txt",
-    recording_setup_file, recording_inputs_file, recording_state_file};
-// What the servers of a real run have left.
-constexpr char const* real_servers = "servers";
+// run.json is removed last, so that a partly removed folder is still recognized.
+constexpr std::array our_files{"history.ndjson",     "result.json",         "scenario.json",
+                               "story.txt",          recording_setup_file,  recording_inputs_file,
+                               recording_state_file, program_settings_file, "run.json"};
+// The files of the servers of a real run, and of the programs of a test.
+constexpr std::array our_directories{"servers", program_output_directory};
 
 [[noreturn]] void fail(fs::path const& path, std::string const& what, std::error_code error)
 {
@@ -54,14 +55,16 @@ void make_empty(fs::path const& folder)
     if (!is_run_folder(folder.string()))
         throw io_error(folder.string(), "is not empty and is not a run folder, so it was not "
                                         "overwritten; choose another --out directory");
+    for (char const* name : our_directories) {
+        fs::remove_all(folder / name, error);
+        if (error)
+            fail(folder / name, "cannot be removed", error);
+    }
     for (char const* name : our_files) {
         fs::remove(folder / name, error);
         if (error)
             fail(folder / name, "cannot be removed", error);
     }
-    fs::remove_all(folder / real_servers, error);
-    if (error)
-        fail(folder / real_servers, "cannot be removed", error);
 }
 
 std::uint64_t recorded_input_bytes(fs::path const& folder)
@@ -91,9 +94,10 @@ void remove_run_folder(std::string const& path)
     if (!is_run_folder(path))
         return;
     std::error_code error;
+    for (char const* name : our_directories)
+        fs::remove_all(fs::path(path) / name, error);
     for (char const* name : our_files)
         fs::remove(fs::path(path) / name, error);
-    fs::remove_all(fs::path(path) / real_servers, error);
     fs::remove(path, error);
 }
 
@@ -158,7 +162,7 @@ void RunFolder::write_run_json(RunRecord const* record)
                         {"servers", real_->servers},
                         {"zeroMs", real_->zero_ms},
                         {"metadataEnd", real_->metadata_end}};
-    if (scenario_.external)
+    if (scenario_.external || scenario_.has_program_workload())
         json["recordingBytes"] = recorded_input_bytes(path_);
     json["complete"] = false;
     if (record != nullptr) {
@@ -351,10 +355,11 @@ std::shared_ptr<kafka::Scenario const> scenario_to_replay(kafka::Scenario scenar
 
 void refuse_change_of_served_run(std::string_view change)
 {
-    throw usage_error(fmt::format("{} is not available for a served run, because its recording "
-                                  "cannot show how the clients would react to a change",
-                                  change),
-                      "make the change in `odradek serve`, and run the clients again");
+    throw usage_error(
+        fmt::format("{} is not available for a served run, because its recording "
+                    "cannot show how the clients would react to a change",
+                    change),
+        "make the change in `odradek serve` or `odradek test`, and run the clients again");
 }
 
 bool is_of_this_build(SavedRun const& saved) { return saved.build == build; }

@@ -25,6 +25,8 @@ namespace odradek::cli {
 inline constexpr char const* recording_setup_file = "recording.json";
 inline constexpr char const* recording_inputs_file = "inputs.bin";
 inline constexpr char const* recording_state_file = "initial.state";  // Of a restored run.
+inline constexpr char const* program_settings_file = "programs.json";
+inline constexpr char const* program_output_directory = "programs";
 
 // Of a run on a real Kafka: what its folder has beside that of a simulated one. The files of its
 // servers are below `servers/`.

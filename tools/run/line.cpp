@@ -13,6 +13,7 @@
 #include "tools/run/counts.h"
 #include "tools/run/record_numbers.h"
 #include "tools/run/result_json.h"
+#include "tools/sweep/test_details.h"
 
 namespace odradek::cli {
 
@@ -257,6 +258,8 @@ std::string write_run_line(RunLine const& line, Cost cost)
     json["outcome"] = to_string(record.outcome);
     if (!record.error.empty())
         json["error"] = record.error;
+    if (!record.storage_failure.empty())
+        json["storageFailure"] = record.storage_failure;
     if (record.run_twice)
         json["runTwice"] = true;
     if (!record.divergence.empty())
@@ -283,7 +286,9 @@ std::string write_run_line(RunLine const& line, Cost cost)
         json["tested"] = line.laws.tested;
     if (!line.laws.untested.empty())
         json["untested"] = line.laws.untested;
-    if (cost == Cost::told)
+    if (record.test)
+        json["test"] = test_details_json(*record.test);
+    if (cost == Cost::told || record.test)
         json["cpuUs"] = record.cpu_us;
     return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
@@ -302,6 +307,7 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     record.seed = record.result.seed = campaign.seed_of(line.run);
     record.outcome = outcome_named(json.at("outcome").get<std::string>());
     record.error = json.value("error", "");
+    record.storage_failure = json.value("storageFailure", "");
     record.run_twice = json.value("runTwice", false);
     record.divergence = json.value("divergence", "");
     record.result.inconclusive_because = json.value("inconclusiveBecause", "");
@@ -319,6 +325,8 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     line.laws.tested = json.value("tested", std::vector<std::string>{});
     line.laws.untested = json.value("untested", std::vector<std::string>{});
     record.cpu_us = json.value("cpuUs", std::int64_t{0});
+    if (json.contains("test"))
+        set_test_details(record, read_test_details(json["test"]));
     return line;
 }
 

@@ -24,7 +24,8 @@ struct RunLine {
     LawsSeen laws;
 };
 
-// Without the newline. The cost of a run differs from time to time, so files do not have it.
+// Without the newline. The cost of a run differs from time to time, so only the files of `test`
+// have it.
 enum class Cost { told, left_out };
 std::string write_run_line(RunLine const& line, Cost cost);
 

@@ -78,15 +78,25 @@ static bool needs_external_clients(kafka::ReadResult const& read)
                        [](kafka::Scenario const& one) { return one.has_external_workload(); });
 }
 
+static bool needs_programs(kafka::ReadResult const& read)
+{
+    return !read.variants.empty() && read.variants.front().has_program_workload();
+}
+
 kafka::ReadResult refuse_external_workloads(kafka::ReadResult read, std::string const& file)
 {
     if (!needs_external_clients(read))
         return read;
+    bool const has_programs = needs_programs(read);
     read.variants.clear();
-    read.diagnostics = {{.file = file,
-                         .pointer = "/workloads",
-                         .message = "an external workload needs real clients",
-                         .suggestion = fmt::format("use `odradek serve {}`", shell_word(file))}};
+    read.diagnostics = {
+        {.file = file,
+         .pointer = "/workloads",
+         .message = has_programs ? "this command does not start programs"
+                                 : "an external workload needs real clients",
+         .suggestion = has_programs
+                           ? fmt::format("use `odradek test {} -- COMMAND`", shell_word(file))
+                           : fmt::format("use `odradek serve {}`", shell_word(file))}};
     return read;
 }
 
@@ -98,6 +108,9 @@ static kafka::ReadOptions load_options(std::string const& file, ScenarioArgument
     options.exhibit = arguments.exhibit;
     options.with_fix = arguments.with_fix;
     options.lenient_config = arguments.lenient_config || options.of_saved_run;
+    options.with_programs = arguments.with_programs;
+    if (!arguments.instances.empty())
+        options.instances = read_count("--instances", arguments.instances);
     return options;
 }
 
@@ -105,7 +118,7 @@ kafka::ReadResult load(std::string const& file, ScenarioArguments const& argumen
 {
     kafka::ReadOptions const options = load_options(file, arguments);
     kafka::ReadResult read = read_text(find_scenario(file), options);
-    if (options.of_saved_run)
+    if (options.of_saved_run || options.with_programs)
         return read;
     return refuse_external_workloads(std::move(read), file);
 }
@@ -115,7 +128,7 @@ kafka::ReadResult load_for_validation(std::string const& file, ScenarioArguments
     ScenarioText const text = find_scenario(file);
     kafka::ReadOptions options = load_options(file, arguments);
     kafka::ReadResult read = read_text(text, options);
-    options.served = needs_external_clients(read);
+    options.served = needs_external_clients(read) && !needs_programs(read);
     return options.served ? read_text(text, options) : std::move(read);
 }
 

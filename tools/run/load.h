@@ -21,11 +21,12 @@ ScenarioText find_scenario(std::string const& file);
 kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions options);
 
 // What the file says with --set, --exhibit and --lenient-config applied; mistakes are in the
-// result. An external workload is an error, except in a run folder, which has its recording.
+// result. An external workload is an error, except in a run folder, which has its recording,
+// or for a command that starts programs.
 kafka::ReadResult load(std::string const& file, ScenarioArguments const& arguments);
 // Like load(), but reads a scenario with an external workload as `serve` does.
 kafka::ReadResult load_for_validation(std::string const& file, ScenarioArguments const& arguments);
-// Turns a scenario with an external workload into an error that points to `serve`.
+// Turns a scenario with an external workload into an error that points to `serve` or `test`.
 kafka::ReadResult refuse_external_workloads(kafka::ReadResult read, std::string const& file);
 
 // Tells on stderr which Kafka a scenario gets that names none, unless --quiet.

@@ -155,7 +155,8 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     if (std::filesystem::is_directory(given, error)) {
         run.saved = read_run_folder(given);
         refuse_real_run(*run.saved, given);
-        if (run.saved->served && (!choice.seed.empty() || !choice.set.empty()))
+        if (run.saved->served && !choice.with_programs &&
+            (!choice.seed.empty() || !choice.set.empty()))
             refuse_change_of_served_run(choice.seed.empty() ? "--set" : "--seed");
         file = run.saved->scenario_path;
         arguments.seed = std::to_string(run.saved->seed);
@@ -183,14 +184,16 @@ NamedRun find_run(std::string const& given, RunChoice const& choice)
     for (std::string const& set : choice.set)
         run.over_name += " --set " + shell_word(set);
     arguments.set.insert(arguments.set.end(), choice.set.begin(), choice.set.end());
-    if (!choice.seed.empty() || !choice.set.empty())
+    arguments.with_programs = choice.with_programs;
+    arguments.instances = choice.instances;
+    if (!choice.seed.empty() || !choice.set.empty() || !choice.instances.empty())
         run.saved.reset();
     kafka::Scenario scenario = read_one(file, arguments, choice.quiet || run.saved, run.alone);
     run.scenario = run.saved ? scenario_to_replay(std::move(scenario), *run.saved, given)
                              : std::make_shared<kafka::Scenario const>(std::move(scenario));
-    if (run.scenario->has_external_workload() && !run.scenario->external)
+    if (run.scenario->has_external_workload() && !run.scenario->external && !choice.with_programs)
         throw usage_error(file + " has an external workload, but no recording",
-                          "pass the run folder that `odradek serve` wrote");
+                          "pass the run folder that `odradek serve` or `odradek test` wrote");
     run.seed = seed_of(arguments, *run.scenario, file);
     run.alone.variants.front().scenario = run.scenario;
     run.alone.variants.front().first_seed = run.seed;

@@ -22,6 +22,9 @@ struct RunChoice {
     std::string variant;
     std::vector<std::string> set;
     bool quiet{false};  // No warnings about the scenario.
+    // As in ScenarioArguments. The run then needs no recording, and a saved one may be changed.
+    bool with_programs{false};
+    std::string instances{};
 };
 
 // What options change of a file (--set, --exhibit, --with-fix), as a shell takes it.

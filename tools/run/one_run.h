@@ -68,6 +68,8 @@ struct UnreckonedRun {
     std::uint64_t events{0};
 };
 
+struct TestDetails;
+
 struct RunRecord {
     std::size_t variant{0};  // Among those that are run.
     std::uint64_t seed{0};
@@ -85,6 +87,7 @@ struct RunRecord {
     std::string divergence;  // the first event that was another one, in words. Empty: none was.
     std::optional<UnreckonedRun> unreckoned;  // By --check-reckoning.
     std::int64_t cpu_us{0};  // What the run cost; differs from run to run and decides nothing.
+    std::shared_ptr<TestDetails const> test;  // Set by `odradek test`.
 };
 
 // What many runs share while they run.

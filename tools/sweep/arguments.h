@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "tools/arguments.h"
+#include "tools/sweep/program_options.h"
 
 namespace odradek::cli {
 
@@ -18,6 +19,7 @@ struct SweepArguments : ScenarioArguments {
     std::string shard;                           // "3/8"
     std::vector<std::string> reports;            // "junit=FILE"
     std::vector<std::string> check_determinism;  // Which share of the runs.
+    ProgramArguments programs;                   // For `test`.
 };
 
 }  // namespace odradek::cli

@@ -36,6 +36,13 @@ Campaign::Campaign(std::vector<Sweep> sweeps, std::string command)
     }
 }
 
+bool Campaign::has_programs() const
+{
+    return std::any_of(parts_.begin(), parts_.end(), [&](Part const& part) {
+        return variant_of(part).scenario->has_program_workload();
+    });
+}
+
 std::size_t Campaign::shard_of(std::size_t turn, Shard const& shard) const
 {
     if (shard.dealt == Shard::Dealt::by_turn)

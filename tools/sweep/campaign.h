@@ -47,6 +47,15 @@ public:
     {
         return sweeps_[part.sweep].variants[part.variant];
     }
+    kafka::Scenario const& scenario_of(std::size_t run) const
+    {
+        return *variant_of(parts_[part_of(run)]).scenario;
+    }
+    RunRequest request_of(std::size_t run) const
+    {
+        return {variant_of(parts_[part_of(run)]).scenario, seed_of(run), {}, {}};
+    }
+    bool has_programs() const;  // True for `odradek test`.
 
     std::size_t run_count() const { return run_at_turn_.size(); }
     std::size_t part_of(std::size_t run) const;

@@ -13,6 +13,7 @@
 #include "tools/run/notice_text.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/test_text.h"
 
 namespace odradek::cli {
 
@@ -121,8 +122,10 @@ void add_failed_runs(Suite& suite, CampaignResult const& result, std::size_t par
     for (RunRecord const* run : result.of_part(part))
         if (has_failed(*run))
             suite.cases.push_back({Case::Is::failed, fmt::format("seed {}", run->seed),
-                                   run->divergence.empty() ? remark(*run) : "not deterministic",
-                                   explanation(*run, "", Paint{}),
+                                   run->test                 ? test_headline(*run)
+                                   : run->divergence.empty() ? remark(*run)
+                                                             : "not deterministic",
+                                   explanation(*run, "", Paint{}) + test_log_lines(*run),
                                    campaign.command(campaign.run_of(part, run->seed)),
                                    run->result.end.ns});
 }

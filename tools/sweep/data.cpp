@@ -12,6 +12,7 @@
 #include "tools/run/result_json.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/test_details.h"
 #include "tools/text/csv_line.h"
 #include "tools/text/json_text.h"
 
@@ -136,6 +137,13 @@ std::string campaign_json(CampaignResult const& result)
             if (has_failed(*run))
                 json["failures"].push_back(failure_json(campaign, part, *run));
     }
+    if (campaign.has_programs()) {
+        json["results"] = Json::array();
+        for (Report const& report : result.reports)
+            for (RunRecord const& run : report.runs)
+                json["results"].push_back(
+                    test_result_json(*report.sweep->variants[run.variant].scenario, run));
+    }
     Table const table = campaign_table(result);
     json["table"] = Json::array();
     for (TableRow const& row : table.rows)
@@ -166,7 +174,9 @@ std::string campaign_csv(CampaignResult const& result)
     each(0, first_run_counts, name);
     text += client_columns;
     each(first_run_counts, run_counts.size(), name);
-    text += ",recordsUnsettled,notices,recordsLost\n";
+    text += ",recordsUnsettled,notices,recordsLost";
+    bool const is_test = campaign.has_programs();
+    text += is_test ? ",repeat,folder\n" : "\n";
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Campaign::Part const& which = campaign.parts()[part];
         kafka::Scenario const& scenario = *campaign.variant_of(which).scenario;
@@ -186,8 +196,12 @@ std::string campaign_csv(CampaignResult const& result)
             for (ClientResult const& client : run->result.clients)
                 sum.add(client);
             text +=
-                fmt::format(",{},{},{}\n", sum.unsettled, csv_cell(deciding_notices(run->result)),
+                fmt::format(",{},{},{}", sum.unsettled, csv_cell(deciding_notices(run->result)),
                             run->result.records ? std::to_string(run->result.records->lost) : "");
+            if (is_test)
+                text += fmt::format(",{},{}", repeat_name(test_details(*run).repeat),
+                                    csv_cell(test_details(*run).folder));
+            text += '\n';
         }
     }
     return text;

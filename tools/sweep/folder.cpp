@@ -91,6 +91,8 @@ Json plan_json(Campaign const& campaign, FolderUse const& use)
                   {"settings", sweep.settings},
                   {"options", sweep.options},
                   {"variants", Json::array()}};
+        if (!sweep.programs.empty())
+            each["programs"] = sweep.programs;
         for (Variant const& variant : sweep.variants)
             each["variants"].push_back(planned_variant(variant));
         json["sweeps"].push_back(std::move(each));
@@ -130,11 +132,8 @@ SweepPlan plan_of(Json const& json)
 {
     std::vector<Sweep> sweeps;
     for (Json const& each : json.at("sweeps")) {
-        Sweep sweep{each.at("file"),
-                    each.at("variantsInFile"),
-                    {},
-                    each.at("settings"),
-                    each.at("options")};
+        Sweep sweep{each.at("file"),     each.at("variantsInFile"), {},
+                    each.at("settings"), each.at("options"),        each.value("programs", "")};
         for (Json const& variant : each.at("variants"))
             sweep.variants.push_back(read_variant(variant));
         sweeps.push_back(std::move(sweep));
@@ -202,6 +201,12 @@ void remove_run_folders(fs::path const& folder, Json const& plan)
             fs::remove(of_variant, error);  // Those that are empty.
             fs::remove(of_name, error);
         }
+}
+
+bool has_result_files(fs::path const& folder)
+{
+    return fs::exists(folder / "runs.ndjson") || fs::exists(folder / "runs.csv") ||
+           fs::exists(folder / "result.json");
 }
 
 }  // namespace
@@ -301,14 +306,16 @@ SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse c
         bool const same = identity_of(there) == identity_of(plan) &&
                           there.value("shard", "") == plan.value("shard", "") &&
                           there.value("dealt", "") == plan.value("dealt", "");
-        if (!same && !use.replace) {
+        bool const is_own =
+            use.restarts ? there.value("command", "").starts_with("odradek test ") : same;
+        if (!is_own && !use.replace) {
             note_refusal(path_, campaign.command());
             throw UserError{ExitCode::io, path_, difference(there, plan),
                             "overwrite it with --replace, or choose another --out directory"};
         }
-        if (!same)
+        if (!is_own)
             replaced = std::move(there);
-    } else if (!fs::is_empty(path_, error)) {
+    } else if (use.restarts ? has_result_files(path_) : !fs::is_empty(path_, error)) {
         throw UserError{ExitCode::io, path_, "is not empty and does not contain a sweep",
                         "choose another --out directory"};
     }
@@ -322,13 +329,14 @@ SweepFolder::SweepFolder(std::string path, Campaign const& campaign, FolderUse c
     if (fcntl(runs_, F_SETLK, &lock) != 0 && (errno == EACCES || errno == EAGAIN))
         throw io_error(path_, "is in use by another sweep");
     fs::remove(fs::path(path_) / refused_mark, error);
-    if (replaced) {
+    if (replaced || use.restarts) {
         if (ftruncate(runs_, 0) != 0)
             fail(runs, "cannot be written");
         for (char const* result : {"result.json", "runs.csv"})
             fs::remove(fs::path(path_) / result, error);
-        remove_run_folders(path_, *replaced);
     }
+    if (replaced)
+        remove_run_folders(path_, *replaced);
     replace_file(plan_file, dump(plan));
     // A line that was torn is cut off, so that the next one is whole.
     off_t size = lseek(runs_, 0, SEEK_END);

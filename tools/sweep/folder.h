@@ -42,6 +42,8 @@ struct FolderUse {
     bool replace{false};  // Another sweep that is there.
     // Who has run it, where it is not this program: SweepPlan::made_by.
     std::string made_by{};
+    // For `test`: discards the results of any earlier test, and accepts unrelated files.
+    bool restarts{false};
 };
 
 class SweepFolder {

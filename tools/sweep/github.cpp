@@ -9,8 +9,9 @@
 
 #include <fmt/core.h>
 
-#include "tools/sweep/formats.h"
 #include "tools/run/words.h"
+#include "tools/sweep/formats.h"
+#include "tools/sweep/test_text.h"
 
 namespace odradek::cli {
 
@@ -65,7 +66,8 @@ void tell_github(CampaignResult const& result)
             std::size_t const number = campaign.run_of(part, run->seed);
             annotate("error", campaign.sweep_of(campaign.parts()[part]).file,
                      campaign.title(number),
-                     fmt::format("{}\nrepeat: {}", remark(*run), campaign.command(number)));
+                     fmt::format("{}\nrepeat: {}", run->test ? test_headline(*run) : remark(*run),
+                                 campaign.command(number)));
         }
     for (NeverReached const& each : never_reached(result))
         if (each.counts && told++ < annotations)

@@ -11,9 +11,11 @@
 
 #include <fmt/core.h>
 
+#include "tools/components/component.h"
 #include "tools/run/folder.h"
 #include "tools/sweep/folder.h"
 #include "tools/sweep/output.h"
+#include "tools/sweep/test_details.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 #include "tools/verbs.h"
@@ -43,6 +45,18 @@ bool is_lost(std::string const& folder)
     return !fs::exists(folder, error) || fs::is_empty(folder, error);
 }
 
+// A shard may have been moved since it was run, with or without its run folders.
+void locate_test_folder(RunRecord& record, kafka::Scenario const& scenario, std::string const& out)
+{
+    TestDetails details = test_details(record);
+    if (details.folder.empty())
+        return;
+    details.folder = run_folder_path(out, scenario, record.seed);
+    if (!fs::is_directory(details.folder))
+        details.folder.clear();
+    set_test_details(record, std::move(details));
+}
+
 Shards read_shards(std::vector<std::string> const& folders)
 {
     Shards shards;
@@ -60,12 +74,16 @@ Shards read_shards(std::vector<std::string> const& folders)
             throw UserError{
                 ExitCode::io, folder,
                 fmt::format("is not a shard of the sweep in {}", shards.parts.front().folder),
-                "all shards must use the same build, files, seeds and settings"};
+                "all shards must use the same build, files, seeds and settings, and test the same "
+                "command"};
         } else {
             shards.plan.keep_going = shards.plan.keep_going && plan.keep_going;
         }
-        for (RunLine& line : read_runs(folder, *shards.plan.campaign))
-            shards.done.add(*shards.plan.campaign, std::move(line));
+        Campaign const& campaign = *shards.plan.campaign;
+        for (RunLine& line : read_runs(folder, campaign)) {
+            locate_test_folder(line.record, campaign.scenario_of(line.run), folder);
+            shards.done.add(campaign, std::move(line));
+        }
     }
     return shards;
 }
@@ -98,11 +116,11 @@ bool check_complete(Shards const& shards, std::size_t last)
             fmt::print(stderr, "odradek: shard {} of {} is missing ({} run{})\n", number, of, runs,
                        runs == 1 ? "" : "s");
         else
-            fmt::print(stderr,
-                       "odradek: {}: shard {} of {} is incomplete: {} run{} missing; to resume: "
-                       "odradek sweep --out {}\n",
+            fmt::print(stderr, "odradek: {}: shard {} of {} is incomplete: {} run{} missing; {}\n",
                        part->folder, number, of, runs, runs == 1 ? " is" : "s are",
-                       shell_word(part->folder));
+                       campaign.has_programs()
+                           ? "run it again with `odradek test`"
+                           : "to resume: odradek sweep --out " + shell_word(part->folder));
     }
     return missing.empty();
 }
@@ -129,6 +147,25 @@ void copy_run_folders(Shards const& shards, std::string const& out)
     }
 }
 
+// Copies only the folders that the results name. Others may be left from an earlier test.
+void copy_test_folders(Shards& shards, std::string const& out)
+{
+    for (auto& [run, record] : shards.done.records) {
+        std::string const from = test_details(record).folder;
+        kafka::Scenario const& scenario = shards.plan.campaign->scenario_of(run);
+        std::string const to = run_folder_path(out, scenario, record.seed);
+        std::error_code absent;
+        if (fs::equivalent(from, to, absent))
+            continue;
+        remove_run_folder(to);
+        if (from.empty())
+            continue;
+        fs::create_directories(to);
+        fs::copy(from, to, fs::copy_options::recursive | fs::copy_options::copy_symlinks);
+        locate_test_folder(record, scenario, out);
+    }
+}
+
 }  // namespace
 
 static ExitCode merge(SweepArguments const& arguments)
@@ -139,6 +176,8 @@ static ExitCode merge(SweepArguments const& arguments)
                           "pass the folders written by `odradek sweep --shard I/N --out DIR`");
     Shards shards = read_shards(arguments.files);
     Campaign const& campaign = *shards.plan.campaign;
+    if (campaign.has_programs() && reports_show_runs(arguments))
+        require_component(Component::serve);
     std::size_t const last = last_turn(shards);
     bool const complete = check_complete(shards, last);
     shards.done.cut_behind(campaign, last);
@@ -147,7 +186,10 @@ static ExitCode merge(SweepArguments const& arguments)
         folder.emplace(
             arguments.out, campaign,
             FolderUse{{}, shards.plan.keep_going, arguments.replace, shards.plan.made_by});
-        copy_run_folders(shards, arguments.out);
+        if (campaign.has_programs())
+            copy_test_folders(shards, arguments.out);
+        else
+            copy_run_folders(shards, arguments.out);
     }
     CampaignResult result = sum_up(campaign, Shard{}, std::move(shards.done), false);
     if (!complete && result.code == ExitCode::held)

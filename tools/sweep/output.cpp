@@ -1,5 +1,6 @@
 #include "tools/sweep/output.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <utility>
 
@@ -8,6 +9,7 @@
 #include "tools/report/reports_of_runs.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/github.h"
+#include "tools/sweep/test_report.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 #include "tools/text/whole_file.h"
@@ -55,6 +57,13 @@ std::vector<ReportFile> read_output_options(SweepArguments const& arguments)
     return read_reports(arguments.reports, {"text", "json", "csv", "junit", "tap", "markdown"});
 }
 
+bool reports_show_runs(SweepArguments const& arguments)
+{
+    std::vector<ReportFile> const files = read_output_options(arguments);
+    return std::any_of(files.begin(), files.end(),
+                       [](ReportFile const& file) { return file.shows_runs(); });
+}
+
 // Over all files, in the order of runs. What workers tell of a run is only a part of it.
 static void write_reports_with_runs(std::vector<ReportFile> const& files,
                                     CampaignResult const& result)
@@ -69,14 +78,15 @@ static void write_reports_with_runs(std::vector<ReportFile> const& files,
             all.push_back(std::move(candidate));
         }
     std::vector<Sweep> const& sweeps = result.campaign->sweeps();
-    report::write_reports_of(files,
-                             {.kind = "sweep",
-                              .title = sweeps.size() == 1
-                                           ? sweeps.front().variants.front().scenario->name
-                                           : fmt::format("{} scenarios", sweeps.size()),
-                              .command = result.repeat(),
-                              .text = campaign_text(result, /*verbose*/ false, Paint{})},
-                             all);
+    auto const write =
+        result.campaign->has_programs() ? write_test_reports : report::write_reports_of;
+    write(files,
+          {.kind = "sweep",
+           .title = sweeps.size() == 1 ? sweeps.front().variants.front().scenario->name
+                                       : fmt::format("{} scenarios", sweeps.size()),
+           .command = result.repeat(),
+           .text = campaign_text(result, /*verbose*/ false, Paint{})},
+          all);
 }
 
 void put_out(CampaignResult const& result, SweepArguments const& arguments)

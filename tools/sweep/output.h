@@ -17,6 +17,7 @@ namespace odradek::cli {
 void add_result(Options& options, SweepArguments& a);
 
 std::vector<ReportFile> read_output_options(SweepArguments const& arguments);
+bool reports_show_runs(SweepArguments const& arguments);
 
 void put_out(CampaignResult const& result, SweepArguments const& arguments);
 

@@ -198,9 +198,26 @@ private:
             sweep.options += " --lenient-config";
         for (std::vector<Setting> const& combination : combinations_)
             add_variants(sweep, combination);
-        if (!sweep.variants.empty() && sweep.variants.front().scenario->storage.backend != "memory")
+        if (!arguments_.instances.empty())
+            sweep.settings += " --instances " + shell_word(arguments_.instances);
+        if (arguments_.with_programs)
+            add_programs(sweep);
+        else if (!sweep.variants.empty() &&
+                 sweep.variants.front().scenario->storage.backend != "memory")
             sweep.options += " --backend memory";
         return sweep;
+    }
+
+    void add_programs(Sweep& sweep) const
+    {
+        if (!arguments_.out.empty())
+            sweep.out_option = " --out " + shell_word(arguments_.out);
+        // These two can fail a run, so a command without them may not repeat the failure.
+        if (!arguments_.run_limit.empty())
+            sweep.programs += " --run-limit " + shell_word(arguments_.run_limit);
+        if (!arguments_.check_determinism.empty())
+            sweep.programs += " --check-determinism";
+        sweep.programs += program_options_text(arguments_.programs);
     }
 
     void add_variants(Sweep& sweep, std::vector<Setting> const& combination)
@@ -214,7 +231,9 @@ private:
             settings += " --set " + shell_word(setting.set);
             name += (name.empty() ? "" : ",") + setting.name;
         }
-        kafka::ReadResult read = refuse_external_workloads(load(sweep.file, changed), sweep.file);
+        kafka::ReadResult read = load(sweep.file, changed);
+        if (!arguments_.with_programs)
+            read = refuse_external_workloads(std::move(read), sweep.file);
         for (kafka::Diagnostic& each : read.diagnostics)
             if (std::find(diagnostics_.begin(), diagnostics_.end(), each) == diagnostics_.end())
                 diagnostics_.push_back(std::move(each));
@@ -307,7 +326,7 @@ void check_size(std::vector<Sweep> const& sweeps)
 
 std::string command_of(SweepArguments const& arguments, std::vector<Sweep> const& sweeps)
 {
-    std::string command = "odradek sweep";
+    std::string command = arguments.with_programs ? "odradek test" : "odradek sweep";
     for (std::string const& file : arguments.files)
         command += " " + shell_word(file);
     // A seed that was drawn is said, as is one that the range leaves open.
@@ -320,7 +339,10 @@ std::string command_of(SweepArguments const& arguments, std::vector<Sweep> const
         command += " --variant " + shell_word(arguments.variant);
     for (std::string const& set : arguments.set)
         command += " --set " + shell_word(set);
-    return command + (arguments.lenient_config ? " --lenient-config" : "");
+    if (!arguments.instances.empty())
+        command += " --instances " + shell_word(arguments.instances);
+    return command + (arguments.lenient_config ? " --lenient-config" : "") +
+           sweeps.front().programs;
 }
 
 }  // namespace

@@ -15,6 +15,8 @@
 #include <unistd.h>
 #ifdef __linux__
 #include <sys/prctl.h>
+#else
+#include <thread>
 #endif
 
 #include "tools/text/user_error.h"
@@ -61,6 +63,21 @@ std::string signal_name(int signal)
         if (number == signal)
             return name;
     return fmt::format("signal {}", signal);
+}
+
+void exit_with_parent(pid_t parent)
+{
+#ifdef __linux__
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (getppid() != parent)  // It died before the call.
+        _exit(1);
+#else
+    std::thread([parent] {
+        while (getppid() == parent)
+            poll(nullptr, 0, 100);
+        _exit(1);
+    }).detach();
+#endif
 }
 
 }  // namespace
@@ -153,11 +170,16 @@ void Processes::start(Child& child)
     if (pipe(orders.data()) != 0 || pipe(answers.data()) != 0)
         fail("cannot create a pipe to a worker process");
     child.said = nameless_file();
+    // Programs that a worker starts must not inherit them.
+    for (int const file : {orders[0], orders[1], answers[0], answers[1], child.said})
+        fcntl(file, F_SETFD, FD_CLOEXEC);
+    pid_t const parent = getpid();
     std::fflush(nullptr);  // Or both would print it.
     child.pid = fork();
     if (child.pid < 0)
         fail("cannot start a worker process");
     if (child.pid == 0) {
+        exit_with_parent(parent);
         // An end that is held here as well would keep others from noticing that it is closed.
         for (Child& other : children_)
             if (&other != &child)
@@ -176,9 +198,6 @@ void Processes::start(Child& child)
 
 void Processes::serve(Child const& child) const
 {
-#ifdef __linux__
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
     // A terminal and a batch system tell all processes; the first one decides what comes of it.
     std::signal(SIGINT, SIG_IGN);
     std::signal(SIGTERM, SIG_IGN);

@@ -10,6 +10,7 @@
 #include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/test_text.h"
 #include "tools/text/counted.h"
 #include "tools/text/markdown.h"
 
@@ -23,9 +24,10 @@ constexpr std::size_t kinds_in_full = 10;
 std::string header(CampaignResult const& result, Paint const& paint)
 {
     Campaign const& campaign = *result.campaign;
-    std::string text =
-        paint.strong("sweep") + "  " + counted(campaign.sweeps().size(), "scenario") + ", " +
-        counted(campaign.parts().size(), "variant") + ", " + counted(campaign.run_count(), "run");
+    std::string text = paint.strong(campaign.has_programs() ? "test" : "sweep") + "  " +
+                       counted(campaign.sweeps().size(), "scenario") + ", " +
+                       counted(campaign.parts().size(), "variant") + ", " +
+                       counted(campaign.run_count(), "run");
     if (result.shard != Shard{})
         text += fmt::format("  shard {} of {}: {}", result.shard.number, result.shard.of,
                             counted(result.planned_count(), "run"));
@@ -229,12 +231,18 @@ Table campaign_table(CampaignResult const& result)
 
 std::string campaign_text(CampaignResult const& result, bool verbose, Paint const& paint)
 {
-    std::string text = header(result, paint) + table_text(campaign_table(result));
-    text += rows(result, paint);
-    text += verbose ? every_failure(result, paint) : failures(result, paint);
+    bool const is_test = result.campaign->has_programs();
+    std::string const overview = table_text(campaign_table(result)) + rows(result, paint);
+    std::string text;
+    if (is_test)
+        text = test_failures(result, verbose, paint) + header(result, paint) + overview +
+               test_coverage(result);
+    else
+        text = header(result, paint) + overview +
+               (verbose ? every_failure(result, paint) : failures(result, paint));
     text += notices(result, paint);
     text += findings(result, paint);
-    if (verbose || result.campaign->parts().size() == 1)
+    if (verbose || (!is_test && result.campaign->parts().size() == 1))
         text += numbers(result);
     if (verbose)
         text += untested_names(result);
@@ -273,7 +281,9 @@ std::string campaign_markdown(CampaignResult const& result)
         text += fmt::format("\n{}{}{}", table.title, table.title.empty() ? "" : "\n\n",
                             table_markdown(table));
     std::string const more =
-        failures(result, Paint{}) + notices(result, Paint{}) + findings(result, Paint{});
+        (campaign.has_programs() ? test_failures(result, false, Paint{}) + test_coverage(result)
+                                 : failures(result, Paint{})) +
+        notices(result, Paint{}) + findings(result, Paint{});
     std::string const fence = longer_than_any_in(more, 3);
     if (!more.empty())
         text += fmt::format("\n<details open><summary>Failures and how to reproduce "

@@ -24,7 +24,7 @@ struct CommandGroup {
 // In the order of --help. Every command belongs to exactly one group.
 constexpr CommandGroup command_groups[] = {
     {"Write and run scenarios", "examples new validate run sweep merge"},
-    {"Test real clients", "serve ctl"},
+    {"Test real clients", "test serve ctl"},
     {"Debug a failure", "explain shrink replay diff debug"},
     {"Compare settings", "tune risk"},
     {"Learn about Kafka", "course museum"},
@@ -71,6 +71,9 @@ std::string options_of(VerbInfo const& verb)
                 doc += " Alias: " + name + ".";
         text += row(label(option), doc);
     }
+    if (verb.takes_program)
+        text += row("-- COMMAND...", "Program to test, with its arguments. {bootstrap}, {instance} "
+                                     "and {data} are substituted; nothing else is interpreted.");
     return text;
 }
 
@@ -83,7 +86,7 @@ std::string usage_of(VerbInfo const& verb)
                              verb.name == "examples" || option.value.starts_with("NAME")
                          ? fmt::format(" [{}]", option.value)
                          : " " + option.value;
-    return usage + " [OPTION]...";
+    return usage + " [OPTION]..." + (verb.takes_program ? " [-- COMMAND...]" : "");
 }
 
 char const* examples_of(std::string_view verb)
@@ -127,6 +130,16 @@ char const* examples_of(std::string_view verb)
                "command resumes an interrupted sweep; a\ndifferent sweep needs --replace to use "
                "that folder.\nExit codes are the same as for `run`. An incomplete sweep never "
                "exits with 0.\n";
+    if (verb == "test")
+        return "Examples:\n"
+               "  odradek test chaos.json --seeds 1..50 -- python3 billing.py\n"
+               "  odradek test chaos.json --instances 2 -- ./billing --brokers '{bootstrap}'\n"
+               "  odradek test chaos.json --real-time --env DB_URL --check ./audit -- ./billing\n"
+               "\n"
+               "The program finds the cluster in KAFKA_BOOTSTRAP_SERVERS. Each failure is run\n"
+               "again, and counts even if it does not repeat. Earlier results are never reused.\n"
+               "Programs run with your permissions: this is not a security sandbox.\n"
+               "Exit codes are the same as for `run`.\n";
     if (verb == "merge")
         return "Example:\n  odradek merge shard-1 shard-2 shard-3 --out all\n\nThe merged result "
                "is the same as if one machine had run the whole sweep. If a\nshard is missing or "

@@ -1,0 +1,82 @@
+#include "tools/sweep/simulation_executor.h"
+
+#include <fmt/core.h>
+#include <sys/resource.h>
+
+#include "tools/run/determinism.h"
+#include "tools/run/folder.h"
+#include "tools/run/result_json.h"
+#include "tools/sweep/folder.h"
+#include "tools/terminal/signals.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// The system ends this process when it has used so much more CPU time; it counts whole seconds.
+void limit_cpu(std::int64_t seconds)
+{
+    rusage used{};
+    getrusage(RUSAGE_SELF, &used);
+    rlimit limit{};
+    getrlimit(RLIMIT_CPU, &limit);
+    limit.rlim_cur = static_cast<rlim_t>(used.ru_utime.tv_sec + used.ru_stime.tv_sec + 1 + seconds);
+    setrlimit(RLIMIT_CPU, &limit);
+}
+
+}  // namespace
+
+RunRecord SimulationExecutor::execute(std::size_t run) const
+{
+    if (options_.run_limit_s)
+        limit_cpu(*options_.run_limit_s);
+    RunRequest const request = campaign_.request_of(run);
+    Watch watch{interrupted_flag()};
+    RunRecord record = run_one(request, watch);
+    if (options_.run_twice && is_in_share(run, *options_.run_twice)) {
+        // Two more runs, which are compared event by event.
+        if (options_.run_limit_s)
+            limit_cpu(4 * *options_.run_limit_s);
+        run_twice(record, request, interrupted_flag());
+    }
+    return record;
+}
+
+RunRecord SimulationExecutor::rerun(std::size_t run) const
+{
+    if (options_.run_limit_s)
+        limit_cpu(*options_.run_limit_s);
+    Campaign::Part const& part = campaign_.parts()[campaign_.part_of(run)];
+    RunRequest const request = campaign_.request_of(run);
+    RunFolder folder(out_, *request.scenario, request.seed);
+    Watch watch{interrupted_flag()};
+    RunRecord record = run_one(with_trace(request, folder), watch);
+    record.variant = part.variant;
+    folder.finish(one_run_json(campaign_.sweep_of(part), record), record);
+    return record;
+}
+
+std::vector<std::size_t> SimulationExecutor::choose_reruns(RunsDone const& done) const
+{
+    return out_.empty() ? std::vector<std::size_t>{} : runs_to_keep(campaign_, done);
+}
+
+void SimulationExecutor::compare(RunRecord& first, RunRecord const& second) const
+{
+    if (first.outcome != Outcome::broken && second.result.digest != first.result.digest)
+        first.divergence = fmt::format("the digest was {}, but a rerun produced {}\n",
+                                       first.result.digest, second.result.digest);
+}
+
+RunRequest with_trace(RunRequest request, RunFolder& folder)
+{
+    request.story = [&folder](sim::StoryEvent const&, std::string_view lines) {
+        folder.add_story(lines);
+    };
+    request.history = [&folder](kafka::history::History const& history) {
+        folder.write_history(history);
+    };
+    return request;
+}
+
+}  // namespace odradek::cli

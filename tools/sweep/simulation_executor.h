@@ -1,0 +1,33 @@
+// Executes the runs of `sweep`. With --out, a rerun of the first failures writes their folders.
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include "tools/run/folder.h"
+#include "tools/sweep/run_executor.h"
+
+namespace odradek::cli {
+
+class SimulationExecutor final : public RunExecutor {
+public:
+    SimulationExecutor(Campaign const& campaign, SweepOptions const& options, std::string out)
+        : campaign_(campaign), options_(options), out_(std::move(out))
+    {
+    }
+
+    RunRecord execute(std::size_t run) const override;
+    RunRecord rerun(std::size_t run) const override;
+    std::vector<std::size_t> choose_reruns(RunsDone const& done) const override;
+    void compare(RunRecord& first, RunRecord const& second) const override;
+
+private:
+    Campaign const& campaign_;
+    SweepOptions const& options_;
+    std::string out_;
+};
+
+// The request, changed to write its trace and client history to the folder.
+RunRequest with_trace(RunRequest request, RunFolder& folder);
+
+}  // namespace odradek::cli
