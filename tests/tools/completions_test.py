@@ -14,7 +14,7 @@ import cli_test
 from cli_test import Case
 
 TAKE_PATHS = ("run", "sweep", "explain", "shrink", "replay", "diff", "debug", "check", "merge",
-              "storage verify")
+              "storage verify", "test", "test x.json -- python3")
 
 
 class Completions(Case):

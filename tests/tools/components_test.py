@@ -37,6 +37,7 @@ class Components(unittest.TestCase):
             "run leader-crash --out out": [], "explain first-failure": ["analysis"],
             "help shrink": ["analysis"], "kafka-topics.sh --describe": ["kafka"],
             "course --help": ["course"], "completions bash": ["all"], "serve --help": ["serve"],
+            "test --help": ["test"],
         }.items():
             with self.subTest(line):
                 self.assertEqual(self.call("-base", line), (*self.call("", line)[:2], components))
