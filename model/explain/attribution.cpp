@@ -256,10 +256,12 @@ std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,
                                               std::function<bool()> const& interrupted)
 {
+    std::vector<std::string> of_kafka = invariants;
+    std::erase_if(of_kafka, is_application_invariant);
     // A served run cannot be repeated without its inputs.
-    if (invariants.empty() || (run.scenario->external && !run.scenario->external->recording))
+    if (of_kafka.empty() || (run.scenario->external && !run.scenario->external->recording))
         return {};
-    return Attributor(run, interrupted).attribute(invariants);
+    return Attributor(run, interrupted).attribute(of_kafka);
 }
 
 }  // namespace odradek::kafka::explain

@@ -21,6 +21,11 @@ constexpr sim::Duration late{200'000'000};
 
 }  // namespace
 
+bool is_program_event(sim::StoryEvent const& event)
+{
+    return event.what == "program" || event.what == "stdout" || event.what == "stderr";
+}
+
 Chronicle::Chronicle(Cluster& cluster, Question question, Beside beside)
     : cluster_(cluster), question_(std::move(question)), beside_(std::move(beside))
 {
@@ -40,6 +45,8 @@ void Chronicle::run()
         bool const is_own = taken_ != told.number && !cluster_.engine().notes().empty();
         if (told.node.empty())
             take_deed();
+        else if (is_program_event(told))
+            take_program_event(told);
         else if (is_own)
             take(told.what, cluster_.engine().notes());
         else
@@ -130,6 +137,22 @@ void Chronicle::take(std::string const& what, std::vector<sim::Note> const& note
     if (is_remark)
         for (Matter const& matter : bearing.rests_on)
             provenance_.notice(matter, number);
+}
+
+// Printed lines are not steps: a program can print millions of them.
+void Chronicle::take_program_event(sim::StoryEvent const& event)
+{
+    if (event.what != "program")
+        return;
+    Step step;
+    step.process = event.node;
+    step.what = "program lifecycle";
+    for (std::string const& note : event.notes)
+        step.notes.push_back({note});
+    step.weight = Weight::decision;
+    step.by_client = true;
+    step.proof = awaited_.contains(event.number);
+    feel(add(std::move(step)));
 }
 
 // A judge says in which partition it is, if in any; whose fact it was is in the fact.
@@ -284,7 +307,7 @@ void Chronicle::take_deed()
 // Of one deed, or of all with the scenario's duration.
 void Chronicle::end_deeds()
 {
-    bool const is_all_over = cluster_.now() >= cluster_.settle_begin();
+    bool const is_all_over = cluster_.now() >= cluster_.heal_time();
     std::vector<Felt const*> ended;
     for (Felt& deed : felt_)
         if (!deed.until && (is_all_over || cluster_.deeds()[deed.deed].undone)) {

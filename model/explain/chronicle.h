@@ -58,6 +58,9 @@ struct Question {
     bool to_the_end{false};
 };
 
+// A printed line or a lifecycle event of a program instance. No simulated process handles it.
+bool is_program_event(sim::StoryEvent const& event);
+
 class Chronicle {
 public:
     // Who looks at the run beside it is called behind each event, and changes nothing. False: the
@@ -88,6 +91,7 @@ private:
 
     void run();
     void take(std::string const& what, std::vector<sim::Note> const& notes);
+    void take_program_event(sim::StoryEvent const& event);
     void take_late();
     void take_deed();
     void end_deeds();

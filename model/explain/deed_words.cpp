@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/actions/sequencer.h"
 #include "model/cluster/process.h"
 #include "model/protocol/client_quota_entity.h"
 #include "model/words/listed.h"
@@ -375,10 +376,23 @@ std::string sentence(Action const& action, Cluster const& cluster)
     }
 }
 
+// Empty unless the step has a target that selected no process.
+std::string unmatched_target(Deed const& deed, Cluster const& cluster)
+{
+    // A step that was never applied, as in the description of a scenario, has no number.
+    if (!deed.action.target.empty() || cluster.deeds().empty())
+        return {};
+    Action const& declared = cluster.timeline().script.action(deed.step);
+    return declared.verb == deed.action.verb ? sim::one_line(to_string(declared.target)) : "";
+}
+
 }  // namespace
 
 std::string words_of(Deed const& deed, Cluster const& cluster)
 {
+    if (std::string const target = unmatched_target(deed, cluster); !target.empty())
+        return fmt::format("the {} step finds no process that matches {}",
+                           to_string(deed.action.verb), target);
     Action const& action = deed.action;
     Details details;
     std::visit(details, action.with);
@@ -392,6 +406,9 @@ std::string words_of(Deed const& deed, Cluster const& cluster)
 
 std::string end_of(Deed const& deed, Cluster const& cluster)
 {
+    if (std::string const target = unmatched_target(deed, cluster); !target.empty())
+        return fmt::format("the {} step for {} ends without effect", to_string(deed.action.verb),
+                           target);
     std::vector<std::string> const targets = names_of(deed.action.target, cluster);
     bool const are_several = targets.size() > 1;
     switch (deed.action.verb) {

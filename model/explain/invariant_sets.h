@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "model/catalog/laws.h"
+
 namespace odradek::kafka::explain {
 
 // A partition has lost committed records.
@@ -39,6 +41,15 @@ constexpr bool lists_name(std::string_view text, std::string_view name)
             return true;
         begin = end + 1;
     }
+    return false;
+}
+
+// Such an invariant checks the user's programs, not Kafka.
+inline bool is_application_invariant(std::string_view name)
+{
+    for (Law const& invariant : laws)
+        if (invariant.name == name)
+            return invariant.judged == Law::Judged::with_programs;
     return false;
 }
 

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/cluster.h"
+#include "model/explain/invariant_sets.h"
 #include "model/shrink/written_out.h"
 #include "tools/explain/likely_turn.h"
 #include "tools/explain/question.h"
@@ -241,6 +242,17 @@ void explain_served_run(NamedRun const& served, ExplainReport& report)
         report.waits = kafka::explain::waits_in(cluster);
 }
 
+void explain_programs(NamedRun const& run, bool full, ExplainReport& report)
+{
+    Complaint const& complaint = report.complaints[report.chosen];
+    report.shrink_command = fmt::format("odradek shrink {} --violation {} --allow-programs",
+                                        shell_word(run.given), shell_word(complaint.name));
+    if (!kafka::explain::is_application_invariant(complaint.name))
+        return;
+    Cluster cluster(run.scenario, run.seed);
+    report.program_trace = trace_programs(cluster, complaint, full);
+}
+
 void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
                        RerunBudget& budget)
 {
@@ -370,6 +382,8 @@ ExitCode explain_as_told(ExplainArguments const& arguments)
     report.repeat = start.run.alone.command();
     if (!report.complaints.empty())
         explain_complaint(start, options, report, budget);
+    if (!report.complaints.empty() && start.run.scenario->has_program_workload())
+        explain_programs(start.run, arguments.full, report);
     if (start.known &&
         (report.complaints.empty() ||
          asks_where_time_went(*start.run.scenario, report.complaints[report.chosen])))

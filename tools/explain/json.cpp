@@ -193,6 +193,16 @@ std::string explain_json(ExplainReport const& report)
         return dump(json);
     json["explained"] = report.chosen;
     json["steps"] = steps_json(report);
+    if (report.program_trace) {
+        Json events = Json::array();
+        for (ProgramTrace::Entry const& entry : report.program_trace->entries)
+            events.push_back({{"kind", entry.kind},
+                              {"time", to_string(entry.time)},
+                              {"process", entry.process.empty() ? "world" : entry.process},
+                              {"what", entry.text}});
+        json["programTrace"] = {{"events", std::move(events)},
+                                {"omitted", report.program_trace->omitted}};
+    }
     json["undecided"] = report.undecided;
     json["waits"] = Json::array();
     for (kafka::explain::Wait const& wait : report.waits)

@@ -18,6 +18,7 @@
 #include "tools/explain/complaint.h"
 #include "tools/explain/course.h"
 #include "tools/explain/flaw.h"
+#include "tools/explain/program_trace.h"
 #include "tools/run/violation_causes.h"
 #include "tools/terminal/terminal.h"
 
@@ -40,6 +41,8 @@ struct ExplainReport {
     std::unique_ptr<kafka::explain::Chronicle> chronicle;  // Null: nothing went wrong.
     std::vector<kafka::explain::ToldStep> steps;
     std::vector<kafka::explain::Wait> waits;
+    std::optional<ProgramTrace> program_trace;  // Replaces `steps` in the text.
+    std::string shrink_command;                 // For a run with programs.
 
     bool served{false};     // The run has external clients, so it cannot be rerun with changes.
     bool by_itself{false};  // Nothing had to be done to the cluster for it.

@@ -104,8 +104,34 @@ public:
             text = with(--most);
         return text;
     }
+    std::string with_program_trace() const
+    {
+        std::string text = headline();
+        std::vector<std::string> const& evidence = report_.complaints[report_.chosen].because;
+        for (std::string const& line : evidence)
+            text += paragraph("    ", 6, sim::one_line(line));
+        ProgramTrace const& trace = *report_.program_trace;
+        text +=
+            fmt::format("{}the nearest faults (F), requests and program events, {} of {}{}:\n",
+                        evidence.empty() ? "" : "\n", trace.entries.size(),
+                        trace.entries.size() + trace.omitted,
+                        !full_ && report_.served && trace.omitted != 0 ? " (more: --full)" : "");
+        for (ProgramTrace::Entry const& entry : trace.entries)
+            text += step_lines(entry.time, entry.kind == "fault" ? "F" : " ", entry.process,
+                               {entry.text});
+        if (report_.served)
+            text += "\nthis invariant checks the programs, not the brokers\n";
+        return text + server_incidents() + shrink_hint() + others();
+    }
 
 private:
+    std::string shrink_hint() const
+    {
+        return report_.shrink_command.empty()
+                   ? ""
+                   : fmt::format("to find the necessary faults:\n  {}\n", report_.shrink_command);
+    }
+
     std::string headline() const
     {
         Complaint const& complaint = report_.complaints[report_.chosen];
@@ -241,7 +267,8 @@ private:
                 "* necessary: the violation does not occur if any one of these steps is removed\n";
         if (report_.served)
             text += "necessary steps and bug fixes were not tested: recorded clients cannot react "
-                    "to changes\n";
+                    "to changes\n" +
+                    shrink_hint();
         else if (report_.undecided)
             text += "the search budget was too small to determine which steps are necessary\n";
         std::string const incidents = server_incidents();
@@ -414,6 +441,8 @@ std::string explain_text(ExplainReport const& report, bool full, Paint const& pa
             text += "\n" + life_text(life, full, paint);
         return text;
     }
+    if (report.program_trace)
+        return Text(report, full, paint).with_program_trace();
     if (!report.chronicle)
         return fitting_well_text(report, full, paint);
     return Text(report, full, paint).fitting();
