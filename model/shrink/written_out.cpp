@@ -14,14 +14,6 @@ namespace {
 
 bool is_drawn(DurationSpec const& spec) { return spec.kind != DurationSpec::Kind::constant; }
 
-bool is_drawn(Selector const& selector)
-{
-    return std::any_of(selector.terms.begin(), selector.terms.end(), [](SelectorTerm const& term) {
-        return term.count || term.kind == SelectorKind::majority ||
-               term.kind == SelectorKind::minority || term.kind == SelectorKind::minority_third;
-    });
-}
-
 bool draws_replicas(Action const& action)
 {
     auto const* reassign = std::get_if<ReassignDetails>(&action.with);
@@ -30,9 +22,9 @@ bool draws_replicas(Action const& action)
 
 bool is_drawn(Action const& action)
 {
-    return (action.lasts && is_drawn(*action.lasts)) || is_drawn(action.target) ||
+    return (action.lasts && is_drawn(*action.lasts)) || is_random(action.target) ||
            std::any_of(action.between.begin(), action.between.end(),
-                       [](Selector const& side) { return is_drawn(side); }) ||
+                       [](Selector const& side) { return is_random(side); }) ||
            draws_replicas(action);
 }
 
@@ -66,16 +58,6 @@ std::set<std::uint32_t> steps_written_out(std::vector<Step> const& timeline, Aga
     return drawn;
 }
 
-// Nothing was done when nobody was there to do it to.
-bool came_to_nothing(Deed const& deed, Action const& meant)
-{
-    Action const& action = deed.action;
-    return action.verb == Verb::note || action.verb == Verb::snapshot || draws_replicas(action) ||
-           (!meant.target.empty() && action.target.empty()) ||
-           std::any_of(action.between.begin(), action.between.end(),
-                       [](Selector const& side) { return side.empty(); });
-}
-
 Step step_of(Deed const& deed, sim::Instant end)
 {
     Step step;
@@ -88,6 +70,24 @@ Step step_of(Deed const& deed, sim::Instant end)
 }
 
 }  // namespace
+
+bool is_random(Selector const& selector)
+{
+    return std::any_of(selector.terms.begin(), selector.terms.end(), [](SelectorTerm const& term) {
+        return term.count || term.kind == SelectorKind::majority ||
+               term.kind == SelectorKind::minority || term.kind == SelectorKind::minority_third;
+    });
+}
+
+// Nothing was done when nobody was there to do it to.
+bool came_to_nothing(Deed const& deed, Action const& meant)
+{
+    Action const& action = deed.action;
+    return action.verb == Verb::note || action.verb == Verb::snapshot || draws_replicas(action) ||
+           (!meant.target.empty() && action.target.empty()) ||
+           std::any_of(action.between.begin(), action.between.end(),
+                       [](Selector const& side) { return side.empty(); });
+}
 
 Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again)
 {

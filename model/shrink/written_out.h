@@ -18,4 +18,8 @@ enum class Again : std::uint8_t { as_written, each_time };
 // written ("when", "leader:orders-0"); what never came is left out.
 Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again = Again::as_written);
 
+bool is_random(Selector const& selector);
+// Whether an applied action had no effect. `meant` is the action as the scenario declares it.
+bool came_to_nothing(Deed const& deed, Action const& meant);
+
 }  // namespace odradek::kafka::shrink

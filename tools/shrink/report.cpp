@@ -14,6 +14,7 @@
 #include "tools/text/json_text.h"
 #include "tools/text/paragraph.h"
 #include "tools/text/values.h"
+#include "tools/text/whole_file.h"
 
 namespace odradek::cli {
 
@@ -41,10 +42,45 @@ std::string why(Shrunk const& shrunk, Paint const& paint)
     return explain_text(report, false, paint);
 }
 
+std::string shrunk_programs_text(Shrunk const& shrunk, Paint const& paint)
+{
+    Shrunk::Programs const& programs = *shrunk.programs;
+    Scenario const& after = shrunk.after;
+    ExplainReport report;
+    report.title = fmt::format("{}, seed {}", after.name, *after.run.seed);
+    report.complaints = {shrunk.breach};
+    kafka::Cluster cluster(programs.recorded, *after.run.seed);
+    report.program_trace = trace_programs(cluster, shrunk.breach, false);
+    std::string text = explain_text(report, false, paint);
+    text += fmt::format("\nreduced to {} of {}, {} instead of {}, in {}\n",
+                        after.timeline.size() - programs.setup_steps,
+                        counted(shrunk.before.timeline.size() - programs.setup_steps, "fault"),
+                        sim::to_string(after.run.duration),
+                        sim::to_string(shrunk.before.run.duration), counted(shrunk.runs, "run"));
+    if (!programs.repeated)
+        text += "a final run did not confirm the violation, so this scenario may not always fail\n";
+    if (shrunk.file.empty())
+        text += fmt::format("\n{}\nsave this scenario as {}.json, and run:\n",
+                            kafka::concise_json(after), after.name);
+    return text + programs.command + "\n";
+}
+
 }  // namespace
+
+ExitCode output_scenario(Scenario const& scenario, std::string const& file)
+{
+    std::string const text = kafka::concise_json(scenario);
+    if (file.empty())
+        fmt::print("{}", text);
+    else
+        write_file(file, text);
+    return ExitCode::held;
+}
 
 std::string shrunk_text(Shrunk const& shrunk, Paint const& paint)
 {
+    if (shrunk.programs)
+        return shrunk_programs_text(shrunk, paint);
     Scenario const& before = shrunk.before;
     Scenario const& after = shrunk.after;
     std::string text = shrunk.breach.kind == Breach::Kind::bug
@@ -81,6 +117,12 @@ std::string shrunk_json(Shrunk const& shrunk)
         {"after", size_of(shrunk.after)},
         {"runs", shrunk.runs},
         {"scenario", nlohmann::ordered_json::parse(kafka::concise_json(shrunk.after))}};
+    if (shrunk.programs) {
+        json["before"]["faults"] = shrunk.before.timeline.size() - shrunk.programs->setup_steps;
+        json["after"]["faults"] = shrunk.after.timeline.size() - shrunk.programs->setup_steps;
+        json["command"] = shrunk.programs->command;
+        json["repeated"] = shrunk.programs->repeated;
+    }
     return dump(json);
 }
 

@@ -2,9 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
 
 #include "model/scenario/scenario.h"
+#include "tools/exit_code.h"
 #include "tools/explain/breach.h"
 #include "tools/terminal/terminal.h"
 
@@ -16,7 +19,18 @@ struct Shrunk {
     Breach breach;          // Of `after`.
     std::uint64_t runs{0};  // That it took.
     std::string file;       // Where `after` was written; empty: nowhere.
+
+    struct Programs {
+        std::shared_ptr<kafka::Scenario const> recorded;  // Replays `after`.
+        std::string command;
+        std::size_t setup_steps{0};  // In both timelines. The other steps are faults.
+        bool repeated{false};        // A final run failed in the same way.
+    };
+    std::optional<Programs> programs{};
 };
+
+// Writes it to `file`, or to stdout if that is empty.
+ExitCode output_scenario(kafka::Scenario const& scenario, std::string const& file);
 
 std::string shrunk_text(Shrunk const& shrunk, Paint const& paint);
 std::string shrunk_json(Shrunk const& shrunk);

@@ -18,10 +18,12 @@
 #include "model/text/spelling.h"
 #include "sim/engine/engine_failure.h"
 #include "sim/ensure.h"
+#include "tools/components/component.h"
 #include "tools/explain/breach.h"
 #include "tools/museum/exhibits.h"
 #include "tools/run/jobs.h"
 #include "tools/run/named_run.h"
+#include "tools/shrink/programs/shrink_programs.h"
 #include "tools/shrink/report.h"
 #include "tools/shrink/shrinking.h"
 #include "tools/shrink/words.h"
@@ -34,14 +36,6 @@
 namespace odradek::cli {
 
 namespace {
-
-struct ShrinkArguments : ScenarioArguments {
-    std::string violation;  // A number from 1 on, or the name of a law, a bound or an end state.
-    std::string output;     // Where the scenario is written.
-    std::string doctest;    // Where a test of it is written.
-    bool as_it_was{false};  // Written out only.
-    std::string budget;     // Wall time.
-};
 
 using kafka::Scenario;
 
@@ -64,6 +58,8 @@ Beginning read_beginning(ShrinkArguments const& arguments)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
                           "shrink takes one scenario or run");
     std::string given = arguments.files.empty() ? "" : arguments.files.front();
+    if (arguments.programs.starts_programs())
+        require_component(Component::test);
     Beginning start;
     if (!arguments.exhibit.empty() || arguments.lenient_config) {
         std::string line = "odradek run";
@@ -79,9 +75,14 @@ Beginning read_beginning(ShrinkArguments const& arguments)
             line += " --lenient-config";
         given = line;
     }
-    start.run =
-        find_run(given, {arguments.seed, arguments.variant, arguments.set, arguments.quiet});
-    if (start.run.scenario->external)
+    start.run = find_run(given, {arguments.seed, arguments.variant, arguments.set, arguments.quiet,
+                                 arguments.programs.starts_programs(), arguments.instances});
+    if (start.run.scenario->has_program_workload())
+        require_component(Component::test);
+    else if (arguments.programs != ProgramArguments{} || !arguments.instances.empty())
+        throw usage_error("the options for programs need a run with programs",
+                          "name the program after `--`");
+    else if (start.run.scenario->external)
         refuse_change_of_served_run("shrink");
     if (!arguments.quiet)
         start.run.warn_of_other_build();
@@ -189,24 +190,6 @@ Scenario write_out(Beginning const& start, std::optional<Breach> const& until)
     return kafka::shrink::written_out(cluster, start.run.seed);
 }
 
-// Of what the scenario expected, only what has failed is still of interest. What it allows it goes
-// on to allow, unless that is it.
-void expect_only(Scenario& scenario, Breach& breach)
-{
-    kafka::Expect& expect = scenario.expect;
-    if (std::exchange(breach.expected, false))
-        std::erase_if(expect.allow, [&](kafka::Allow const& allowed) {
-            return allowed.violation == breach.name;
-        });
-    expect.require.clear();
-    expect.sometimes.clear();
-    std::erase_if(expect.final_states,
-                  [&](std::string const& state) { return state != breach.name; });
-    std::erase_if(expect.metrics, [&](kafka::MetricBound const& bound) {
-        return !breach.name.starts_with(bound.metric);
-    });
-}
-
 // Steps have names for others to speak of them.
 void drop_unused_ids(Scenario& scenario)
 {
@@ -254,16 +237,6 @@ void run_to_the_end(Scenario& scenario, Breach const& breach)
             scenario.expect.allow.push_back(one);
 }
 
-ExitCode only_write_out(Beginning const& start, ShrinkArguments const& arguments)
-{
-    std::string const text = kafka::concise_json(write_out(start, std::nullopt));
-    if (arguments.output.empty())
-        fmt::print("{}", text);
-    else
-        write_file(arguments.output, text);
-    return ExitCode::held;
-}
-
 }  // namespace
 
 static ExitCode shrink(ShrinkArguments const& arguments)
@@ -278,8 +251,10 @@ static ExitCode shrink(ShrinkArguments const& arguments)
         if (!file.empty())
             check_writable(file);
     catch_interrupts();
+    if (start.run.scenario->has_program_workload())
+        return shrink_programs(start.run, start.seeds, arguments, plan);
     if (arguments.as_it_was)
-        return only_write_out(start, arguments);
+        return output_scenario(write_out(start, std::nullopt), arguments.output);
     find_failure(start, arguments, jobs);
     if (interrupted_flag())
         return ExitCode::interrupted;
@@ -339,6 +314,7 @@ static void shrink_options(Options& options, ShrinkArguments& a)
     options.value(
         "--jobs", a.jobs, "N",
         "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    add_program_options(options, a.programs, a);
     options.lenient_config(a);
     options.format(a);
     options.quiet(a);

@@ -43,6 +43,22 @@ bool does_no_more(Scenario const& idea, Scenario const& than)
 
 }  // namespace
 
+void expect_only(Scenario& scenario, Breach& breach)
+{
+    kafka::Expect& expect = scenario.expect;
+    if (std::exchange(breach.expected, false))
+        std::erase_if(expect.allow, [&](kafka::Allow const& allowed) {
+            return allowed.violation == breach.name;
+        });
+    expect.require.clear();
+    expect.sometimes.clear();
+    std::erase_if(expect.final_states,
+                  [&](std::string const& state) { return state != breach.name; });
+    std::erase_if(expect.metrics, [&](kafka::MetricBound const& bound) {
+        return !breach.name.starts_with(bound.metric);
+    });
+}
+
 Shrinking::Shrinking(Failing start, Plan plan)
     : smallest_(std::move(start)), plan_(plan), progress_(!plan.quiet)
 {

@@ -24,6 +24,9 @@ struct Failing {
     std::optional<kafka::shrink::Spot> spot;  // Where, if it is about a partition.
 };
 
+// Removes all expectations but the violated one, and any permission for that violation.
+void expect_only(kafka::Scenario& scenario, Breach& breach);
+
 class Shrinking {
 public:
     struct Plan {
