@@ -80,6 +80,18 @@ std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario
 
 }  // namespace
 
+std::vector<std::string> step_settings(std::string const& given, std::size_t number,
+                                       sim::Instant now, std::string_view option)
+{
+    std::vector<std::string> set;
+    for (Json& step : steps_of(given, option)) {
+        if (!has_trigger(step))
+            step["at"] = kafka::duration_text(now - sim::Instant{});
+        set.push_back(fmt::format("/timeline/{}={}", number++, step.dump()));
+    }
+    return set;
+}
+
 std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& scenario,
                                                        std::string const& given, sim::Instant now,
                                                        std::string_view option,
@@ -90,15 +102,9 @@ std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& sc
                         fmt::format("steps cannot be added after the run's duration of {}",
                                     sim::to_string(scenario.run.duration)),
                         "choose an earlier time"};
-    std::size_t number = scenario.timeline.size();
+    std::size_t const number = scenario.timeline.size();
     std::string const first = fmt::format("/timeline/{}", number);
-    std::vector<std::string> set;
-    for (Json& step : steps_of(given, option)) {
-        if (!has_trigger(step))
-            step["at"] = kafka::duration_text(now - sim::Instant{});
-        set.push_back(fmt::format("/timeline/{}={}", number++, step.dump()));
-    }
-    return read_with(scenario, std::move(set), first, option, warnings);
+    return read_with(scenario, step_settings(given, number, now, option), first, option, warnings);
 }
 
 std::shared_ptr<kafka::Condition const>

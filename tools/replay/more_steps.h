@@ -24,4 +24,8 @@ with_more_steps(kafka::Scenario const& scenario, std::string const& given, sim::
 std::shared_ptr<kafka::Condition const>
 read_condition(kafka::Scenario const& scenario, std::string const& given, std::string_view option);
 
+// The --set values that put those steps into a timeline, from the index `number` on.
+std::vector<std::string> step_settings(std::string const& given, std::size_t number,
+                                       sim::Instant now, std::string_view option);
+
 }  // namespace odradek::cli

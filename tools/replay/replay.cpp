@@ -1,6 +1,7 @@
 // `odradek replay RUN`: a run once more, to its end or to a moment, held against what was saved of
 // it; and what comes of it when something else happens from there on.
 #include <cstdio>
+#include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -13,6 +14,7 @@
 #include "model/cluster/process.h"
 #include "tools/explain/causes.h"
 #include "tools/replay/more_steps.h"
+#include "tools/replay/program_change.h"
 #include "tools/run/named_run.h"
 #include "tools/run/outcome_figures.h"
 #include "tools/run/result_json.h"
@@ -140,14 +142,28 @@ void tell_story(Cluster& cluster, bool routine)
                    routine ? sim::Telling::everything : sim::Telling::decisions);
 }
 
+NamedRun run_to_replay(ReplayArguments const& arguments)
+{
+    std::string const& given = arguments.files.front();
+    std::error_code ignored;
+    if ((arguments.seed.empty() && arguments.set.empty() && arguments.then.empty()) ||
+        !std::filesystem::exists(std::filesystem::path(given) / program_settings_file, ignored))
+        return find_run(given, {arguments.seed, arguments.variant, {}, arguments.quiet});
+    NamedRun const run = find_run(given, {});
+    Cluster cluster(run.scenario, run.seed);
+    if (auto const moment = moment_of(arguments, run); moment.given() && !arguments.then.empty())
+        run_to(cluster, moment);
+    refuse_change_of_program_run(run, {arguments.seed, "", arguments.set}, arguments.then,
+                                 cluster.now());
+}
+
 class Replay {
 public:
     explicit Replay(ReplayArguments const& arguments)
         : arguments_(arguments),
           json_(is_json(arguments.format)),
           story_(arguments.story && !json_),
-          run_(find_run(arguments.files.front(),
-                        {arguments.seed, arguments.variant, {}, arguments.quiet})),
+          run_(run_to_replay(arguments)),
           moment_(moment_of(arguments, run_)),
           note_("repeat: " + command())
     {

@@ -133,8 +133,8 @@ std::string controller_text(kafka::Controller const& controller)
 
 std::string client_text(kafka::Process const& process)
 {
-    if (process.as<kafka::ExternalClient>() != nullptr)
-        return "external clients";
+    if (auto const* const external = process.as<kafka::ExternalClient>())
+        return external->waits_for_program ? "program instance" : "external clients";
     std::string text;
     if (auto const* producer = process.as<kafka::Producer>()) {
         kafka::ProducerStatistics const& did = producer->statistics();
