@@ -30,12 +30,22 @@ std::string about(sim::Duration duration)
 // What users of a cluster lose when a law of theirs is broken, the worst first.
 struct Harm {
     std::string_view law;
-    std::string_view of_one;   // "1 acknowledged record is lost"
+    std::string_view of_one;   // "1 acknowledged record is lost"; empty: no count is shown.
     std::string_view of_many;  // "190 acknowledged records are lost"
 };
 constexpr Harm harms[] = {
     {"lost-write", "acknowledged record is lost", "acknowledged records are lost"},
     {"unseen", "acknowledged record cannot be read", "acknowledged records cannot be read"},
+    {"program-failed", "", "A program failed."},
+    {"output-missing", "input has no output", "inputs have no output"},
+    {"output-duplicated", "output is duplicated", "outputs are duplicated"},
+    {"output-reordered", "output is out of order", "outputs are out of order"},
+    {"output-without-input", "output has no input", "outputs have no input"},
+    {"commit-past-unfetched", "record was committed without being fetched",
+     "records were committed without being fetched"},
+    {"request-storm", "", "A program repeats a request rapidly, without progress."},
+    {"group-stuck", "", "A consumer group is stuck."},
+    {"check-failed", "", "The check command failed."},
     {"lost-processing", "record was committed without being processed first",
      "records were committed without being processed first"},
     {"G1a", "record of an aborted transaction was read",
@@ -96,6 +106,8 @@ std::string harm_done(kafka::RunResult const& result, std::vector<cli::Complaint
             return fmt::format("{} {} committed and never processed.",
                                cli::counted(unprocessed, "record"),
                                unprocessed == 1 ? "was" : "were");
+        if (count != 0 && harm.of_one.empty())
+            return std::string{harm.of_many};
         if (count != 0)
             return fmt::format("{} {}.", count, count == 1 ? harm.of_one : harm.of_many);
     }
@@ -167,11 +179,16 @@ std::string longer_wait(kafka::RunResult const& result)
 
 std::string how_it_went(cli::RunRecord const& record)
 {
+    for (kafka::Notice const& notice : record.result.notices)
+        if (notice.name == "programs-not-tested")
+            return "The programs were not tested.";
     if (std::string lost = lost_by_readers(record.result); !lost.empty())
         return lost;
     if (!record.result.records)
         return "Records were not checked for loss.";
-    std::string text = "No records were lost";
+    std::string text = record.result.external && record.result.external->programs_finished
+                           ? "The programs violated no checked invariant, and Kafka lost no records"
+                           : "No records were lost";
     for (kafka::Notice const& notice : record.result.notices)
         if (notice.name == "recording-incomplete")
             text += " in the recorded part of the run";

@@ -21,8 +21,8 @@ NodeId node_at(Place place) { return NodeId{static_cast<std::uint16_t>(place)}; 
 
 std::string kind_of_client(kafka::Workload const& workload)
 {
-    if (std::holds_alternative<kafka::ExternalWorkload>(workload.is))
-        return "external";
+    if (auto const* const external = std::get_if<kafka::ExternalWorkload>(&workload.is))
+        return external->is_program ? "program" : "external";
     return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ? "producer"
            : std::holds_alternative<kafka::ReaderWorkload>(workload.is) ? "consumer"
                                                                         : "transformer";
@@ -187,7 +187,7 @@ void ProcessesOverTime::finish(Cluster const& cluster, RecordedRun& run) &&
 
 std::vector<RecordedFault> faults_of(Cluster const& cluster, ProcessesOverTime const& processes)
 {
-    sim::Instant const mended = cluster.settle_begin();
+    sim::Instant const mended = cluster.heal_time();
     std::vector<RecordedFault> faults;
     for (kafka::Deed const& deed : cluster.deeds()) {
         RecordedFault fault;

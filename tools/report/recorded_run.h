@@ -191,6 +191,18 @@ struct RecordedMessage {
     std::string name;
 };
 
+// The lines that programs printed.
+struct RecordedOutput {
+    struct Line {
+        sim::Instant at;
+        Place process{0};
+        bool is_stderr{false};
+        std::string text;
+    };
+    std::vector<Line> lines;
+    std::uint64_t omitted{0};
+};
+
 struct RecordedRun {
     std::string name;
     std::string variant;
@@ -215,6 +227,9 @@ struct RecordedRun {
     std::vector<RecordedFinding> findings;
     std::vector<RecordedMessage> messages;
     std::vector<Stretch> message_windows;  // In which all of them are there.
+    // Only in a run with programs.
+    sim::Instant draining;
+    std::optional<RecordedOutput> output;
 };
 
 }  // namespace odradek::report

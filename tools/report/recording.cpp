@@ -21,6 +21,7 @@
 #include "tools/report/messages_around.h"
 #include "tools/report/partitions_over_time.h"
 #include "tools/report/processes_over_time.h"
+#include "tools/report/program_output.h"
 #include "tools/report/steps_of_run.h"
 #include "tools/report/trimmed.h"
 #include "tools/run/violation_causes.h"
@@ -152,6 +153,10 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
         add_steps(*chronicle, complaints, record, recorder.elections(), run.found_out,
                   recorder.processes(), recorded);
     recorder.finish(record.result, run.moments, recorded);
+    if (run.scenario->external && run.scenario->has_program_workload()) {
+        recorded.draining = cluster.heal_time();
+        recorded.output = record_program_output(run, recorded, interrupted);
+    }
     keep_partitions(recorded, most_partitions);
     for (RecordedGroup& group : recorded.groups)
         thin_out_owners(group, most_owners / recorded.groups.size());

@@ -249,6 +249,15 @@ Json outages(std::vector<RecordedOutage> const& all)
     return list;
 }
 
+Json program_output_json(RecordedOutput const& output)
+{
+    Json lines = Json::array();
+    for (RecordedOutput::Line const& line : output.lines)
+        lines.push_back(
+            {us(line.at), line.process, line.is_stderr ? "stderr" : "stdout", line.text});
+    return {{"lines", std::move(lines)}, {"omitted", output.omitted}};
+}
+
 Json run_of(RecordedRun const& run)
 {
     Json topics = Json::array();
@@ -306,8 +315,13 @@ Json lesson_beside(LessonBeside const& lesson)
 std::string report_json(ReportData const& data)
 {
     Json runs = Json::array();
-    for (RecordedRun const& run : data.runs)
+    for (RecordedRun const& run : data.runs) {
         runs.push_back(run_of(run));
+        if (run.output) {
+            runs.back()["draining"] = us(run.draining);
+            runs.back()["output"] = program_output_json(*run.output);
+        }
+    }
     Json tables = Json::array();
     for (cli::Table const& table : data.tables)
         tables.push_back(table_json(table));

@@ -5,6 +5,7 @@ import { Events } from './events';
 import { Help, pageKeys } from './help';
 import { LessonPart } from './lesson';
 import { closeUpAt, Moment } from './moment/moment';
+import { ProgramOutput } from './program_output';
 import type { Report } from './report';
 import { Tables } from './tables';
 import { Teaching } from './teaching/teaching';
@@ -52,6 +53,7 @@ export function Page({ report: first }: { report: Report }) {
                 <Timeline viewer={viewer} />
                 <Moment viewer={viewer} />
               </div>
+              <ProgramOutput viewer={viewer} />
               <Events viewer={viewer} />
             </>
           )}

@@ -56,6 +56,7 @@ export interface Run {
   seed?: number | string;
   kafka?: string;
   end: Time;
+  draining?: Time;
   settling?: Time;
   verdict: string;
   summary?: string[];
@@ -71,7 +72,10 @@ export interface Run {
   findings?: Finding[];
   messages?: Messages;
   outages?: Outage[];
+  output?: { lines: OutputLine[]; omitted: number };
 }
+
+export type OutputLine = [at: Time, process: Place, stream: 'stdout' | 'stderr', text: string];
 
 export interface Process {
   name: string;

@@ -1,6 +1,7 @@
 // The state of everything at the cursor.
 import { useMemo } from 'preact/hooks';
 import { holdsAt, isWithin, placeInTimes } from '../over_time';
+import { OutputAtCursor } from '../program_output';
 import type { Group, Place, Run, Step, Time } from '../report';
 import { messagesWithin } from '../timeline/messages';
 import { Said } from '../said';
@@ -17,6 +18,7 @@ export function Moment({ viewer }: { viewer: Viewer }) {
     <aside class="moment" aria-label="State at the cursor">
       <Clock viewer={viewer} at={at} />
       <CurrentStep viewer={viewer} />
+      <OutputAtCursor run={run} at={at} />
       <ChosenPartition viewer={viewer} at={at} />
       <Groups run={run} at={at} />
       <OpenTransactions run={run} at={at} />

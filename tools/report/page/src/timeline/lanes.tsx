@@ -1,7 +1,7 @@
 // Rows of the timeline with their names beside them. Long lists are cut into several canvases, so
 // that only what can be seen is drawn.
 import type { JSX } from 'preact';
-import { useCallback, useMemo } from 'preact/hooks';
+import { useCallback, useLayoutEffect, useMemo } from 'preact/hooks';
 import { roundTimes } from '../time';
 import type { Viewer } from '../view';
 import { useDrawing } from './drawing';
@@ -75,6 +75,11 @@ function Tile({ viewer, rows, overlay }: Pick<LanesSettings, 'viewer' | 'rows' |
     [rows, tops, height, overlay],
   );
   const canvas = useDrawing(viewer, height, draw);
+  // Preact does not pass unknown function properties on to an element.
+  useLayoutEffect(() => {
+    const element: LaneCanvas | null = canvas.current;
+    if (element) element.rowAt = (y) => rowAt(rows, tops, y);
+  }, [canvas, rows, tops]);
 
   return (
     <div class="tile" style={{ height: `${String(height)}px` }}>
@@ -98,7 +103,6 @@ function Tile({ viewer, rows, overlay }: Pick<LanesSettings, 'viewer' | 'rows' |
         aria-hidden="true"
         style={{ height: `${String(height)}px` }}
         data-rows={rows.length}
-        {...{ rowAt: (y: number) => rowAt(rows, tops, y) }}
       />
     </div>
   );

@@ -4,6 +4,7 @@ import type { Fault, Place, Process, Run, Step, Time } from '../report';
 import { duration } from '../time';
 import { inShort } from '../told';
 import type { Pen } from './pen';
+import { outputRows, phaseRows } from './program_rows';
 import type { Row } from './row';
 
 const faultHeight = 16;
@@ -63,9 +64,12 @@ export function processRows(run: Run, isShown: (name: string) => boolean): Row[]
     else byProcess.set(step.process, [step]);
   }
   const rows = run.processes.flatMap((process, place) =>
-    isShown(process.name) ? [processRow(run, process, place, byProcess.get(place) ?? [])] : [],
+    isShown(process.name)
+      ? [processRow(run, process, place, byProcess.get(place) ?? []), ...outputRows(run, place)]
+      : [],
   );
-  return run.controller?.length && run.processes.length > 0 ? [controllerRow(run), ...rows] : rows;
+  if (run.controller?.length && run.processes.length > 0) rows.unshift(controllerRow(run));
+  return [...phaseRows(run), ...rows];
 }
 
 function processRow(run: Run, process: Process, place: Place, steps: readonly Step[]): Row {
