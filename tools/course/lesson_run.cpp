@@ -120,7 +120,8 @@ LessonRun run_lesson(LessonScenario const& scenario, Values const& values, unsig
     options.set = changes_by(scenario, values, done.mistakes);
     if (!done.mistakes.empty())
         return done;
-    kafka::ReadResult const read = cli::read_text(cli::find_scenario(scenario.file), options);
+    kafka::ReadResult const read = cli::refuse_external_workloads(
+        cli::read_text(cli::find_scenario(scenario.file), options), scenario.file);
     for (kafka::Diagnostic const& wrong : read.diagnostics)
         if (wrong.severity == kafka::Severity::error)
             done.mistakes.push_back(mistake_of(wrong, scenario));
