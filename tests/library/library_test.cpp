@@ -79,6 +79,14 @@ TEST_CASE("a scenario that cannot be read says where it is wrong and what would 
     CHECK_THROWS_AS(odradek::Scenario::from_file("no-such-file.json"), odradek::BadScenario);
 }
 
+TEST_CASE("the library refuses a scenario with a program")
+{
+    CHECK_THROWS_WITH_AS(odradek::Scenario::from_text(R"({"version": 1, "workloads":
+        {"app": {"type": "program", "command": ["true"]}}})",
+                                                      "program.json"),
+                         doctest::Contains("does not start programs"), odradek::BadScenario);
+}
+
 TEST_CASE("the gallery travels with the library: by name, and by its path in the repository")
 {
     std::vector<std::string> const names = odradek::gallery();
