@@ -5,6 +5,7 @@ The function of each toolchain returns the beginning of a command line.
 import functools
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -13,6 +14,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "odradek/clients"
+QUICK_JIT = "-XX:TieredStopAtLevel=1"
 
 
 def output_of(*command, cwd=None, stdin="", timeout=1200):
@@ -39,12 +41,15 @@ def cached(name, inputs, build):
     return folder
 
 
-def python(script):
+def python(script, release=None):
+    """`release`, such as "aiokafka==0.12.0", replaces the pinned packages."""
     requirements = HERE / "python/requirements.txt"
-    packages = cached(sys.implementation.cache_tag, [requirements], lambda folder: output_of(
-        sys.executable, "-m", "pip", "install", "--no-compile", "--target", folder,
-        "-r", requirements))
-    return ["env", f"PYTHONPATH={packages}", sys.executable, HERE / "python" / script]
+    name = f"{sys.implementation.cache_tag}-{release or 'pinned'}".replace("==", "-")
+    packages = cached(name, [] if release else [requirements], lambda folder: output_of(
+        sys.executable, "-m", "pip", "install", "--target", folder,
+        *([release] if release else ["-r", requirements])))
+    # With -B, a run leaves no bytecode behind that would change the next one.
+    return ["env", f"PYTHONPATH={packages}", sys.executable, "-B", HERE / "python" / script]
 
 
 def kcat(script):
@@ -72,6 +77,27 @@ def go(package):
         "build", "-buildvcs=false", "-o", folder / package, f"./{package}")) / package]
 
 
+def go_file(source, release=None):
+    """Builds one file with the nearest go.mod, or else with the pinned modules.
+
+    `release`, such as "github.com/IBM/sarama@v1.46.2", replaces one module.
+    """
+    module = next((one for one in source.parents[:2] if (one / "go.mod").exists()), HERE / "go")
+    inputs = [module / "go.mod", module / "go.sum", source]
+    path, _, version = (release or "").partition("@")
+    name = source.parent.name
+
+    def build(folder):
+        for file in inputs:
+            shutil.copy(file, folder)
+        if release:
+            run_go("mod", "edit", f"-replace={path}={release}", cwd=folder)
+        run_go("build", "-buildvcs=false", "-mod=mod" if release else "-mod=readonly", "-o", name,
+               source.name, cwd=folder)
+
+    return [cached(name + version, inputs, build) / name]
+
+
 def go_tests(package):
     return [cached(f"{Path(package).name}-tests", [HERE / "go/go.mod"], lambda folder: run_go(
         "test", "-c", "-vet=off", "-o", folder / "tests", package)) / "tests"]
@@ -81,19 +107,38 @@ def jdk_tool(name):
     return shutil.which(name) or Path(os.environ["JAVA_HOME"], "bin", name)
 
 
-def java(main_class):
+def pinned_jars():
     pom = HERE / "java/pom.xml"
-    sources = sorted(HERE.glob("java/*.java"))
 
     def download(folder):
         shutil.copy(pom, folder)
         output_of("mvn", "-B", "-q", "dependency:copy-dependencies", f"-DoutputDirectory={folder}",
                   cwd=folder)
 
-    jars = cached("jars", [pom], download) / "*"
+    return cached("jars", [pom], download)
+
+
+def compiled_java(sources, jars, main_class):
     # The disabled warnings are about the jars, not about these sources.
-    classes = cached("classes", [pom, *sources], lambda folder: output_of(
-        jdk_tool("javac"), "-Xlint:all,-classfile,-path", "-Werror", "-proc:none", "-cp", jars,
-        "-d", folder, *sources))
-    return [jdk_tool("java"), "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", f"{classes}:{jars}", main_class]
+    classes = cached("classes", [HERE / "java/pom.xml", *sources], lambda folder: output_of(
+        jdk_tool("javac"), "-Xlint:all,-classfile,-path", "-Werror", "-proc:none", "-cp",
+        pinned_jars() / "*", "-d", folder, *sources))
+    return [jdk_tool("java"), "-Xmx512m", "-XX:+UseSerialGC", QUICK_JIT,
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+            "-cp", ":".join(map(str, [classes, *jars])), main_class]
+
+
+def java(main_class):
+    return compiled_java(sorted(HERE.glob("java/*.java")), [pinned_jars() / "*"], main_class)
+
+
+def java_file(source, release=None):
+    """Compiles one file. `release`, such as "3.1.0", replaces kafka-clients when it runs."""
+    jars = pinned_jars()
+    clients = jars if not release else cached(f"kafka-clients-{release}", [], lambda to: output_of(
+        "mvn", "-B", "-q", "dependency:copy", f"-DoutputDirectory={to}",
+        f"-Dartifact=org.apache.kafka:kafka-clients:{release}", cwd=to))
+    needed = [*clients.glob("kafka-clients-*.jar"), *sorted(jars.glob("slf4j-*.jar"))]
+    # The JVM opens every jar when it starts, so only frameworks get all of them.
+    uses_framework = re.search(r"kafka\.streams|springframework", source.read_text())
+    return compiled_java([source], [jars / "*"] if uses_framework else needed, source.stem)
