@@ -37,7 +37,7 @@ def gallery():
     for top, folders, names in sorted(os.walk(SCENARIOS)):
         folders.sort()
         for name in sorted(names):
-            if name.endswith(".json") and os.path.basename(top) != "scale":
+            if name.endswith(".json") and os.path.basename(top) not in ("scale", "applications"):
                 yield os.path.join(top, name)
 
 

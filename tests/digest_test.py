@@ -52,7 +52,8 @@ def main():
     program, root = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2])
     page = root / "tests" / "digests.txt"
     paths = [str(path.relative_to(root)) for path in sorted((root / "scenarios").rglob("*.json"))
-             if "slow" not in json.loads(path.read_text()).get("tags", [])]
+             if path.parent.name != "applications"
+             and "slow" not in json.loads(path.read_text()).get("tags", [])]
     sample = "--sample" in sys.argv
     if sample:
         paths = [path for path in paths if not any(word in path for word in LARGE)][::4]

@@ -12,6 +12,7 @@ then the first ones are named, with what repeats them. What tools/test builds is
 
 import argparse
 import csv
+import glob
 import subprocess
 import sys
 
@@ -41,7 +42,9 @@ def main():
     options = parser.parse_args()
     if len(options.programs) < 2:
         parser.error("one program alone has nothing to be compared with")
-    options.scenario = options.scenario or ["scenarios"]
+    options.scenario = options.scenario or [
+        path for path in sorted(glob.glob("scenarios/*.json") + glob.glob("scenarios/*/"))
+        if path != "scenarios/applications/"] or ["scenarios"]
     first = runs_of(options.programs[0], options)
     different = set()
     for program in options.programs[1:]:

@@ -12,7 +12,8 @@ def files_of(root):
     """Paths of the scenarios below root, in order, and of the folders they lie in."""
     files, folders = [], [root]
     for folder, names, found in os.walk(root):
-        names.sort()
+        # The scenarios in applications/ are useless without the programs beside them.
+        names[:] = sorted(set(names) - {"applications"})
         folders += [os.path.join(folder, name) for name in names]
         files += [os.path.join(folder, name) for name in found if name.endswith(".json")]
     return sorted(files), sorted(folders)
