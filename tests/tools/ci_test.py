@@ -51,7 +51,7 @@ class Ci(unittest.TestCase):
 
     def test_any_error_of_a_step_fails_the_job(self):
         self.stub("tools/lint", "")
-        for suite in ("slow", "real", "browser", "clients"):
+        for suite in ("slow", "real", "browser", "clients", "applications"):
             self.stub("tools/test", f'[ "$1" != {suite} ] || exit 69')
             self.assertIn(f"FAIL  {suite}", self.exits(1, ".ci/run"))
         self.stub("tools/test", '[ -n "$1" ]')

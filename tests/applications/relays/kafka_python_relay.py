@@ -1,0 +1,33 @@
+"""Copies orders to invoices at least once, with kafka-python."""
+import itertools
+import logging
+import os
+import signal
+import threading
+
+from kafka import KafkaConsumer, KafkaProducer
+from kafka.errors import KafkaError
+
+logging.basicConfig()
+stopping = threading.Event()
+signal.signal(signal.SIGTERM, lambda *_: stopping.set())
+servers = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
+producer = KafkaProducer(bootstrap_servers=servers, enable_idempotence=True)
+consumer = KafkaConsumer("orders", bootstrap_servers=servers, group_id="relay",
+                         auto_offset_reset="earliest", enable_auto_commit=False,
+                         session_timeout_ms=10000)
+
+uncommitted = False
+while not stopping.is_set():
+    orders = list(itertools.chain(*consumer.poll(1000).values()))
+    for sent in [producer.send("invoices", order.value, order.key) for order in orders]:
+        sent.get()
+        uncommitted = True
+    try:
+        if uncommitted:
+            consumer.commit()
+            uncommitted = False
+    except KafkaError as error:
+        logging.warning("commit failed: %s", error)
+consumer.close()
+producer.close()
