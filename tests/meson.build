@@ -987,6 +987,27 @@ foreach name : serve_tests
   )
 endforeach
 
+program_tests = [
+  'analysis_test.py',
+  'chaos_profile_test.py',
+  'command_test.py',
+  'lifecycle_test.py',
+  'progress_test.py',
+  'real_time_test.py',
+  'runner_test.py',
+  'template_test.py',
+]
+foreach name : program_tests
+  test('programs-' + name.split('_test')[0], import('python').find_installation(),
+    args: files('programs' / name),
+    depends: odradek,
+    env: {'ODRADEK_PROGRAM': odradek.full_path(),
+      'ODRADEK_VIRTUAL_TIME': with_virtual_time.to_string()},
+    suite: 'programs',
+    timeout: 600,
+  )
+endforeach
+
 if with_virtual_time
   test('supervisor',
     executable('supervisor_tests', 'supervisor/supervisor_test.cpp',

@@ -426,7 +426,8 @@ TEST_CASE("the house: lines, names and lists are in order")
         bool const is_script = path.ends_with(".py") || path.ends_with("meson.build");
         if (source.is_cpp() || is_script)
             tidy::check_lines(source, findings);
-        bool const is_scenario = source.is_in("scenarios") && path.ends_with(".json");
+        bool const is_scenario = source.is_in("scenarios") && path.ends_with(".json") &&
+                                 !source.is_in("scenarios/applications");
         if (path.ends_with(".cpp") || is_scenario)
             tidy::check_is_listed(path, all_builds, findings);
     }

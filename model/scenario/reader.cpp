@@ -268,6 +268,20 @@ bool ReadResult::has_errors() const
                        [](Diagnostic const& d) { return d.severity == Severity::error; });
 }
 
+static void set_program_counts(Node& root, unsigned instances)
+{
+    Member* const workloads = root.member("workloads");
+    if (instances == 0 || workloads == nullptr)
+        return;
+    for (Member& workload : workloads->value.members)
+        if (Node const* const type = value_at(workload.value, "/type");
+            type != nullptr && type->text == "program") {
+            Node count = number_node(instances);
+            count.place = type->place;
+            put_value(workload.value, "/count", std::move(count));
+        }
+}
+
 ReadResult read_scenario(std::string_view text, std::string_view file_name,
                          ReadOptions const& options)
 {
@@ -301,6 +315,7 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
             }
             put_profile(variant, diagnostics);
             add_program_defaults(variant, options.with_programs);
+            set_program_counts(variant, options.instances);
             assign_pointers(variant, "");
             Scenario scenario = Decoder{diagnostics, variant, options}.decode();
             if (!name.empty())

@@ -8,6 +8,8 @@
 #include <variant>
 #include <vector>
 
+#include "model/cluster/faults/request_faults.h"
+
 namespace odradek::kafka::shrink {
 
 namespace {
@@ -103,7 +105,14 @@ Scenario written_out(Cluster const& cluster, std::uint64_t seed, Again again)
     std::set<std::uint32_t> const drawn = steps_written_out(was.timeline, again);
     std::set<std::uint32_t> kept;
     std::set<std::string> ids;
+    std::uint32_t request_fault = 0;
     for (Deed const& deed : cluster.deeds()) {
+        // As a step, a request fault that never fires would make the run inconclusive.
+        if (std::holds_alternative<DropDetails>(deed.action.with)) {
+            bool const fired = cluster.request_faults().has_fired(request_fault++);
+            if (deed.chaos && !fired)
+                continue;
+        }
         Step const* const written =
             deed.step < was.timeline.size() ? &was.timeline[deed.step] : nullptr;
         if (written != nullptr && !drawn.contains(deed.step)) {

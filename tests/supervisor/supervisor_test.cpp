@@ -153,15 +153,15 @@ TEST_CASE("a kill ends all processes of a program, and its restart gets new rand
 
 TEST_CASE("behaviour that cannot be controlled is named")
 {
-    auto const message = [](char const* name) -> std::string {
+    auto const message = [](char const* name, Error::Kind kind = Error::Kind::unsupported) -> std::string {
         try {
             return Host(1, 500ms).probe(name);
         } catch (Error const& error) {
-            CHECK(error.kind == Error::Kind::unsupported);
+            CHECK(error.kind == kind);
             return error.what();
         }
     };
-    CHECK(message("spin").starts_with("has a spinning thread: \"python3\""));
+    CHECK(message("spin", Error::Kind::spinning).starts_with("has a spinning thread: \"python3\""));
     CHECK(message("named_pipe").find("system call openat") != std::string::npos);
     CHECK(message("unknown_port") == "connects to 127.0.0.1:10");
     CHECK(message("datagram") == "sends a datagram to 127.0.0.1:8125");

@@ -131,6 +131,7 @@ std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& all, std::si
         for (bool const of_new_group : {true, false})
             for (std::size_t i = 0; i < all.size() && shown.size() < most; ++i)
                 if ((!failed_only || cli::has_failed(*all[i].record)) && !is_shown.contains(i) &&
+                    all[i].scenario != nullptr &&
                     (groups.insert(all[i].group).second || !of_new_group)) {
                     is_shown.insert(i);
                     shown.push_back(i);

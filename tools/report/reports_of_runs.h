@@ -18,7 +18,7 @@ namespace odradek::report {
 
 // One of many.
 struct Candidate {
-    std::shared_ptr<kafka::Scenario const> scenario;
+    std::shared_ptr<kafka::Scenario const> scenario;  // Null: it cannot be replayed.
     std::string group;  // What it has in common with others: its file and variant.
     cli::RunRecord const* record{nullptr};
     std::optional<sim::Instant> until{};  // It was told to stop there.

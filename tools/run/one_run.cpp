@@ -19,15 +19,6 @@ namespace {
 
 using kafka::RunResult;
 
-bool is_enough(kafka::Cluster const& cluster, std::vector<std::string> const& laws)
-{
-    return !laws.empty() &&
-           std::any_of(cluster.violations().begin(), cluster.violations().end(),
-                       [&](kafka::check::Violation const& violation) {
-                           return std::find(laws.begin(), laws.end(), violation.name) != laws.end();
-                       });
-}
-
 // CPU time of this thread.
 std::int64_t cpu_now_us()
 {
@@ -56,7 +47,7 @@ bool run_on(kafka::Cluster& cluster, RunRequest const& request, Watch& watch)
         watch.virtual_ns += (cluster.now() - told).ns;
         told_events = cluster.engine().events_handled();
         told = cluster.now();
-        goes_on = goes_on && !is_enough(cluster, request.enough);
+        goes_on = goes_on && !has_violated_any(cluster, request.enough);
         if (goes_on && watch.interrupted)
             return false;
     }
@@ -148,21 +139,35 @@ void run_into(RunRecord& record, RunRequest const& request, Watch& watch)
 {
     keep_failure(record, [&] {
         kafka::Cluster cluster(request.scenario, request.seed, request.storage);
-        if (request.story)
-            cluster.listen(
-                [&](sim::StoryEvent const& event) {
-                    std::string const lines = sim::story_lines(event);
-                    if (!lines.empty())
-                        request.story(event, lines);
-                },
-                request.routine ? sim::Telling::everything : sim::Telling::decisions);
-        if (request.history)
-            cluster.keep_history();
+        attach_listeners(cluster, request);
         finish_run(cluster, request, watch, record);
     });
 }
 
 }  // namespace
+
+bool has_violated_any(kafka::Cluster const& cluster, std::vector<std::string> const& laws)
+{
+    return !laws.empty() &&
+           std::any_of(cluster.violations().begin(), cluster.violations().end(),
+                       [&](kafka::check::Violation const& violation) {
+                           return std::find(laws.begin(), laws.end(), violation.name) != laws.end();
+                       });
+}
+
+void attach_listeners(kafka::Cluster& cluster, RunRequest const& request)
+{
+    if (request.story)
+        cluster.listen(
+            [&](sim::StoryEvent const& event) {
+                std::string const lines = sim::story_lines(event);
+                if (!lines.empty())
+                    request.story(event, lines);
+            },
+            request.routine ? sim::Telling::everything : sim::Telling::decisions);
+    if (request.history)
+        cluster.keep_history();
+}
 
 void finish_run(kafka::Cluster& cluster, RunRequest const& request, Watch& watch, RunRecord& record)
 {
@@ -172,6 +177,11 @@ void finish_run(kafka::Cluster& cluster, RunRequest const& request, Watch& watch
         leave_files(cluster, request, record);
         return;
     }
+    conclude_run(cluster, request, record);
+}
+
+void conclude_run(kafka::Cluster& cluster, RunRequest const& request, RunRecord& record)
+{
     conclude(cluster, request.until ? "--until" : "the first violation", record);
     if (request.history)
         request.history(cluster.history());

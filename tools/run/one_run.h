@@ -100,9 +100,16 @@ struct Watch {
 // Throws nothing: a run that breaks says so in its record.
 RunRecord run_one(RunRequest const& request, Watch& watch);
 
+// Sets up the request's story and history, before the first step. The request outlives the run.
+void attach_listeners(kafka::Cluster& cluster, RunRequest const& request);
+
+bool has_violated_any(kafka::Cluster const& cluster, std::vector<std::string> const& laws);
+
 // Runs an existing cluster as far as the request says, records its result and closes its storage.
 void finish_run(kafka::Cluster& cluster, RunRequest const& request, Watch& watch,
                 RunRecord& record);
+// The same without running it any further.
+void conclude_run(kafka::Cluster& cluster, RunRequest const& request, RunRecord& record);
 
 // Nothing: it has no group.
 std::optional<GroupTotals> group_totals(RunRecord const& run);

@@ -73,6 +73,7 @@ struct Error : std::runtime_error {
         unavailable,   // This machine does not permit ptrace or seccomp.
         cannot_start,  // The executable or the directory is unusable.
         unsupported,   // The program does something that cannot be controlled.
+        spinning,      // Like `unsupported`, for Settings::spin_limit.
         cancelled,
     };
 

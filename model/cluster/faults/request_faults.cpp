@@ -38,6 +38,7 @@ RequestFaults::Effect RequestFaults::fire(Verb verb, Request const& request)
         if (fault.verb != verb || !fault.matches(request) || fault.rule.skip-- > 0)
             continue;
         ++fired_[fault.step];
+        fired_numbers_.insert(entry->first);
         Effect const effect = fault.rule.disconnect ? Effect::disconnect : Effect::silence;
         if (--fault.rule.count == 0)
             armed_.erase(entry);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,6 +37,8 @@ public:
     Effect fire(Verb verb, Request const& request);
     // By step number, for every step that has been armed.
     std::map<std::uint32_t, std::int64_t> const& fired() const { return fired_; }
+    // Faults are numbered from 0, in the order in which they were armed.
+    bool has_fired(std::uint32_t number) const { return fired_numbers_.contains(number); }
 
 private:
     struct Armed {
@@ -51,6 +54,7 @@ private:
     std::map<std::uint32_t, Armed> armed_;
     std::uint32_t next_number_{0};
     std::map<std::uint32_t, std::int64_t> fired_;
+    std::set<std::uint32_t> fired_numbers_;
 };
 
 }  // namespace odradek::kafka

@@ -56,6 +56,11 @@ public:
     // Just before the final SIGTERM. Not called if the run is cut short.
     void on_drain_end(Context const& context);
 
+    std::vector<check::Violation> const& violations() const
+    {
+        return findings_.verdicts.violations();
+    }
+
     // At the end of the run.
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const;

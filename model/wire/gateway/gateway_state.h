@@ -30,6 +30,10 @@ public:
     {
         programs_->advance(program_context(world));
     }
+    std::vector<check::Violation> const& pending_violations() const override
+    {
+        return observer_.violations();
+    }
     void check_end(check::ClusterEnd const& end, Names const& names,
                    check::Verdicts& verdicts) const override;
     void describe(ExternalResult& external, std::vector<Notice>& notices) const override;

@@ -8,6 +8,7 @@
 #include "tools/programs/command/program_executor.h"
 #include "tools/run/determinism.h"
 #include "tools/run/run.h"
+#include "tools/supervisor/supervisor.h"
 #include "tools/sweep/folder.h"
 #include "tools/sweep/output.h"
 #include "tools/sweep/sweep.h"
@@ -48,8 +49,13 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
     if (!real_time && !has_virtual_time()) {
         real_time = true;
         fmt::print(stderr, "odradek: running in real time, because this build has no virtual time, "
-                           "which needs Linux on x86-64\n");
+                           "which needs Linux on x86-64 and libseccomp\n");
     }
+#if ODRADEK_VIRTUAL_TIME
+    if (!real_time && !supervisor::can_fix_addresses())
+        fmt::print(stderr, "odradek: runs may not repeat, because address randomization cannot be "
+                           "turned off here; in a container, allow the personality system call\n");
+#endif
     if (real_time && !share.empty())
         throw usage_error("--check-determinism needs virtual time",
                           "omit it, because runs in real time do not repeat exactly");

@@ -110,8 +110,11 @@ void add_default_java_options(LaunchVariables& chosen, LaunchVariables defaults,
     std::string options =
         "-Djava.io.tmpdir=" +
         (temporary.find_first_of(" '") == std::string::npos ? temporary : '"' + temporary + '"');
+    // The first two would make a run depend on /tmp and on free memory. The optimizing compiler
+    // costs more than it gains in a short run.
     if (!settings.real_time)
-        options += " -XX:-UsePerfData -XX:TieredStopAtLevel=1";
+        options += " -XX:-UsePerfData -XX:-UseDynamicNumberOfCompilerThreads"
+                   " -XX:TieredStopAtLevel=1";
     if (std::string const own = value("JAVA_TOOL_OPTIONS"); !own.empty())
         options += " " + own;
     chosen["JAVA_TOOL_OPTIONS"] = options;

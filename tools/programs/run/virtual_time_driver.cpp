@@ -233,7 +233,9 @@ UserError describe_supervisor_error(supervisor::Error const& error, ProgramClust
                 "check the command, or try --real-time"};
     return usage_error(fmt::format("{} cannot run in virtual time: at {}, it {}", name,
                                    sim::to_string(cluster.now()), cause),
-                       "use --real-time");
+                       error.kind == supervisor::Error::Kind::spinning
+                           ? "raise --spin-limit if it is only computing, or use --real-time"
+                           : "use --real-time");
 }
 
 class VirtualTimeDriver final : public ProgramDriver {

@@ -179,7 +179,8 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
             unexplained = stall + "; it still writes records, so try a longer application.drain";
         } else {
             findings.verdicts.violated(law("group-stuck"),
-                                       check::violation_of(backlog.partition, {now, 0}, 1, stall));
+                                       check::violation_of(backlog.partition, {now, 0}, 1, stall,
+                {{{backlog.last_progress, 0}, "the group last makes progress"}}));
         }
     }
     return unexplained;

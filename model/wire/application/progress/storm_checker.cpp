@@ -92,7 +92,8 @@ void StormChecker::close(ObserverContext const& context, std::string_view api, W
             law("request-storm"),
             check::violation_of(
                 {}, {context.now, 0}, 1,
-                fmt::format("{}; application.maxRepeatedRequests is {}", what, max_per_second_)));
+                fmt::format("{}; application.maxRepeatedRequests is {}", what, max_per_second_),
+                {{{storm.start, 0}, "the storm begins"}}));
 }
 
 }  // namespace odradek::kafka::wire
