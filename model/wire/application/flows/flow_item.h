@@ -1,0 +1,45 @@
+// One record or printed line at an end of a flow.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/check/history.h"
+
+namespace odradek::kafka::wire {
+
+struct FlowItem {
+    enum class State : std::uint8_t {
+        unreplicated,
+        in_transaction,
+        committed,  // Retention and compaction do not change this. Every line is committed.
+        aborted,
+        lost,  // The current leader does not have it.
+    };
+
+    std::string id;  // Empty if it could not be read.
+    std::optional<std::string> key;
+    check::Moment written;
+    std::uint32_t client{0};  // The index of its process.
+    std::string sample{};     // Printable: a line, or a record without an ID.
+    TopicPartition partition{metadata_topic};
+    Offset offset{no_offset};
+    State state{State::lost};
+    bool is_tombstone{false};  // Only set if the ID is in the value.
+    bool was_fetched{false};   // By a program.
+    bool was_compacted{false};
+    sim::Instant readable{sim::Instant::never()};  // When the last stable offset first passed it.
+    sim::Instant removed{sim::Instant::never()};   // From any replica, by deletion or compaction.
+
+    bool is_line() const { return offset == no_offset; }
+    bool is_committed() const { return state == State::committed; }
+    // A correct consumer may have processed it, even if Kafka has lost it since.
+    bool permits_output() const
+    {
+        return is_committed() || readable != sim::Instant::never() ||
+               (was_fetched && (state == State::lost || state == State::unreplicated));
+    }
+};
+
+}  // namespace odradek::kafka::wire

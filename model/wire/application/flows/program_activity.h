@@ -1,0 +1,53 @@
+// The commits, reads and writes of the programs, which tell a lost input from an unfinished one.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/process/message.h"
+#include "model/wire/application/flows/flow_item.h"
+#include "model/wire/observer/observer_context.h"
+
+namespace odradek::kafka::wire {
+
+class GroupCommits {
+public:
+    struct Commit {
+        std::string group;
+        Offset offset;
+        check::Moment at;
+        std::optional<std::uint32_t> client;  // Empty if no program requested it.
+    };
+    // Considers the groups for which programs commit offsets of the record's topic.
+    struct Passing {
+        Commit const* commit{nullptr};  // That moved the last of them past the record.
+        bool by_all_groups{false};
+    };
+
+    void on_dispatched(ObserverContext const& context, Message const& request);
+    void see(ObserverContext const& context, Observation const& observation);
+    Passing passing(FlowItem const& record) const;
+
+private:
+    struct Position {
+        std::map<Offset, std::uint32_t> requesters;
+        std::map<Offset, Commit> commits;  // By the end of the offsets that each one passed.
+    };
+
+    std::map<TopicId, std::map<std::string, std::map<std::int32_t, Position>>> positions_;
+};
+
+struct ProgramActivity {
+    GroupCommits commits;
+    std::set<std::uint32_t> consumers;  // The instances that have sent a Fetch request.
+    std::set<std::string> written_topics;
+    sim::Instant drain_start{sim::Instant::never()};
+    sim::Instant drain_end{sim::Instant::never()};  // Never, if the run was cut short.
+    bool were_stopped{false};                       // Otherwise they had all exited by then.
+};
+
+}  // namespace odradek::kafka::wire
