@@ -1,0 +1,213 @@
+"""Each flow check reports a faulty program, and passes a similar correct one."""
+
+import json
+import unittest
+from pathlib import Path
+
+from harness import ProgramTest, fixture
+
+ORDERS = {"topic": "orders", "id": "json:/order"}
+INVOICES = {"topic": "invoices", "id": "json:/order"}
+ACCEPTED = {"line": "accepted {id}"}
+BILLED = {"line": "billed {id}"}
+TEMPLATE = {"key": "customer-{key}", "value": {"order": "{id}"}, "headers": {"order-id": "{id}"}}
+SHOP = {"type": "producer", "topic": "orders", "rate": "2/s", "template": TEMPLATE}
+
+
+class FlowCase(ProgramTest):
+    def setUp(self):
+        super().setUp()
+        config = {"offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1}
+        self.scenario: dict = {
+            "version": 1,
+            "name": "flows",
+            "run": {"duration": "20s", "kafka": "4.4"},
+            "cluster": {"brokers": {"count": 3}, "config": config},
+            "topics": {
+                name: {"partitions": 1, "replicationFactor": 2} for name in ("orders", "invoices")
+            },
+            "application": {"drain": "70s"},
+        }
+
+    def run_flow(self, program, **fields):
+        """`program` is a command, or a script for flow_script.py."""
+        flow = {"name": "order", "input": ORDERS, "output": INVOICES, "delivery": "exactly-once"}
+        self.scenario["application"]["flows"] = [{**flow, **fields}]
+        command = fixture("flow_script", program) if isinstance(program, str) else program
+        code, document, stderr = self.run_test(self.scenario, "--seed", 1, command=command)
+        self.assertIn("results", document, stderr)
+        self.summary = document["results"][0]
+        saved = json.loads((Path(self.summary["folder"]) / "result.json").read_text())
+        self.result = saved["variants"][0]["runs"][0]
+        self.notices = {one["name"]: one["what"] for one in self.result["notices"]}
+        self.violations = {
+            one["name"]: one["message"] for one in self.summary["violations"] if not one["expected"]
+        }
+        return code
+
+    def passes(self, program, **flow):
+        self.assertEqual(self.run_flow(program, **flow), 0, (self.violations, self.notices))
+
+    def violates(self, program, name, message, **flow):
+        self.assertEqual((self.run_flow(program, **flow), list(self.violations)), (1, [name]))
+        self.assertRegex(self.violations[name], message)
+
+    def is_inconclusive(self, program, reason, **flow):
+        self.assertNotIn(self.run_flow(program, **flow), (0, 1), self.violations)
+        self.assertRegex(self.notices["programs-not-tested"], reason)
+
+
+class RelayTest(FlowCase):
+    def setUp(self):
+        super().setUp()
+        self.scenario["workloads"] = {"shop": SHOP}
+
+    def test_a_correct_relay_passes_and_ends_the_drain_phase_early(self):
+        self.passes(fixture("relay"), input={**ORDERS, "id": "header:order-id"}, keyOrder=True)
+        (totals,) = self.summary["flows"]
+        self.assertGreater(totals["inputs"], 20)
+        self.assertEqual(totals["inputs"], totals["outputs"])
+        self.assertLess(self.summary["virtualSeconds"], 40)
+
+    def test_a_dropped_order_names_the_commit(self):
+        message = r"^order 7 was committed and never billed: group billing committed orders-0 "
+        self.violates(fixture("relay", "--drop", 7), "output-missing", message, output=BILLED)
+        self.assertTrue(self.result["violations"][0]["events"])
+        self.passes(fixture("relay", "--drop", 7), delivery="at-most-once")
+
+    def test_a_repeated_order(self):
+        self.violates(fixture("relay", "--repeat", 7), "output-duplicated", "^order 7 .* twice")
+        self.passes(fixture("relay", "--repeat", 7), delivery="at-least-once")
+
+    def test_a_slow_relay_is_not_accused_but_an_idle_program_is(self):
+        self.is_inconclusive(fixture("relay", "--delay", 4), "still behind")
+        self.violates("until_sigterm()", "output-missing", "^order 1 was never reached")
+
+
+class TopicTest(FlowCase):
+    def test_only_committed_outputs_count(self):
+        script = "orders(1); transact('invoices', 1, {})"
+        self.violates(script.format(False), "output-missing", "aborted transaction")
+        self.violates(script.format(None), "output-missing", "still open")
+        self.passes(script.format(False) + "; transact('invoices', 1, True)")
+
+    def test_an_aborted_input_must_have_no_output(self):
+        script = "orders(1); transact('orders', 2, False); consume(); "
+        self.passes(script + "invoices(1)")
+        self.violates(script + "invoices(1, 2)", "output-without-input", "read_committed")
+
+    def test_a_repeated_input_permits_a_repeated_output(self):
+        self.passes("orders(1, 1, 2, 2); invoices(1, 1, 2)")
+        self.violates("orders(1, 1); invoices(1, 1, 1)", "output-duplicated", "3 times for 2")
+
+    def test_key_order_allows_redelivery(self):
+        flow = {"delivery": "at-least-once", "keyOrder": True}
+        script = "orders(1, 2, 3); invoices"
+        self.passes(script + "(1, 2, 1, 2, 3)", **flow)
+        self.violates(script + "(1, 3, 2, 3)", "output-reordered", "3 overtook order 2", **flow)
+        self.is_inconclusive("orders(1); invoices(1)", "share a key", **flow)
+
+    def test_a_refused_output_names_the_error(self):
+        self.scenario["topics"]["invoices"]["config"] = {"max.message.bytes": 100}
+        self.violates("orders(1, 2); invoices(1, 2)", "output-missing", "MESSAGE_TOO_LARGE.*2 IDs")
+
+
+class StorageTest(FlowCase):
+    def setUp(self):
+        super().setUp()
+        self.scenario["run"]["duration"] = "90s"
+        self.scenario["workloads"] = {"app": {"type": "program", "start": "30s"}}
+
+    def lose_first_writes(self, topic):
+        self.scenario["topics"][topic]["config"] = {"unclean.leader.election.enable": True}
+        self.scenario["timeline"] = [
+            {"at": "10s", "do": "crash", "target": f"follower:{topic}-0", "for": "35s"},
+            {"at": "40s", "do": "crash", "target": f"leader:{topic}-0", "for": "30s"},
+        ]
+
+    def flow_violations(self, script):
+        self.run_flow(script)
+        self.assertIn("lost-write", self.violations)
+        self.assertNotIn("program-failed", self.violations)
+        return {name: text for name, text in self.violations.items() if name.startswith("output")}
+
+    def test_a_lost_output_is_missing_and_its_replacement_is_no_duplicate(self):
+        self.lose_first_writes("invoices")
+        found = self.flow_violations("orders(1, 2); invoices(1, 2); time.sleep(50); invoices(1)")
+        self.assertEqual(list(found), ["output-missing"])
+        self.assertRegex(found["output-missing"], "^order 2 .*lost by Kafka")
+
+    def test_a_lost_input_may_have_an_output(self):
+        self.lose_first_writes("orders")
+        script = "orders(1, 2); time.sleep(50); orders(3); invoices(1, 3)"
+        self.assertEqual(self.flow_violations(script), {})
+        self.assertIn("order 1, 2", self.notices["flow-inputs-lost"])
+
+    def test_deleted_records_still_count(self):
+        self.scenario["timeline"] = [
+            {"at": "40s", "do": "delete-records", "with": {"topic": topic, "offset": 2}}
+            for topic in ("orders", "invoices")
+        ]
+        self.passes("orders(1, 2); invoices(1, 2); time.sleep(20)")
+        script = "orders(1, 2, 3); invoices(2, 3); "
+        self.is_inconclusive(script + "time.sleep(20)", r"deleted .*\(order 1\)")
+        self.violates(script + "consume(); time.sleep(20)", "output-missing", "was committed")
+
+    def test_a_compacted_input_needs_no_output(self):
+        self.scenario["topics"]["orders"]["config"] = {
+            "cleanup.policy": "compact",
+            "segment.ms": 1000,
+        }
+        self.passes("orders(1, 2); time.sleep(5); orders(3); time.sleep(50); invoices(2, 3)")
+        self.assertIn("order 1", self.notices["flow-inputs-compacted"])
+
+
+class IdTest(FlowCase):
+    def test_numbers_and_strings_are_the_same_id(self):
+        self.passes("orders(412, 'é', 2**70); invoices('412', 'é', str(2**70))")
+
+    def test_lines_match_anywhere(self):
+        lines = [
+            "12:00 INFO billed 1.",
+            "\x1b[32mbilled \x1b[1m2\x1b[0m\r",
+            '{"message":"billed 3","text":"billed 3"}',
+            "billed 'a-4.b', billed 5: done",
+            "unbilled 6",
+        ]
+        text = "\n".join(lines)
+        self.passes(f"orders(1, 2, 3, 'a-4.b', 5); print({text!r}, file=sys.stderr)", output=BILLED)
+
+    def test_mistakes_get_a_sample(self):
+        script = "orders(1); print('starting'); print('Billed: 1'); print('done')"
+        self.violates(script, "output-missing", "never matched.*`Billed: 1`", output=BILLED)
+        self.is_inconclusive(script, "never matched", output=BILLED, delivery="at-most-once")
+        wrong = {**ORDERS, "id": "json:/id"}
+        self.is_inconclusive("orders(1); invoices(1)", '{"order": 1}', input=wrong)
+
+    def test_weak_evidence_is_inconclusive(self):
+        self.is_inconclusive("pass", "has no input")
+        self.is_inconclusive("orders(1, b'[' * 999); invoices(1)", "1 of 2 records")
+        self.is_inconclusive("orders(1, 1, 1, 1); invoices(1)", "unique ID")
+
+
+class PromiseTest(FlowCase):
+    START = "print('accepted 1', flush=True); "
+
+    def test_a_producer_must_keep_its_promise_during_the_shutdown(self):
+        script = self.START + "invoices(1); until_sigterm(); print('accepted 2', flush=True)"
+        self.violates(script, "output-missing", "^order 2 has no output", input=ACCEPTED)
+        self.passes(script + "; invoices(2)", input=ACCEPTED)
+
+    def test_nobody_can_consume_an_input_from_the_shutdown(self):
+        script = "orders(1); consume(); invoices(1); until_sigterm(); print('accepted 2'); "
+        for source in (ORDERS, ACCEPTED):
+            self.passes(self.START + script + "orders(2)", input=source)
+            self.assertIn("order 2", self.notices["flow-inputs-late"])
+
+    def test_a_write_need_not_have_been_promised(self):
+        self.passes(self.START + "invoices(1, 2)", input=ACCEPTED)
+        self.assertIn("order 2", self.notices["flow-outputs-unmatched"])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
