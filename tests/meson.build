@@ -991,6 +991,7 @@ program_tests = [
   'analysis_test.py',
   'chaos_profile_test.py',
   'command_test.py',
+  'flows_test.py',
   'lifecycle_test.py',
   'progress_test.py',
   'real_time_test.py',

@@ -214,10 +214,20 @@ struct CoverageLimit {
     bool partial{false};
 };
 
+// The inputs and outputs are committed records or printed lines. The other two count IDs.
+struct FlowTotals {
+    std::string name;
+    std::uint64_t inputs{0};
+    std::uint64_t outputs{0};
+    std::uint64_t missing{0};
+    std::uint64_t duplicated{0};
+};
+
 struct ExternalResult {
     sim::Duration duration;  // Before the settle phase.
     std::vector<CoverageLimit> limits;
     std::optional<sim::Instant> programs_finished{};
+    std::vector<FlowTotals> flows{};
 };
 
 struct RunResult {

@@ -153,7 +153,8 @@ TEST_CASE("a kill ends all processes of a program, and its restart gets new rand
 
 TEST_CASE("behaviour that cannot be controlled is named")
 {
-    auto const message = [](char const* name, Error::Kind kind = Error::Kind::unsupported) -> std::string {
+    auto const message = [](char const* name,
+                            Error::Kind kind = Error::Kind::unsupported) -> std::string {
         try {
             return Host(1, 500ms).probe(name);
         } catch (Error const& error) {

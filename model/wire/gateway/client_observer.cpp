@@ -271,6 +271,7 @@ void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& not
 void ClientObserver::on_program_started(Context const& context)
 {
     programs_->progress.on_program_started(context);
+    programs_->flows.on_program_started(context);
 }
 
 void ClientObserver::on_program_line(Context const& context, std::string_view line)
@@ -281,6 +282,7 @@ void ClientObserver::on_program_line(Context const& context, std::string_view li
 void ClientObserver::on_program_ended(Context const& context)
 {
     programs_->progress.on_program_ended(context);
+    programs_->flows.on_program_ended(context);
 }
 
 void ClientObserver::on_drain(Context const& context)

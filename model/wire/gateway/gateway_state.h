@@ -67,7 +67,8 @@ private:
 
     ClientObserver::Context context(World const& world, Origin const& origin)
     {
-        return {origin, world.engine.now(), world.names, observations_};
+        return {origin, world.engine.now(), world.names, observations_,
+                world.engine.last().event.seq};
     }
     ProgramContext program_context(World const& world);
     Connection* find(ConnectionId id);

@@ -1,6 +1,7 @@
 // The request that is being observed, and the destination of the observations.
 #pragma once
 
+#include <cstdint>
 #include <vector>
 
 #include "model/cluster/names.h"
@@ -15,6 +16,7 @@ struct ObserverContext {
     sim::Instant now;
     Names& names;
     std::vector<Observation>& observations;
+    std::uint64_t event{0};
 };
 
 }  // namespace odradek::kafka::wire

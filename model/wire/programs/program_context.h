@@ -23,7 +23,7 @@ struct ProgramContext {
     sim::Instant now() const { return cluster.now(); }
     ObserverContext about(Origin const& origin) const
     {
-        return {origin, now(), names, observations};
+        return {origin, now(), names, observations, cluster.engine().last().event.seq};
     }
     // Schedules a call of ProgramPhases::advance(), and returns its time.
     sim::Instant wake_after(sim::Duration delay) const

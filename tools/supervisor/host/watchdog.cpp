@@ -113,9 +113,10 @@ int Watchdog::wait(pid_t thread)
             throw killed_from_outside();
         first_cpu = first_cpu.value_or(seen.cpu);
         if (seen.cpu - *first_cpu >= settings_.spin_limit)
-            throw Error(Error::Kind::spinning, fmt::format(
-                "has a spinning thread: \"{}\" ran for {} ms without waiting or reading a clock",
-                seen.name, settings_.spin_limit.count()));
+            throw Error(Error::Kind::spinning,
+                        fmt::format("has a spinning thread: \"{}\" ran for {} ms without waiting "
+                                    "or reading a clock",
+                                    seen.name, settings_.spin_limit.count()));
         if (seen.state == 'S' && (blocked += watchdog_interval) >= settings_.spin_limit)
             throw unsupported(fmt::format("has a thread, \"{}\", that is blocked in the system "
                                           "call {}, which waits in real time",

@@ -180,7 +180,8 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
         } else {
             findings.verdicts.violated(law("group-stuck"),
                                        check::violation_of(backlog.partition, {now, 0}, 1, stall,
-                {{{backlog.last_progress, 0}, "the group last makes progress"}}));
+                                                           {{{backlog.last_progress, 0},
+                                                             "the group last makes progress"}}));
         }
     }
     return unexplained;
