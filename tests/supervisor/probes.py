@@ -47,6 +47,9 @@ def timeouts():
     ):
         with takes(3600):
             assert not wait(3600)
+    with takes(0.1):  # A burst of work is not mistaken for a polling loop.
+        for _ in range(100_000):
+            time.time()
     end = time.time() + 5
     while time.time() < end:
         pass
@@ -183,6 +186,27 @@ def bad_address():
 
     assert ctypes.CDLL(None, use_errno=True).nanosleep(8, 0) == -1
     assert ctypes.get_errno() == errno.EFAULT
+
+
+def native_clocks():
+    import ctypes
+    import mmap
+
+    code = mmap.mmap(-1, 4096, prot=mmap.PROT_READ | mmap.PROT_WRITE | mmap.PROT_EXEC)
+    code.write(b"\x0f\x31\xc3")  # rdtsc; ret
+    print(ctypes.CFUNCTYPE(ctypes.c_uint)(ctypes.addressof(ctypes.c_char.from_buffer(code)))())
+    time.sleep(2.5)
+    value = (ctypes.c_long * 2)()
+    libc = ctypes.CDLL(None)
+    libc.gettimeofday(value, None)
+    assert libc.time(None) == value[0] == 1_700_000_002 and value[1] // 100_000 == 5
+
+
+def main_thread_exits_first():
+    import ctypes
+
+    threading.Timer(1, print, ["last thread"]).start()
+    ctypes.CDLL(None).pthread_exit(None)
 
 
 def crash_in_thread():

@@ -158,10 +158,11 @@ void VirtualClock::begin_slice(Time tick, std::int64_t ticks)
     page_->ticks_left = ticks;
 }
 
-void VirtualClock::tick()
+void VirtualClock::charge_call()
 {
-    page_->now_ns += page_->tick_ns;
-    --page_->ticks_left;
+    constexpr std::int64_t ticks_per_call = 4;
+    page_->now_ns += ticks_per_call * page_->tick_ns;
+    page_->ticks_left -= ticks_per_call;
 }
 
 }  // namespace odradek::supervisor

@@ -31,7 +31,7 @@ public:
 
     // Each reading costs one tick, so that a loop that waits for a time ends.
     void begin_slice(Time tick, std::int64_t ticks);
-    void tick();
+    void charge_call();
     bool is_slice_over() const { return page_->ticks_left <= 0; }
 
 private:

@@ -48,7 +48,7 @@ OpenFile Process::file(int descriptor)
 
 // Like the kernel, this prefers the main thread. Python depends on that.
 void Process::send_signal(int number, Thread* target)
-{
+try {
     if (target == nullptr && leader().state != Thread::State::ended &&
         (leader().tracee.signal_mask() >> (number - 1) & 1) == 0)
         target = &leader();
@@ -59,6 +59,9 @@ void Process::send_signal(int number, Thread* target)
         ::kill(leader().tracee.id(), number);
         wake_threads();
     }
+} catch (Error& error) {
+    error.program = program.id;
+    throw;
 }
 
 void Process::wake_threads()

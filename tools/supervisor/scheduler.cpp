@@ -14,16 +14,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Time slice_length = 200us;
 constexpr Time context_switch = 5us;
+constexpr std::int64_t ticks_per_slice = 200;
+constexpr Time longest_slice = 2ms;
+constexpr Time shortest_idle_time = 100us;  // A timeout of 0 waits for less.
 
-// A thread that never waits is probably polling. Its time passes faster, so that the run ends.
-Time tick_of(Thread const& thread)
-{
-    constexpr int slices_per_doubling = 8;
-    constexpr int max_doublings = 8;
-    return 1us * (1 << std::min(thread.busy_slices / slices_per_doubling, max_doublings));
-}
+// If the machine is never idle, a thread is probably polling, and time must pass faster for the run
+// to end. The growth is slow, so that a burst of real work does not cause timeouts.
+Time tick_after(Time busy) { return std::min<Time>(1us + 1us * (busy / 250ms), 100us); }
 
 }  // namespace
 
@@ -55,6 +53,8 @@ bool Scheduler::run_slice()
                 collect_runnable(process);
     if (runnable_.empty())
         return false;
+    if (machine_.clock.now() - last_slice_end_ > shortest_idle_time)
+        busy_since_ = machine_.clock.now();
     Thread& thread = *runnable_[random_.below(runnable_.size())];
     try {
         run(thread);
@@ -62,6 +62,7 @@ bool Scheduler::run_slice()
         error.program = thread.process.program.id;
         throw;
     }
+    last_slice_end_ = machine_.clock.now();
     machine_.channels.exchange();
     machine_.remove_ended();
     return true;
@@ -86,24 +87,21 @@ bool Scheduler::run_to_next_stop(Thread& thread)
 // call that the kernel has yet to execute.
 void Scheduler::run(Thread& thread)
 {
-    constexpr std::int64_t min_ticks = 8;
     // Calls on plain files cost no ticks, so that the size of a file in /proc cannot change a run.
     // These two limit a loop that makes only such calls.
     constexpr int max_stops = 20'000;
     constexpr Time time_of_max_stops = 100ms;
     VirtualClock& clock = machine_.clock;
     clock.advance_to(clock.now() + context_switch);
-    clock.begin_slice(tick_of(thread), std::max(slice_length / tick_of(thread), min_ticks));
+    Time const tick = tick_after(clock.now() - busy_since_);
+    clock.begin_slice(tick, std::min(longest_slice / tick, ticks_per_slice));
     int stops = 0;
     for (; stops < max_stops && !clock.is_slice_over(); ++stops) {
         if (std::exchange(thread.has_unhandled_call, false))
             handle_call(machine_, thread);
-        if (thread.state != Thread::State::runnable || !run_to_next_stop(thread)) {
-            thread.busy_slices = 0;
+        if (thread.state != Thread::State::runnable || !run_to_next_stop(thread))
             return;
-        }
     }
-    ++thread.busy_slices;
     if (stops == max_stops)
         clock.advance_to(clock.now() + time_of_max_stops);
 }

@@ -21,6 +21,8 @@ private:
 
     Machine& machine_;
     sim::Words random_;
+    Time busy_since_{};
+    Time last_slice_end_{};
     std::vector<Thread*> runnable_;
 };
 

@@ -60,7 +60,6 @@ struct Thread {
     bool must_repeat_call{false};  // Once more before it waits, as a signal may be pending.
     std::optional<Wait> wait{};
     Address exit_futex{0};  // See set_tid_address(2).
-    int busy_slices{0};     // Since it last waited.
 };
 
 }  // namespace odradek::supervisor

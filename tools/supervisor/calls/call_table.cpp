@@ -33,14 +33,14 @@ constexpr std::size_t first_missing_number = SYS_faccessat2 + 1;
 
 CallTable::CallTable() : handlers_(first_missing_number)
 {
-    add_without_tick(missing_calls, [](Call&) { return -ENOSYS; });
+    add_untimed(missing_calls, [](Call&) { return -ENOSYS; });
     for (auto const add_group :
          {add_exec_calls, add_file_calls, add_futex_calls, add_path_calls, add_poll_calls,
           add_process_calls, add_signal_calls, add_socket_calls, add_system_calls, add_time_calls})
         add_group(*this);
 }
 
-void CallTable::add_without_tick(std::string_view names, Handler const& handler)
+void CallTable::add_untimed(std::string_view names, Handler const& handler)
 {
     for (int const number : call_numbers(names))
         handlers_.at(static_cast<std::size_t>(number)) = handler;
@@ -48,8 +48,8 @@ void CallTable::add_without_tick(std::string_view names, Handler const& handler)
 
 void CallTable::add(std::string_view names, Handler const& handler)
 {
-    add_without_tick(names, [handler](Call& call) {
-        call.machine.clock.tick();
+    add_untimed(names, [handler](Call& call) {
+        call.machine.clock.charge_call();
         return handler(call);
     });
 }

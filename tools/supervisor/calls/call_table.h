@@ -24,9 +24,9 @@ public:
 
     CallTable();
 
-    // `names` is separated by spaces. A call from add() costs one tick.
+    // `names` is separated by spaces. A call from add() takes virtual time.
     void add(std::string_view names, Handler const& handler);
-    void add_without_tick(std::string_view names, Handler const& handler);
+    void add_untimed(std::string_view names, Handler const& handler);
     Outcome dispatch(Call& call) const;
 
 private:

@@ -80,7 +80,7 @@ Outcome on_read(Call& call)
         return read_random_device(call);
     if (!can_wait(file))
         return Continue{};
-    call.machine.clock.tick();
+    call.machine.clock.charge_call();
     bool const is_channel = call.machine.channels.before_read(file.inode);
     if (file.is_blocking)
         return blocking_transfer(call, file, &SocketState::receive_timeout,
@@ -97,7 +97,7 @@ Outcome on_write(Call& call)
     OpenFile const file = call.process.file(call.integer(0));
     if (!can_wait(file))
         return Continue{};
-    call.machine.clock.tick();
+    call.machine.clock.charge_call();
     bool const has_one_buffer = call.number() == SYS_write || call.number() == SYS_sendto;
     bool const is_channel = call.machine.channels.before_write(file.inode);
     if (!is_channel) {
@@ -152,23 +152,22 @@ Outcome on_fcntl(Call& call)
 
 void add_file_calls(CallTable& table)
 {
-    table.add_without_tick("read readv recvfrom recvmsg recvmmsg", on_read);
-    table.add_without_tick("write writev sendto sendmsg sendmmsg", on_write);
+    table.add_untimed("read readv recvfrom recvmsg recvmmsg", on_read);
+    table.add_untimed("write writev sendto sendmsg sendmmsg", on_write);
     // It fails if an interrupt is pending. Callers fall back to write().
-    table.add_without_tick("sendfile", [](Call& call) {
+    table.add_untimed("sendfile", [](Call& call) {
         OpenFile const file = call.process.file(call.integer(0));
         return can_wait(file) && file.is_blocking ? -EINVAL : on_write(call);
     });
-    table.add_without_tick("close shutdown",
-                           [](Call& call) { return on_close(call, call.integer(0)); });
-    table.add_without_tick("dup2 dup3", [](Call& call) { return on_close(call, call.integer(1)); });
-    table.add_without_tick("close_range", [](Call& call) {
+    table.add_untimed("close shutdown", [](Call& call) { return on_close(call, call.integer(0)); });
+    table.add_untimed("dup2 dup3", [](Call& call) { return on_close(call, call.integer(1)); });
+    table.add_untimed("close_range", [](Call& call) {
         call.machine.forget_files(call.process);
         return Continue{};
     });
     table.add("flock", on_lock);
-    table.add_without_tick("fcntl", on_fcntl);
-    table.add_without_tick("ioctl", [](Call& call) {
+    table.add_untimed("fcntl", on_fcntl);
+    table.add_untimed("ioctl", [](Call& call) {
         return call.integer(1) == FIONBIO ? on_mode_change(call) : Continue{};
     });
 }

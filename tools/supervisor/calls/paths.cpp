@@ -36,6 +36,9 @@ std::string real_path(Call const& call, std::string path)
     if (path.starts_with(private_mount) &&
         (path.size() == private_mount.size() || path[private_mount.size()] == '/'))
         return path.replace(0, private_mount.size(), call.machine.settings.private_directory);
+    // Named semaphores have random names, which are equal in two runs of a seed.
+    if (path.starts_with("/dev/shm/sem."))
+        return call.machine.settings.private_directory + path.substr(path.rfind('/'));
     return path.starts_with("/proc/") ? with_real_ids(call.program, path) : path;
 }
 
@@ -50,18 +53,18 @@ void translate_path(Call& call, int index)
 
 void add_path_calls(CallTable& table)
 {
-    table.add_without_tick(
+    table.add_untimed(
         "open creat stat lstat statfs access readlink chdir mkdir rmdir mknod unlink truncate "
         "chmod chown lchown utime utimes getxattr lgetxattr setxattr lsetxattr listxattr "
         "llistxattr removexattr lremovexattr",
         with_paths({0}));
-    table.add_without_tick(
+    table.add_untimed(
         "openat newfstatat statx faccessat faccessat2 readlinkat mkdirat mknodat unlinkat "
         "fchmodat fchownat utimensat futimesat inotify_add_watch",
         with_paths({1}));
-    table.add_without_tick("rename link symlink", with_paths({0, 1}));
-    table.add_without_tick("symlinkat", with_paths({0, 2}));
-    table.add_without_tick("renameat renameat2 linkat", with_paths({1, 3}));
+    table.add_untimed("rename link symlink", with_paths({0, 1}));
+    table.add_untimed("symlinkat", with_paths({0, 2}));
+    table.add_untimed("renameat renameat2 linkat", with_paths({1, 3}));
 }
 
 }  // namespace odradek::supervisor

@@ -96,7 +96,7 @@ try {
     bool const reads_cpu = bytes_of(code) == "\x0f\x01\xf9";
     if (!reads_cpu && !bytes_of(code).starts_with("\x0f\x31"))
         return false;
-    clock.tick();
+    clock.charge_call();
     auto const cycles = static_cast<Address>((clock.now() + clock.origin(CLOCK_MONOTONIC)).count());
     registers.rax = cycles & UINT32_MAX;
     registers.rdx = cycles >> 32;
@@ -141,7 +141,7 @@ void handle_signal(Machine& machine, Thread& thread, int number)
 
 void add_signal_calls(CallTable& table)
 {
-    table.add_without_tick("rt_sigaction", on_signal_action);
+    table.add_untimed("rt_sigaction", on_signal_action);
     table.add("kill", on_kill);
     table.add("tkill tgkill", on_thread_kill);
     table.add("rt_sigtimedwait", on_signal_wait);

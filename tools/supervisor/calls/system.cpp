@@ -57,7 +57,7 @@ void add_system_calls(CallTable& table)
         call.program.fill_random(call.tracee, call.argument(0), call.argument(1));
         return static_cast<long>(call.argument(1));
     });
-    table.add_without_tick("sysinfo", on_system_info);
+    table.add_untimed("sysinfo", on_system_info);
     table.add("uname", on_system_name);
     table.add("prctl", on_process_control);
     table.add("getrusage", [](Call& call) {
