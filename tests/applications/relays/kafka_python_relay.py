@@ -13,9 +13,12 @@ stopping = threading.Event()
 signal.signal(signal.SIGTERM, lambda *_: stopping.set())
 servers = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
 producer = KafkaProducer(bootstrap_servers=servers, enable_idempotence=True)
+# During the reconnect backoff of its coordinator, kafka-python 3.0.13 repeats FindCoordinator
+# without a pause. A short backoff ends that loop, and retry_backoff_ms then paces the attempts.
 consumer = KafkaConsumer("orders", bootstrap_servers=servers, group_id="relay",
                          auto_offset_reset="earliest", enable_auto_commit=False,
-                         session_timeout_ms=10000)
+                         session_timeout_ms=10000, reconnect_backoff_ms=2,
+                         reconnect_backoff_max_ms=2)
 
 uncommitted = False
 while not stopping.is_set():

@@ -13,6 +13,7 @@ async function main() {
   process.once('SIGTERM', async () => {
     await consumer.disconnect();
     await producer.disconnect();
+    process.exit(); // In KafkaJS 2.2.4, disconnect() does not stop a consumer that is joining.
   });
   await producer.connect();
   await consumer.connect();
