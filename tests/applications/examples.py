@@ -2,7 +2,7 @@
 from dataclasses import dataclass
 from pathlib import Path
 
-from launch import EXAMPLES, command_of, describe, example_scenario, passed, require_passes
+from launch import EXAMPLES, describe, example_scenario, passed, require_passes
 
 MAX_FAULTS = 3
 
@@ -35,7 +35,7 @@ class Example:
         return summary
 
     def test(self, launcher, arguments):
-        scenario, command = example_scenario(self.scenario), command_of(self.source)
+        scenario, command = example_scenario(self.scenario), launcher.command_of(self.source)
         figures = []
         if "no-faults" not in arguments.skip:
             require_passes(launcher.test("no-faults", {**scenario, "chaos": {"profile": "none"}},

@@ -47,6 +47,18 @@ class Launcher:
     def __init__(self, program, folder, jobs=None):
         self.program, self.folder, self.jobs = program, folder, jobs
 
+    def command_of(self, source):
+        """Like command_of(), but with a JVM that is tuned for many short runs."""
+        command = command_of(source)
+        if source.suffix != ".java":
+            return command
+        scenario = example_scenario("at-least-once")
+        del scenario["chaos"]
+        scenario["run"]["duration"] = "10s"
+        scenario["workloads"]["app"]["count"] = 1
+        return toolchains.with_class_archive(
+            command, lambda listing: require_passes(self.test("class-list", scenario, listing, 1)))
+
     def call(self, label, verb, scenario, options, command):
         file = self.folder / f"{label}.scenario.json"
         file.write_text(json.dumps(scenario, indent=2))

@@ -125,7 +125,7 @@ def compiled_java(sources, jars, main_class):
         pinned_jars() / "*", "-d", folder, *sources))
     return [jdk_tool("java"), "-Xmx512m", "-XX:+UseSerialGC", QUICK_JIT,
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-            "-cp", ":".join(map(str, [classes, *jars])), main_class]
+            "-cp", ":".join(map(str, [*jars, classes])), main_class]
 
 
 def java(main_class):
@@ -142,3 +142,22 @@ def java_file(source, release=None):
     # The JVM opens every jar when it starts, so only frameworks get all of them.
     uses_framework = re.search(r"kafka\.streams|springframework", source.read_text())
     return compiled_java([source], [jars / "*"] if uses_framework else needed, source.stem)
+
+
+def with_class_archive(command, run_once):
+    """Adds an archive of parsed classes (AppCDS) to a command from java_file(), for a fast start.
+
+    `run_once` runs the command that it is given, to list the classes that the program loads.
+    """
+    jvm, *arguments = command
+    # An archive cannot cover a directory, so the program's own classes are last in the path.
+    jars, classes = arguments[arguments.index("-cp") + 1].rsplit(":", 1)
+
+    def build(folder):
+        run_once([jvm, f"-XX:DumpLoadedClassList={folder}/classes.txt", *arguments])
+        output_of(jvm, "-Xshare:dump", f"-XX:SharedClassListFile={folder}/classes.txt",
+                  f"-XX:SharedArchiveFile={folder}/classes.jsa", "-Xmx512m", "-cp", jars)
+
+    version = hashlib.sha256((output_of(jvm, "-Xinternalversion") + jars).encode()).hexdigest()[:8]
+    folder = cached(f"archive-{version}", sorted(Path(classes).glob("*.class")), build)
+    return [jvm, f"-XX:SharedArchiveFile={folder}/classes.jsa", *arguments]
