@@ -3,7 +3,7 @@ import os
 from dataclasses import dataclass
 from pathlib import Path
 
-from launch import HERE, command_of, example_scenario, passed, require_passes
+from launch import HERE, example_scenario, passed, require_passes
 
 RELAYS = HERE / "relays"
 MIN_RECORDS = 100
@@ -27,7 +27,7 @@ class Relay:
         scenario["timeline"] = KILLS
         scenario["expect"] = {"allow": [{"violation": "step-met-nobody",
                                          "because": "chaos may have killed the instance already"}]}
-        command = [*RECORD_START, *command_of(self.source)]
+        command = [*RECORD_START, *launcher.command_of(self.source)]
         seeds = arguments.determinism_seeds
         launcher.jobs = launcher.jobs or os.cpu_count() + 2
         first, second = (launcher.test(label, scenario, command, seeds, "--keep-going",
