@@ -17,11 +17,12 @@ using namespace std::chrono_literals;
 constexpr Time context_switch = 5us;
 constexpr std::int64_t ticks_per_slice = 200;
 constexpr Time longest_slice = 2ms;
-constexpr Time shortest_idle_time = 100us;  // A timeout of 0 waits for less.
+constexpr Time max_busy_time = 25s;
+constexpr int idle_weight = 4;  // Busy time accumulates above 80 % utilization.
 
-// If the machine is never idle, a thread is probably polling, and time must pass faster for the run
-// to end. The growth is slow, so that a burst of real work does not cause timeouts.
-Time tick_after(Time busy) { return std::min<Time>(1us + 1us * (busy / 250ms), 100us); }
+// If the machine is rarely idle, a thread is probably polling, and time must pass faster for the
+// run to end. The growth is slow, so that a burst of real work does not cause timeouts.
+Time tick_after(Time busy) { return 1us + 1us * (busy / 250ms); }
 
 }  // namespace
 
@@ -53,8 +54,8 @@ bool Scheduler::run_slice()
                 collect_runnable(process);
     if (runnable_.empty())
         return false;
-    if (machine_.clock.now() - last_slice_end_ > shortest_idle_time)
-        busy_since_ = machine_.clock.now();
+    Time const start = machine_.clock.now();
+    busy_ = std::max(busy_ - idle_weight * std::min(start - last_slice_end_, busy_), Time{});
     Thread& thread = *runnable_[random_.below(runnable_.size())];
     try {
         run(thread);
@@ -63,6 +64,7 @@ bool Scheduler::run_slice()
         throw;
     }
     last_slice_end_ = machine_.clock.now();
+    busy_ = std::min(busy_ + (last_slice_end_ - start), max_busy_time);
     machine_.channels.exchange();
     machine_.remove_ended();
     return true;
@@ -93,7 +95,7 @@ void Scheduler::run(Thread& thread)
     constexpr Time time_of_max_stops = 100ms;
     VirtualClock& clock = machine_.clock;
     clock.advance_to(clock.now() + context_switch);
-    Time const tick = tick_after(clock.now() - busy_since_);
+    Time const tick = tick_after(busy_);
     clock.begin_slice(tick, std::min(longest_slice / tick, ticks_per_slice));
     int stops = 0;
     for (; stops < max_stops && !clock.is_slice_over(); ++stops) {

@@ -21,7 +21,7 @@ private:
 
     Machine& machine_;
     sim::Words random_;
-    Time busy_since_{};
+    Time busy_{};
     Time last_slice_end_{};
     std::vector<Thread*> runnable_;
 };
