@@ -659,6 +659,7 @@ units = [
   ['wire_rest', 'model_wire_rest', ['restore/', 'wire/']],
   ['describe', 'model_describe', ['config/describe/']],
   ['outcome', 'model_rest', [
+    'check/history/operations', 'check/history/text_table', 'check/history/writer',
     'cluster/action', 'cluster/making/', 'cluster/outcome/', 'cluster/faults/',
     'cluster/steps/admin_steps', 'cluster/steps/selection', 'cluster/story',
     'explain/attribution', 'explain/client_incidents', 'explain/log_incidents', 'explain/suspects',
@@ -669,12 +670,8 @@ units = [
   ['server', 'model', [
     'messages/', 'network/', 'observations/', 'process/', 'record/', 'server/',
   ]],
+  ['analysis', 'model_analysis', ['check/history/', 'explain/', 'scenario/concise', 'shrink/']],
   ['scenario', 'model_text', ['scenario/', 'switches/', 'words/']],
-  ['formats', 'model_rest', [
-    'check/history/operations', 'check/history/text_table', 'check/history/writer', 'config/',
-    'record_bytes/',
-  ]],
-  ['analysis', 'model_analysis', ['check/history/', 'explain/', 'shrink/']],
   ['check', 'model_rest', ['check/']],
   ['controller', 'model_rest', ['controller/', 'kraft/', 'migration/', 'zookeeper/', 'zk_']],
   ['others', 'model_rest', ['']],

@@ -325,7 +325,9 @@ tools_sources = [
 # first build does not grow.
 # name, component, path prefixes
 units = [
-  ['sweep', 'analysis', ['check/', 'new/', 'risk/', 'run/line', 'shrink/', 'sweep/', 'tune/']],
+  ['sweep', 'analysis', [
+    'check/', 'new/', 'risk/', 'run/line', 'shrink/', 'sweep/', 'terminal/typed_line', 'tune/',
+  ]],
   ['base', 'base', [
     'app', 'options', 'temporary_', 'reference/', 'run/', 'terminal/', 'text/',
     'explain/causes', 'explain/complaint', 'kafka/described_group', 'kafka/java_properties',
