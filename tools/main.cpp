@@ -9,6 +9,7 @@
 
 #include "sim/containers/shelf.h"
 #include "sim/ensure.h"
+#include "sim/storage/storage.h"
 #include "tools/app.h"
 #include "tools/build_version.h"
 #include "tools/components/component.h"
@@ -77,6 +78,9 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
     } catch (UserError const& error) {
         report(error, wishes.json);
         return error.code;
+    } catch (sim::StorageError const& error) {
+        report(UserError{ExitCode::io, error.path, error.message, error.suggestion}, wishes.json);
+        return ExitCode::io;
     } catch (sim::BrokenLaw const& broken) {
         report(UserError{ExitCode::internal, {}, sim::to_string(broken), bug_hint}, wishes.json);
     } catch (std::exception const& error) {

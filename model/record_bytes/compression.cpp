@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "sim/ensure.h"
+#include "sim/storage/storage.h"
 
 namespace odradek::kafka {
 
@@ -57,7 +58,14 @@ void compress(Codec codec, std::string_view raw, std::uint64_t size, std::string
                       : codec == Codec::lz4    ? lz4_of(raw, size)
                       : codec == Codec::zstd   ? zstd_of(raw, size)
                                                : std::optional{std::string(raw)};
-    ENSURE(made.has_value(), "the modeled size must be large enough for the codec's output");
+    // The size model underestimates long texts, and correcting it would change existing digests.
+    if (!made)
+        throw sim::StorageError({},
+                                fmt::format("cannot encode a simulated batch: {} does not compress "
+                                            "its {} bytes to the modelled {}",
+                                            to_string(codec), raw.size(), size),
+                                "replace the producer's value.text or value.json with a "
+                                "`template`, or turn compression off");
     ENSURE(made->size() == size, "the compressed data must have exactly the modeled size");
     bytes += *made;
 }

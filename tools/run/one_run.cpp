@@ -10,6 +10,7 @@
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
 #include "sim/ensure.h"
+#include "sim/storage/storage.h"
 #include "sim/trace/story.h"
 #include "tools/text/user_error.h"
 
@@ -230,6 +231,8 @@ void keep_failure(RunRecord& record, std::function<void()> const& run)
         run();
     } catch (UserError const&) {
         throw;
+    } catch (sim::StorageError const& error) {
+        throw UserError{ExitCode::io, error.path, error.message, error.suggestion};
     } catch (sim::BrokenLaw const& broken) {
         record.outcome = Outcome::broken;
         record.error = sim::to_string(broken);
