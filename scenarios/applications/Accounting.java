@@ -1,4 +1,5 @@
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -52,16 +53,23 @@ final class Accounting {
         }
     }
 
+    private static Map<String, Object> config(Map<String, Object> settings) {
+        var config = new HashMap<>(settings);
+        config.put("bootstrap.servers", System.getenv("KAFKA_BOOTSTRAP_SERVERS"));
+        config.put("metric.reporters", ""); // Without JMX and telemetry, it starts faster.
+        config.put("enable.metrics.push", false);
+        return config;
+    }
+
     public static void main(String[] arguments) throws InterruptedException {
-        String servers = System.getenv("KAFKA_BOOTSTRAP_SERVERS");
         while (true) {
-            var producer = new KafkaProducer<>(Map.of("bootstrap.servers", servers,
+            var producer = new KafkaProducer<>(config(Map.of(
                 "transactional.id", "accounting-" + System.getenv("ODRADEK_INSTANCE"),
-                "request.timeout.ms", 2000, "delivery.timeout.ms", 4000),
+                "request.timeout.ms", 2000, "delivery.timeout.ms", 4000)),
                 new StringSerializer(), new StringSerializer());
-            try (var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", servers,
+            try (var consumer = new KafkaConsumer<>(config(Map.of(
                     "group.id", "accounting", "auto.offset.reset", "earliest",
-                    "enable.auto.commit", false, "session.timeout.ms", 10000),
+                    "enable.auto.commit", false, "session.timeout.ms", 10000)),
                     new StringDeserializer(), new StringDeserializer())) {
                 process(consumer, producer, List.of(arguments).contains("--fixed"));
             } catch (KafkaException | IllegalStateException error) {

@@ -17,6 +17,8 @@ PROGRAM = os.environ.get("ODRADEK_PROGRAM", str(ROOT / "tools/odradek"))
 # File suffix: the toolchain that tools/test must find, and its build function.
 TOOLCHAINS: dict = {".py": ("python", toolchains.python), ".go": ("go", toolchains.go_file),
                     ".java": ("java", toolchains.java_file), ".cjs": ("node", toolchains.node)}
+# Touch fewer memory pages, and compile fewer methods.
+SHORT_LIVED_JVM = ["-Xmn4m", "-XX:CompileThresholdScaling=4"]
 
 
 def command_of(source, *release):
@@ -52,6 +54,7 @@ class Launcher:
         command = command_of(source)
         if source.suffix != ".java":
             return command
+        command[1:1] = SHORT_LIVED_JVM
         scenario = example_scenario("at-least-once")
         del scenario["chaos"]
         scenario["run"]["duration"] = "10s"
