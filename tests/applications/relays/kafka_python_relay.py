@@ -6,7 +6,7 @@ import signal
 import threading
 
 from kafka import KafkaConsumer, KafkaProducer
-from kafka.errors import KafkaError
+from kafka.errors import KafkaError, RetriableError
 
 logging.basicConfig()
 stopping = threading.Event()
@@ -19,10 +19,18 @@ consumer = KafkaConsumer("orders", bootstrap_servers=servers, group_id="relay",
                          auto_offset_reset="earliest", enable_auto_commit=False,
                          session_timeout_ms=10000, reconnect_backoff_ms=2,
                          reconnect_backoff_max_ms=2)
+# poll() waits only until the next heartbeat is due, so it spins while one is overdue. The client
+# has no setting for a minimum wait.
+time_to_next_poll = consumer._coordinator.time_to_next_poll
+consumer._coordinator.time_to_next_poll = lambda: max(time_to_next_poll(), 0.1)
 
 uncommitted = False
 while not stopping.is_set():
-    orders = list(itertools.chain(*consumer.poll(1000).values()))
+    try:
+        orders = list(itertools.chain(*consumer.poll(1000).values()))
+    except RetriableError as error:  # From a metadata refresh during a coordinator lookup.
+        logging.warning("poll failed: %s", error)
+        continue
     for sent in [producer.send("invoices", order.value, order.key) for order in orders]:
         sent.get()
         uncommitted = True
