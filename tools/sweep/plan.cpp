@@ -2,19 +2,17 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <map>
 #include <optional>
 #include <random>
-#include <system_error>
 #include <utility>
 
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
-#include "tools/reference/gallery.h"
 #include "tools/run/chosen_variants.h"
 #include "tools/run/load.h"
+#include "tools/sweep/scenario_files.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 
@@ -22,58 +20,7 @@ namespace odradek::cli {
 
 namespace {
 
-namespace fs = std::filesystem;
 using Json = nlohmann::ordered_json;
-
-// ---- Files.
-
-void add_folder(std::vector<std::string>& files, std::string const& folder)
-{
-    std::vector<std::string> found;
-    std::error_code error;
-    for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end;
-         at.increment(error))
-        if (at->path().extension() == ".json")
-            found.push_back(at->path().lexically_normal().string());
-    if (error)
-        throw io_error(folder, "cannot be read: " + error.message());
-    if (found.empty())
-        throw usage_error(fmt::format("the folder {} contains no scenarios", folder),
-                          "scenario files must end in .json");
-    std::sort(found.begin(), found.end());
-    files.insert(files.end(), found.begin(), found.end());
-}
-
-// "chaos", "scenarios/chaos/": all that the gallery has there; "scenarios": all that it has.
-bool add_gallery_folder(std::vector<std::string>& files, std::string word)
-{
-    while (word.ends_with('/'))
-        word.pop_back();
-    word += '/';
-    bool found = false;
-    for (GalleryScenario const& scenario : gallery()) {
-        std::string const path = path_of(scenario);
-        if (!path.starts_with(word) && !scenario.name.starts_with(word))
-            continue;
-        files.push_back(path);
-        found = true;
-    }
-    return found;
-}
-
-std::vector<std::string> files_of(std::vector<std::string> const& words)
-{
-    std::vector<std::string> files;
-    std::error_code error;
-    for (std::string const& word : words) {
-        if (fs::is_directory(word, error))
-            add_folder(files, word);
-        else if (fs::exists(word, error) || find_in_gallery(word) != nullptr ||
-                 !add_gallery_folder(files, word))
-            files.push_back(word);  // What is neither is said when it is read.
-    }
-    return files;
-}
 
 // ---- Grids: --set /pointer=[a,b].
 
@@ -179,7 +126,7 @@ public:
     std::vector<Sweep> sweeps()
     {
         std::vector<Sweep> sweeps;
-        for (std::string const& file : files_of(arguments_.files))
+        for (std::string const& file : scenario_files(arguments_))
             sweeps.push_back(sweep_of(file));
         if (!invalid_ && drawn_ && !arguments_.quiet)
             fmt::print(stderr, "odradek: using random seed {}\n", *drawn_);
