@@ -10,6 +10,7 @@
 #include "tools/report/written_reports.h"
 #include "tools/run/client_sum.h"
 #include "tools/run/variants_table.h"
+#include "tools/sweep/test_table.h"
 #include "tools/text/table.h"
 
 namespace odradek::report {
@@ -22,6 +23,12 @@ constexpr std::size_t most_rows = 1000;
 using cli::Table;
 using Is = cli::TableColumn::Is;
 using Better = cli::TableColumn::Better;
+
+bool is_test_of_programs(std::vector<Candidate> const& all)
+{
+    return std::any_of(all.begin(), all.end(),
+                       [](Candidate const& one) { return one.record->test != nullptr; });
+}
 
 cli::TableRow row_of(Candidate const& candidate)
 {
@@ -47,12 +54,13 @@ Table table_of_runs(std::vector<Candidate> const& all, std::vector<std::size_t> 
                       ? fmt::format("{} runs", all.size())
                       : fmt::format("{} runs; {} shown in detail, failed runs first", all.size(),
                                     shown.size());
-    table.columns = {{"variant", "variant", Is::text},
-                     {"seed", "seed", Is::text},
-                     {"outcome", "outcome", Is::text},
-                     {"acknowledged", "acknowledged", Is::count, Better::more},
-                     {"failed", "failed", Is::count, Better::less},
-                     {"read", "read"}};
+    table.columns = {
+        {"variant", "variant", Is::text},
+        {"seed", "seed", Is::text},
+        {"outcome", "outcome", Is::text},
+        {"acknowledged", "acknowledged", Is::count, Better::more},
+        {is_test_of_programs(all) ? "failed writes" : "failed", "failed", Is::count, Better::less},
+        {"read", "read"}};
     std::vector<std::size_t> order;
     for (bool const failed : {true, false})
         for (std::size_t i = 0; i < all.size() && order.size() < most_rows; ++i)
@@ -86,7 +94,9 @@ Table table_of_groups(std::vector<Candidate> const& all, std::vector<std::size_t
         if (place != shown.end() && !group->run)
             group->run = static_cast<Place>(place - shown.begin());
     }
-    return groups.size() > 1 ? cli::variants_table(groups) : Table{};
+    if (groups.size() < 2)
+        return {};
+    return is_test_of_programs(all) ? cli::test_table(groups) : cli::variants_table(groups);
 }
 
 // What many runs show together.

@@ -10,7 +10,8 @@ void add_program_options(Options& options, ProgramArguments& programs, ScenarioA
     options.value("--instances", scenario.instances, "N", "Start N instances of each program.");
     options.json_value("--env", programs.environment, "NAME[=VALUE]",
                        "Set an environment variable for the programs. Without a value, pass on the "
-                       "current one and do not save it. May be repeated.");
+                       "current one and do not save it. In virtual time, programs inherit only "
+                       "PATH, HOME and a few others. May be repeated.");
     options.value("--check", programs.check, "SCRIPT",
                   "Run this shell command after the programs have stopped. The run fails unless it "
                   "exits with 0.");

@@ -99,7 +99,9 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
         else if (left != 0 && !out.empty())
             fmt::print(stderr, "to resume the remaining {}{}\n", left, out);
     }
-    fmt::print(stderr, "repeat: {}\n", result.repeat());
+    // The text of a failed test already has this command.
+    if (!arguments.with_programs || arguments.format != "text" || result.code != ExitCode::violated)
+        fmt::print(stderr, "repeat: {}\n", result.repeat());
 }
 
 }  // namespace

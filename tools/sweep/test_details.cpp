@@ -27,6 +27,14 @@ Json flow_counts_json(TestDetails const& details)
 
 }  // namespace
 
+void TestDetails::FlowCount::add(FlowCount const& other)
+{
+    inputs += other.inputs;
+    outputs += other.outputs;
+    missing += other.missing;
+    duplicated += other.duplicated;
+}
+
 TestDetails const& test_details(RunRecord const& record)
 {
     static TestDetails const defaults;

@@ -19,6 +19,8 @@ struct TestDetails {
         std::uint64_t outputs{0};
         std::uint64_t missing{0};
         std::uint64_t duplicated{0};
+
+        void add(FlowCount const& other);
     };
 
     Repeat repeat{Repeat::not_rerun};

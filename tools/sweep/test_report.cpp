@@ -24,7 +24,7 @@ void write_test_reports(std::vector<ReportFile> const& files, report::ReportData
         RunRecord const& record = *candidates[shown[i]].record;
         runs[i].scenario = entry_points.recording(*runs[i].scenario, record.test->folder, {});
         if (has_failed(record))
-            data.summary.push_back(fmt::format("Seed {}: {}.", record.seed, test_headline(record)));
+            data.summary.push_back(fmt::format("Seed {}: {}.", record.seed, test_title(record)));
     }
     report::write_reports(files, std::move(data), std::move(runs));
 }

@@ -10,6 +10,7 @@
 #include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/test_table.h"
 #include "tools/sweep/test_text.h"
 #include "tools/text/counted.h"
 #include "tools/text/markdown.h"
@@ -50,7 +51,7 @@ std::string rows(CampaignResult const& result, Paint const& paint)
                             seeds_text(variant), seeds_width,
                             outcomes_text(result.of_part(part), result.planned[part], paint));
     }
-    return text + "\n";
+    return text;
 }
 
 // An explanation, and behind it a line more.
@@ -130,9 +131,10 @@ std::string findings(CampaignResult const& result, Paint const& paint)
             each.counts ? paint.warning(sim::one_line(each.name)) : sim::one_line(each.name),
             each.counts ? "never reached in" : "not reached so far in", counted(each.runs, "run"));
     if (result.code == ExitCode::inconclusive && result.run_count() < result.planned_count())
-        text += fmt::format("  {} of {} did not run, so the sweep cannot pass\n",
+        text += fmt::format("  {} of {} did not run, so the {} cannot pass\n",
                             result.planned_count() - result.run_count(),
-                            counted(result.planned_count(), "run"));
+                            counted(result.planned_count(), "run"),
+                            result.campaign->has_programs() ? "test" : "sweep");
     return text.empty() ? text : text + "\n";
 }
 
@@ -226,21 +228,24 @@ Table campaign_table(CampaignResult const& result)
         variants.push_back(
             {name.empty() ? title_of(variant) : name, result.of_part(part), which.sweep});
     }
-    return variants_table(variants);
+    return result.campaign->has_programs() ? test_table(variants) : variants_table(variants);
 }
 
 std::string campaign_text(CampaignResult const& result, bool verbose, Paint const& paint)
 {
     bool const is_test = result.campaign->has_programs();
-    std::string const overview = table_text(campaign_table(result)) + rows(result, paint);
+    std::string const overview = header(result, paint) + table_text(campaign_table(result));
     std::string text;
     if (is_test)
-        text = test_failures(result, verbose, paint) + header(result, paint) + overview +
-               test_coverage(result);
+        text = test_failures(result, verbose, paint) +
+               (verbose                   ? overview
+                : result.shard != Shard{} ? header(result, paint)
+                                          : "") +
+               rows(result, paint) + test_coverage(result, verbose) + "\n";
     else
-        text = header(result, paint) + overview +
-               (verbose ? every_failure(result, paint) : failures(result, paint));
-    text += notices(result, paint);
+        text = overview + rows(result, paint) + "\n" +
+               (verbose ? every_failure(result, paint) : failures(result, paint)) +
+               notices(result, paint);
     text += findings(result, paint);
     if (verbose || (!is_test && result.campaign->parts().size() == 1))
         text += numbers(result);
@@ -281,14 +286,16 @@ std::string campaign_markdown(CampaignResult const& result)
         text += fmt::format("\n{}{}{}", table.title, table.title.empty() ? "" : "\n\n",
                             table_markdown(table));
     std::string const more =
-        (campaign.has_programs() ? test_failures(result, false, Paint{}) + test_coverage(result)
-                                 : failures(result, Paint{})) +
-        notices(result, Paint{}) + findings(result, Paint{});
+        (campaign.has_programs()
+             ? test_failures(result, false, Paint{}) + test_coverage(result, false)
+             : failures(result, Paint{}) + notices(result, Paint{})) +
+        findings(result, Paint{});
     std::string const fence = longer_than_any_in(more, 3);
     if (!more.empty())
-        text += fmt::format("\n<details open><summary>Failures and how to reproduce "
-                            "them</summary>\n\n{}\n{}{}\n\n</details>\n",
-                            fence, more, fence);
+        text +=
+            fmt::format("\n<details open><summary>{}</summary>\n\n{}\n{}{}\n\n</details>\n",
+                        campaign.has_programs() ? "Details" : "Failures and how to reproduce them",
+                        fence, more, fence);
     return text;
 }
 
