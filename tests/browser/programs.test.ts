@@ -58,6 +58,24 @@ test('a search finds a line as text, and leads to its time', async () => {
   expect(complaints).toEqual([]);
 });
 
+test('the page claims neither causes nor assignments for programs', async () => {
+  const report = withPrograms(0);
+  for (const run of report.runs) {
+    run.steps = [{ t: 1e6, event: 1, process: -1, what: 'app[0] is killed', weight: 3 }];
+    run.findings = [{ law: 'output-missing', text: 'lost', t: 1e6, application: true, steps: [0] }];
+    run.groups = [
+      {
+        name: 'billing',
+        state: [[0, 'Stable', 1]],
+        commits: [{ partition: 0, t: [0], offset: [1] }],
+      },
+    ];
+  }
+  const { page } = await open(report);
+  expect(await page.locator('.story h2').innerText()).toBe('Nearest faults');
+  expect(await page.locator('table.group').innerText()).toContain('not recorded');
+});
+
 test('a run without programs has no output section', async () => {
   const { page } = await open(lostWrites());
   await page.getByRole('region', { name: 'Events' }).waitFor();

@@ -2,9 +2,42 @@
 
 #include <algorithm>
 
+#include "model/explain/invariant_sets.h"
 #include "tools/explain/program_trace.h"
 
 namespace odradek::report {
+
+static cli::DecisiveTimes times_of_finding(RecordedFinding const& finding, sim::Instant end)
+{
+    cli::Complaint violation;
+    violation.because = finding.because;
+    violation.time = finding.at;
+    return cli::decisive_times(violation, end);
+}
+
+void attach_nearest_faults(RecordedRun& recorded)
+{
+    constexpr std::size_t max_faults = 4;
+    std::map<sim::Instant, sim::Instant> end_by_start;
+    for (RecordedFault const& fault : recorded.faults)
+        end_by_start[fault.when.from] =
+            std::max(end_by_start[fault.when.from], fault.when.to.value_or(recorded.end));
+    for (RecordedFinding& finding : recorded.findings) {
+        if (!kafka::explain::is_application_invariant(finding.law))
+            continue;
+        cli::DecisiveTimes const times = times_of_finding(finding, recorded.settling);
+        cli::NearestItems<Place> nearest(max_faults);
+        for (Place place = 0; place < recorded.steps.size(); ++place) {
+            RecordedStep const& step = recorded.steps[place];
+            if (!step.process && end_by_start.contains(step.at))
+                nearest.offer(cli::weighted_distance(times, step.at, end_by_start[step.at]), place,
+                              place);
+        }
+        finding.steps.clear();
+        for (auto const& [position, place] : nearest.by_position())
+            finding.steps.push_back(place);
+    }
+}
 
 RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& recorded,
                                      std::atomic<bool> const& interrupted)
@@ -13,12 +46,8 @@ RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& 
     cli::DecisiveTimes times{sim::Instant{}, end};
     for (RecordedFault const& fault : recorded.faults)
         times.insert(fault.when.from);
-    for (RecordedFinding const& finding : recorded.findings) {
-        cli::Complaint violation;
-        violation.because = finding.because;
-        violation.time = finding.at;
-        times.merge(cli::decisive_times(violation, end));
-    }
+    for (RecordedFinding const& finding : recorded.findings)
+        times.merge(times_of_finding(finding, end));
 
     cli::NearestItems<RecordedOutput::Line> nearest(run.moments / 2);
     std::uint64_t printed = 0;

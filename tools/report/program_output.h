@@ -1,4 +1,4 @@
-// Selects the printed lines of a run's programs for its report.
+// Selects the printed lines and the faults that a report shows for programs.
 #pragma once
 
 #include <atomic>
@@ -11,5 +11,9 @@ namespace odradek::report {
 // `recorded`.
 RecordedOutput record_program_output(RunToRecord const& run, RecordedRun const& recorded,
                                      std::atomic<bool> const& interrupted);
+
+// Gives each violation of an application invariant the nearest faults as its steps. The cluster's
+// causal chain cannot explain it, because that does not extend into programs.
+void attach_nearest_faults(RecordedRun& recorded);
 
 }  // namespace odradek::report

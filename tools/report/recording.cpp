@@ -156,6 +156,7 @@ RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrup
     if (run.scenario->external && run.scenario->has_program_workload()) {
         recorded.draining = cluster.heal_time();
         recorded.output = record_program_output(run, recorded, interrupted);
+        attach_nearest_faults(recorded);
     }
     keep_partitions(recorded, most_partitions);
     for (RecordedGroup& group : recorded.groups)

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "model/explain/invariant_sets.h"
 #include "tools/build_version.h"
 
 namespace odradek::report {
@@ -218,6 +219,7 @@ Json findings(std::vector<RecordedFinding> const& all)
                         {"unit", finding.unit},
                         {"expected", finding.expected},
                         {"t", us(finding.at)},
+                        {"application", kafka::explain::is_application_invariant(finding.law)},
                         {"steps", finding.steps},
                         {"needed", finding.needed},
                         {"turn", finding.turn ? Json(*finding.turn) : Json()}});

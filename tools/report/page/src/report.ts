@@ -164,6 +164,8 @@ export interface Finding {
   unit?: string;
   expected?: boolean;
   t: Time;
+  /** The steps are then the nearest faults, not causes. */
+  application?: boolean;
   steps?: Place[];
   needed?: Place[];
   turn?: Place | null;

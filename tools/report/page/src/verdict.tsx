@@ -72,6 +72,11 @@ function countOf({ about, count = 1, unit }: Finding): string {
   return [about, counted].filter(Boolean).join(', ');
 }
 
+function storyTitle(run: Run, finding: number | null): string {
+  if (finding === null) return 'Key events';
+  return run.findings?.[finding]?.application ? 'Nearest faults' : 'Events that led to this';
+}
+
 function Story({ viewer, run }: { viewer: Viewer; run: Run }) {
   const finding = useView(viewer, (view) => view.finding);
   const at = useView(viewer, (view) => view.at);
@@ -79,7 +84,7 @@ function Story({ viewer, run }: { viewer: Viewer; run: Run }) {
   if (story.length === 0) return <Deeds viewer={viewer} run={run} />;
   return (
     <div class="story">
-      <h2>{finding === null ? 'Key events' : 'Events that led to this'}</h2>
+      <h2>{storyTitle(run, finding)}</h2>
       <ol>
         {story.map((told, i) => (
           <li key={i}>

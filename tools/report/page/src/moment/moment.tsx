@@ -1,6 +1,7 @@
 // The state of everything at the cursor.
 import { useMemo } from 'preact/hooks';
 import { holdsAt, isWithin, placeInTimes } from '../over_time';
+import { areOwnersKnown } from '../owners';
 import { OutputAtCursor } from '../program_output';
 import type { Group, Place, Run, Step, Time } from '../report';
 import { messagesWithin } from '../timeline/messages';
@@ -216,6 +217,7 @@ export function GroupState({ run, group, at }: { run: Run; group: Group; at: Tim
   const [, state, generation] = holdsAt(group.state, at) ?? [0, '', 0];
   const owners = holdsAt(group.owners, at)?.[1] ?? [];
   const owner = new Map(owners);
+  const noOwner = areOwnersKnown(run, group) ? <span class="bad">unassigned</span> : 'not recorded';
   const partitions = new Set([...owner.keys(), ...(group.commits ?? []).map((c) => c.partition)]);
   const rows = [...partitions]
     .sort((a, b) => a - b)
@@ -249,9 +251,7 @@ export function GroupState({ run, group, at }: { run: Run; group: Group; at: Tim
         {rows.slice(0, mostOwned).map(({ place, name, committed, watermark, reader }) => (
           <tr key={place}>
             <td>{name}</td>
-            <td>
-              {reader === undefined ? <span class="bad">unassigned</span> : nameOf(run, reader)}
-            </td>
+            <td>{reader === undefined ? noOwner : nameOf(run, reader)}</td>
             <td class="number">{committed ?? '–'}</td>
             <td class="number">{Math.max(0, watermark - (committed ?? 0))}</td>
           </tr>

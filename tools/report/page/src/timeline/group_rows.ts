@@ -1,5 +1,6 @@
 // Lanes of consumer groups and of transactional ids.
 import { eachHolding, holdsAt } from '../over_time';
+import { areOwnersKnown } from '../owners';
 import type { Run } from '../report';
 import { duration } from '../time';
 import type { Row } from './row';
@@ -29,7 +30,10 @@ export function groupRows(run: Run, isShown: (name: string) => boolean): Row[] {
       says(t) {
         const [, state, generation] = holdsAt(group.state, t) ?? [0, 'not created yet', 0];
         const owners = holdsAt(group.owners, t)?.[1] ?? [];
-        return `${state}, generation ${String(generation)}\n${String(owners.length)} partitions assigned`;
+        const assigned = areOwnersKnown(run, group)
+          ? `\n${String(owners.length)} partitions assigned`
+          : '';
+        return `${state}, generation ${String(generation)}${assigned}`;
       },
     }));
 }
