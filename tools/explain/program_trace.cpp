@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -49,12 +51,8 @@ public:
             return cluster_.names().partition(of->partition);
         };
         if (auto const* const request = get_if<kafka::ExternalRequest>(&fact.is)) {
-            if (!request->responded &&
-                (shows_polling_ ||
-                 !kafka::explain::lists_name(
-                     "Fetch Heartbeat ConsumerGroupHeartbeat Metadata ApiVersions", request->api)))
-                add_request(request->client,
-                            fmt::format("{} request reaches {}", request->api, *fact.process));
+            if (!request->responded)
+                on_request(*request, *fact.process);
         } else if (auto const* const written = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
             if (written->base_offset != kafka::no_offset)
                 add_request(written->client,
@@ -88,6 +86,7 @@ public:
 
     ProgramTrace finish()
     {
+        offer_trigger();
         for (kafka::Deed deed : effective_actions(cluster_)) {
             sim::Instant const end =
                 deed.undone.value_or(deed.action.lasts ? cluster_.heal_time() : deed.at);
@@ -122,13 +121,44 @@ private:
         return cluster_.engine().name_of_node(cluster_.clients()[client]);
     }
 
+    bool is_program(std::uint32_t client) const
+    {
+        kafka::Situation const layout = cluster_.situation();
+        return client < layout.roster.plans().size() &&
+               layout.program(layout.roster.plans()[client]) != nullptr;
+    }
+
     void add_request(std::uint32_t sender, std::string_view text)
     {
-        std::uint32_t const client = cluster_.names().process_of(sender);
-        kafka::Situation const layout = cluster_.situation();
-        if (client < layout.roster.plans().size() &&
-            layout.program(layout.roster.plans()[client]) != nullptr)
+        if (std::uint32_t const client = cluster_.names().process_of(sender); is_program(client))
             add("request", instance(client), text);
+    }
+
+    void on_request(kafka::ExternalRequest const& request, std::string const& broker)
+    {
+        std::uint32_t const client = cluster_.names().process_of(request.client);
+        if (!is_program(client))
+            return;
+        offer_trigger();
+        Entry entry{"request", cluster_.now(), instance(client),
+                    fmt::format("{} request reaches {}", request.api, broker)};
+        if (shows_polling_ ||
+            !kafka::explain::lists_name(
+                "Fetch Heartbeat ConsumerGroupHeartbeat Metadata ApiVersions", request.api))
+            offer(std::move(entry), cluster_.now());
+        else
+            last_poll_ = std::move(entry);
+    }
+
+    // A polling request matters if it triggered a fault, which then follows within 1 ns.
+    void offer_trigger()
+    {
+        std::optional<Entry> const poll = std::exchange(last_poll_, std::nullopt);
+        auto const& deeds = cluster_.deeds();
+        for (auto deed = deeds.rbegin(); poll && deed != deeds.rend() && deed->at >= poll->time;
+             ++deed)
+            if ((deed->at - poll->time).ns <= 1)
+                return offer(*poll, poll->time);
     }
 
     void add(std::string_view kind, std::string const& process, std::string_view text)
@@ -149,6 +179,7 @@ private:
     DecisiveTimes times_;
     std::size_t scale_;
     bool shows_polling_;
+    std::optional<Entry> last_poll_;
     std::map<std::string_view, NearestItems<Entry>> by_kind_;
     std::uint64_t offered_{0};
 };
