@@ -139,6 +139,11 @@ class Recipes(unittest.TestCase):
         for name in ("odradek-bundle/odradek", "./odradek"):
             done = self.run_here(name, "run", os.path.join(HERE, "quiet.json"))
             self.assertEqual(done.returncode, 0, done.stderr)
+        for path in ("", "/own/lib"):
+            done = self.run_here("./odradek", "test", os.path.join(HERE, "quiet.json"),
+                                 "--real-time", "--", "sh", "-c",
+                                 'echo "path=$LD_LIBRARY_PATH." >&2; exit 1', LD_LIBRARY_PATH=path)
+            self.assertIn(f"path={path}.", done.stdout, done.stderr)
         needed = self.run_here("ldd", "odradek-bundle/lib/odradek",
                                LD_LIBRARY_PATH=self.path("odradek-bundle", "lib")).stdout
         self.assertEqual([line for line in needed.splitlines()

@@ -26,6 +26,8 @@ ldd "$program" | awk '$2 == "=>" && $3 ~ /^\// { print $3 }' |
 cat >"$bundle/odradek" <<'END'
 #!/bin/sh
 here=$(dirname -- "$(readlink -f -- "$0")")
+# `odradek test` restores this value for the programs that it starts.
+export ODRADEK_ORIGINAL_LIBRARY_PATH="${LD_LIBRARY_PATH-}"
 LD_LIBRARY_PATH=$here/lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH} exec "$here/lib/odradek" "$@"
 END
 chmod +x "$bundle/odradek"

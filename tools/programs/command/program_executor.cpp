@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
+#include <iterator>
 #include <utility>
 
 #include <fmt/core.h>
@@ -63,10 +65,24 @@ TestDetails describe_program_run(ProgramRun const& run, ProgramSettings const& s
     return details;
 }
 
+// The digest covers the times of printed lines, but not their text. Empty if all logs are equal.
+std::string first_changed_log(TestDetails const& details)
+{
+    using Bytes = std::istreambuf_iterator<char>;
+    for (std::string const& log : details.logs) {
+        std::ifstream first(fs::path(details.folder) / log);
+        std::ifstream second(rerun_directory(details.folder) / log);
+        // The check command runs in real time.
+        if (!log.ends_with("/check.log") && !std::equal(Bytes{first}, {}, Bytes{second}, {}))
+            return log;
+    }
+    return {};
+}
+
 TestDetails::Repeat classify_rerun(RunRecord const& first, RunRecord const& second)
 {
     if (first.outcome == second.outcome && !first.result.digest.empty() &&
-        first.result.digest == second.result.digest)
+        first.result.digest == second.result.digest && first_changed_log(*first.test).empty())
         return TestDetails::Repeat::exact;
     auto const failure_names = [](RunRecord const& run) {
         std::vector<std::string> names;
@@ -180,9 +196,11 @@ void ProgramExecutor::check_determinism(std::size_t run, RunRecord& record) cons
     compare(record, second);
     record.run_twice = true;
     if (record.test->repeat != TestDetails::Repeat::exact)
-        record.divergence = fmt::format(
-            "a second run did not have the digest {}; the program may read files that changed\n",
-            record.result.digest);
+        record.divergence =
+            fmt::format("a second run {}; the program may read files that changed\n",
+                        second.result.digest == record.result.digest
+                            ? "printed different lines"
+                            : "did not have the digest " + record.result.digest);
 }
 
 void ProgramExecutor::complete_folder(std::size_t run, ProgramRun& result, RunFolder& folder) const

@@ -41,6 +41,11 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
         arguments.files.push_back(std::exchange(share.back(), {}));
     if (arguments.files.empty())
         throw usage_error("test needs a scenario file", "use `odradek test FILE -- COMMAND`");
+    if (arguments.files.size() > 1 && arguments.programs.command.empty() &&
+        !arguments.programs.allow_programs && !arguments.files.back().ends_with(".json"))
+        throw usage_error("test needs a command",
+                          "put `--` before it, as in `odradek test FILE -- python3 billing.py`, or "
+                          "add --allow-programs to use the commands in the scenarios");
     if (!arguments.seed.empty())
         arguments.seeds = seed_as_range(arguments);
     if (!arguments.shard.empty() && arguments.out.empty())

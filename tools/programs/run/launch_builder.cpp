@@ -43,6 +43,12 @@ LaunchVariables inherited_variables()
         if (std::size_t const equals = text.find('='); equals != std::string_view::npos)
             variables.emplace(text.substr(0, equals), text.substr(equals + 1));
     }
+    // The wrapper of tools/recipes/bundle.sh adds libraries that are only for Odradek.
+    if (auto const original = variables.extract("ODRADEK_ORIGINAL_LIBRARY_PATH")) {
+        variables.erase("LD_LIBRARY_PATH");
+        if (!original.mapped().empty())
+            variables["LD_LIBRARY_PATH"] = original.mapped();
+    }
     return variables;
 }
 
@@ -76,11 +82,16 @@ std::string find_launch_executable(std::string const& name, LaunchVariables cons
         if (std::filesystem::is_regular_file(file, ignored) && ::access(file.c_str(), X_OK) == 0)
             return file.string();
     }
-    if (is_path)
-        throw UserError{ExitCode::io, name, "cannot be started: it is not an executable file",
-                        "check its path and permissions"};
-    throw UserError{ExitCode::io, name, "cannot be started: it was not found in PATH",
-                    "install it, or give its path"};
+    std::string remedy =
+        is_path ? "check its path and permissions" : "install it, or give its path";
+    if (!std::filesystem::exists(directory / name, ignored) &&
+        name.find_first_of(" =") != std::string::npos)
+        remedy += "; no shell reads the command, so pass its words separately and set variables "
+                  "with --env";
+    throw UserError{ExitCode::io, name,
+                    is_path ? "cannot be started: it is not an executable file"
+                            : "cannot be started: it was not found in PATH",
+                    remedy};
 }
 
 supervisor::Launch assemble_launch(ProgramSettings::Command const& command,
