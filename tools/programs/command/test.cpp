@@ -1,5 +1,6 @@
 // `odradek test FILE -- COMMAND`: a sweep whose runs include the user's programs.
 #include <cstdio>
+#include <filesystem>
 #include <optional>
 #include <utility>
 
@@ -7,6 +8,8 @@
 
 #include "tools/programs/command/program_executor.h"
 #include "tools/run/determinism.h"
+#include "tools/run/folder.h"
+#include "tools/run/folder_mark.h"
 #include "tools/run/run.h"
 #include "tools/supervisor/supervisor.h"
 #include "tools/sweep/folder.h"
@@ -32,6 +35,15 @@ std::string seed_as_range(SweepArguments const& arguments)
     return fmt::format("{0}..{0}", seed);
 }
 
+// A run folder has its seed in run.json, not in scenario.json. Empty for any other file.
+std::string seed_of_saved_scenario(std::string const& file)
+{
+    if (!is_of_saved_run(file))
+        return {};
+    return std::to_string(
+        read_run_folder(std::filesystem::absolute(file).parent_path().string()).seed);
+}
+
 SweepArguments complete_test_arguments(SweepArguments arguments)
 {
     arguments.with_programs = true;
@@ -46,6 +58,8 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
         throw usage_error("test needs a command",
                           "put `--` before it, as in `odradek test FILE -- python3 billing.py`, or "
                           "add --allow-programs to use the commands in the scenarios");
+    if (arguments.seed.empty() && arguments.seeds.empty() && arguments.files.size() == 1)
+        arguments.seed = seed_of_saved_scenario(arguments.files.front());
     if (!arguments.seed.empty())
         arguments.seeds = seed_as_range(arguments);
     if (!arguments.shard.empty() && arguments.out.empty())
