@@ -102,6 +102,7 @@ class Explain(AnalysisTest):
         folder = self.saved_run()
         text = self.call(0, "explain", folder).stdout
         self.assertRegex(text, r"(?s)stdout: accepted.*Metadata request.*\nF [^\n]*is killed")
+        self.assertEqual(text.count("Metadata request"), 1, "only the trigger is shown")
         self.assertNotIn("cause:", text)
         trace = self.document("explain", folder)["programTrace"]
         kinds = {event["kind"] for event in trace["events"]}
@@ -142,11 +143,14 @@ class Replay(AnalysisTest):
 class Report(AnalysisTest):
     def test_has_bounded_output_the_drain_phase_and_a_headline(self):
         folder = self.saved_run(CHAOTIC, "--markup", "6000")
-        self.call(0, "explain", folder, "--report", "report.html")
+        self.call(0, "explain", folder, "--report", "html=report.html")
         page = (self.directory / "report.html").read_text(encoding="utf-8")
         data = page.split('<script type="application/json" id="report">')[1].split("</script>")[0]
         run = json.loads(data)["runs"][0]
         self.assertEqual(run["summary"][0], "1 input has no output.")
+        (finding,) = run["findings"]
+        self.assertTrue(finding["application"])
+        self.assertIn("is killed", str([run["steps"][step]["what"] for step in finding["steps"]]))
         self.assertEqual(run["draining"], 60_000_000)
         self.assertGreater(run["settling"], run["draining"])
         lines = run["output"]["lines"]
@@ -200,7 +204,7 @@ class NoPrograms(AnalysisTest):
         self.marker.unlink()
         folder = result["results"][0]["folder"]
         self.call(2, "replay", folder)
-        self.call(0, "explain", folder, "--report", "report.html")
+        self.call(0, "explain", folder, "--report", "html=report.html")
         self.call(64, "shrink", folder)
 
     def test_course(self):

@@ -65,6 +65,7 @@ class CommandLine(CommandCase):
     def test_mistakes_are_named(self):
         for options, message in {
             "": "has no command",
+            "python3 app.py": "put `--` before it",
             "--seed 1 --seeds 2 -- true": "cannot be used together",
             "--env ODRADEK_UNSET -- true": "ODRADEK_UNSET is not set",
             "--env =1 -- true": "has no name",
@@ -79,6 +80,21 @@ class CommandLine(CommandCase):
         self.assertIn(done.returncode, (64, 74))
         self.assertEqual(done.stderr.count("odradek: "), 1, done.stderr)
         self.assertIn("absent", done.stderr)
+
+    def test_shell_syntax_in_the_command_is_explained(self):
+        for command in ("'python3 app.py'", "A=b python3"):
+            self.assertIn("no shell", self.exits(74, f"test scenario.json -- {command}").stderr)
+
+    def test_a_folder_of_scenarios_may_contain_programs_and_results(self):
+        self.write_scenario(with_program())
+        self.exits(0, "test . --real-time --out out", *PASSES)
+        self.exits(0, "test . --real-time --plan", *PASSES)
+        self.assertIn("is a run folder", self.exits(64, f"sweep {FOLDER}").stderr)
+        self.assertIn("all of the scenarios have programs", self.exits(64, "sweep .").stderr)
+        (self.directory / "plain.json").write_text(json.dumps(SCENARIO))
+        done = self.exits(0, "sweep .")
+        self.assertIn("skipping scenario.json, which needs `odradek test`", done.stderr)
+        self.assertIn("PASS  1 run", done.stdout)
 
     def test_each_instance_has_a_log(self):
         self.exits(0, "test scenario.json --instances 2", *program("print('hello')"))
@@ -122,7 +138,7 @@ class Results(CommandCase):
         formats = ("junit", "tap", "markdown", "html", "csv", "json")
         reports = " ".join(f"--report {name}=result.{name}" for name in formats)
         text = self.exits(1, f"test scenario.json --seeds 4 {reports}", *FAILS_SEED_2).stdout
-        self.assertRegex(text, r"^seed 2: .*\(program-failed; repeated exactly\)\n")
+        self.assertRegex(text, r"^seed 2: .*\n  result:  program-failed; repeated exactly\n")
         for name in ("tap", "markdown"):
             self.assertIn("repeated exactly", self.read(f"result.{name}"))
         self.assertIn("<html", self.read("result.html"))
@@ -140,6 +156,36 @@ class Results(CommandCase):
         self.assertIn(results[1]["digest"], self.exits(1, hints["repeat"]).stdout)
         self.assertIn("program-failed", self.odradek(*shlex.split(hints["explain"])).stdout)
 
+    def test_a_flow_replaces_the_metrics_of_a_sweep(self):
+        flow = {"name": "order", "input": {"line": "got {id}"}, "output": {"line": "billed {id}"}}
+        self.write_scenario({**SCENARIO, "application": {"flows": [flow]}})
+        command = program(r"print('got 1\nbilled 1\nbilled 1\ngot 2')")
+        done = self.exits(1, "test scenario.json --report html=r.html", *command)
+        title, *evidence = done.stdout.split("  result:")[0].splitlines()
+        self.assertEqual(title, "seed 1: order 2 was never billed")
+        self.assertIn("`got 2`", " ".join(evidence))
+        self.assertLessEqual(max(map(len, evidence)), 80)
+        self.assertNotRegex(done.stdout, "lost|not checked")
+        self.assertEqual((done.stdout + done.stderr).count("repeat:"), 1)
+        self.assertTrue('"Seed 1: order 2 was never billed."' in self.read("r.html"))
+        done = self.exits(1, "test scenario.json -v --report text=r --format variants", *command)
+        self.assertEqual(done.stdout.splitlines(), [
+            "variant,runs,failedRuns,inconclusiveRuns,inputs,outputs,missing,duplicated",
+            "shop,1,1,0,2,2,1,1"])
+        self.assertIn("not checked", self.read("r"))
+
+    def test_a_traceback_keeps_its_lines(self):
+        text = self.exits(1, "test scenario.json", *program("os.environ['DB']")).stdout
+        self.assertIn("\n    KeyError: 'DB'\n", text)
+        self.assertIn("--env NAME", text)
+
+    def test_a_saved_variant_repeats_in_another_folder(self):
+        scenario = {**SCENARIO, "sweep": {"/run/kafka": ["3.9", "4.4"]}}
+        _, document, _ = self.run_test(scenario, "--seeds", 2, command=FAILS_SEED_2)
+        (failed,) = (run for run in document["results"] if run["folder"])
+        again = self.exits(1, "test out/shop/latest/scenario.json --out 'a b'", *FAILS_SEED_2)
+        self.assertIn(failed["digest"], again.stdout)
+
     def test_a_failure_that_does_not_repeat_still_fails(self):
         once = program("if not Path('mark').exists(): Path('mark').touch(); sys.exit(1)")
         code, document, _ = self.run_test(SCENARIO, command=once)
@@ -149,7 +195,9 @@ class Results(CommandCase):
     def test_the_determinism_check_runs_the_program_twice(self):
         line = "test scenario.json --check-determinism"
         self.assertIn("1 checked for determinism", self.exits(0, line, *PASSES).stdout)
-        self.exits(3, line, *program("print(Path('mark').exists()); Path('mark').touch()"))
+        for call, difference in {"print": "different lines", "time.sleep": "the digest"}.items():
+            changes = program(f"mark = Path('{call}'); {call}(mark.exists()); mark.touch()")
+            self.assertIn(difference, self.exits(3, line, *changes).stdout)
 
     def test_earlier_results_are_not_reused(self):
         for code in (0, 1, 0):
@@ -193,7 +241,8 @@ class Limits(CommandCase):
                     self.assertIsNone(parent.poll())
                     self.assertLess(time.monotonic(), deadline)
                     time.sleep(0.02)
-                self.assertIn("another test", self.exits(74, "test scenario.json -- true").stderr)
+                second = self.exits(74, "test scenario.json --real-time -- true")
+                self.assertIn("another test", second.stderr)
             finally:
                 parent.kill()
         # The lock is released when the program dies.

@@ -27,8 +27,14 @@ class ProgramTest(unittest.TestCase):
         self.addCleanup(temporary.cleanup)
         self.directory = Path(temporary.name).resolve()
 
+    def require_virtual_time(self):
+        if os.environ.get("ODRADEK_VIRTUAL_TIME") == "false":
+            self.skipTest("this build has no virtual time")
+
     def odradek(self, *args, **keywords):
         """Run odradek in self.directory. The keywords go to subprocess.run()."""
+        if args[0] in ("test", "shrink") and "--real-time" not in args:
+            self.require_virtual_time()
         return subprocess.run(
             [PROGRAM, *map(str, args)],
             cwd=self.directory,

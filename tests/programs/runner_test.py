@@ -1,11 +1,13 @@
 """Runs programs in virtual time."""
 
+import ctypes
+import errno
 import os
 import unittest
 from unittest import mock
 
 import driver_cases
-from harness import fixture
+from harness import ProgramTest, fixture
 
 
 class VirtualTimeTest(driver_cases.DriverCases):
@@ -43,6 +45,36 @@ class VirtualTimeTest(driver_cases.DriverCases):
         self.assertEqual([each["name"] for each in self.result["violations"]], ["request-storm"])
         self.assertIn("after a request storm", self.logged("odradek")[-1])
         self.assert_replays(exit_code=1)
+
+
+class DeniedCallTest(ProgramTest):
+    def run_without(self, call, *options):
+        """Run odradek under a seccomp filter that denies one system call, as a container may."""
+        self.require_virtual_time()
+        allow, deny = 0x7FFF0000, 0x00050000 | errno.EPERM
+        seccomp = ctypes.CDLL("libseccomp.so.2")
+        seccomp.seccomp_init.restype = ctypes.c_void_p
+        rules = ctypes.c_void_p(seccomp.seccomp_init(allow))
+        self.addCleanup(seccomp.seccomp_release, rules)
+        number = seccomp.seccomp_syscall_resolve_name(call.encode())
+        self.assertEqual(seccomp.seccomp_rule_add_array(rules, deny, number, 0, None), 0)
+        file = self.write_scenario(driver_cases.scenario())
+        return self.odradek(
+            *("test", file, *options, "--", *fixture("snippet", "pass")),
+            preexec_fn=lambda: self.assertEqual(seccomp.seccomp_load(rules), 0),
+        )
+
+    def test_without_ptrace_the_error_names_a_remedy_that_works(self):
+        done = self.run_without("ptrace")
+        self.assertEqual((done.returncode, done.stdout), (64, ""))
+        self.assertRegex(done.stderr, "ptrace is not permitted.*use --real-time")
+        self.assertEqual(self.run_without("ptrace", "--real-time").returncode, 0)
+
+    def test_without_personality_the_runs_continue_after_one_warning(self):
+        done = self.run_without("personality", "--seeds", 2)
+        self.assertEqual(done.returncode, 0, done)
+        self.assertEqual(done.stderr.count("allow the personality system call"), 1)
+        self.assertNotIn("personality", self.run_without("personality", "--real-time").stderr)
 
 
 if __name__ == "__main__":
