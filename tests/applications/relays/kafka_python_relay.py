@@ -19,10 +19,6 @@ consumer = KafkaConsumer("orders", bootstrap_servers=servers, group_id="relay",
                          auto_offset_reset="earliest", enable_auto_commit=False,
                          session_timeout_ms=10000, reconnect_backoff_ms=2,
                          reconnect_backoff_max_ms=2)
-# poll() waits only until the next heartbeat is due, so it spins while one is overdue. The client
-# has no setting for a minimum wait.
-time_to_next_poll = consumer._coordinator.time_to_next_poll
-consumer._coordinator.time_to_next_poll = lambda: max(time_to_next_poll(), 0.1)
 
 uncommitted = False
 while not stopping.is_set():
