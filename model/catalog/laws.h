@@ -419,7 +419,7 @@ inline constexpr Law laws[] = {
      .judged = Law::Judged::with_programs},
     {.name = "output-reordered",
      .sentence = "in a flow with keyOrder, the outputs for each key first appear in the order of "
-                 "their inputs",
+                 "their inputs within a partition or instance",
      .counts = "item",
      .judged = Law::Judged::with_programs},
     {.name = "output-without-input",
@@ -435,7 +435,7 @@ inline constexpr Law laws[] = {
      .kind = sim::PropertyKind::eventually,
      .judged = Law::Judged::with_programs},
     {.name = "request-storm",
-     .sentence = "a program does not repeat a request without progress more than "
+     .sentence = "a program does not keep repeating a request without progress more than "
                  "application.maxRepeatedRequests times per second",
      .judged = Law::Judged::with_programs},
     // -- Checked only in client histories (`odradek check`)
