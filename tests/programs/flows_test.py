@@ -29,10 +29,10 @@ class FlowCase(ProgramTest):
             "application": {"drain": "70s"},
         }
 
-    def run_flow(self, program, **fields):
+    def run_flow(self, program, others=(), **fields):
         """`program` is a command, or a script for flow_script.py."""
         flow = {"name": "order", "input": ORDERS, "output": INVOICES, "delivery": "exactly-once"}
-        self.scenario["application"]["flows"] = [{**flow, **fields}]
+        self.scenario["application"]["flows"] = [{**flow, **one} for one in (fields, *others)]
         command = fixture("flow_script", program) if isinstance(program, str) else program
         code, document, stderr = self.run_test(self.scenario, "--seed", 1, command=command)
         self.assertIn("results", document, stderr)
@@ -53,7 +53,7 @@ class FlowCase(ProgramTest):
         self.assertRegex(self.violations[name], message)
 
     def is_inconclusive(self, program, reason, **flow):
-        self.assertNotIn(self.run_flow(program, **flow), (0, 1), self.violations)
+        self.assertEqual(self.run_flow(program, **flow), 2, self.violations)
         self.assertRegex(self.notices["programs-not-tested"], reason)
 
 
@@ -74,6 +74,7 @@ class RelayTest(FlowCase):
         self.violates(fixture("relay", "--drop", 7), "output-missing", message, output=BILLED)
         self.assertTrue(self.result["violations"][0]["events"])
         self.passes(fixture("relay", "--drop", 7), delivery="at-most-once")
+        self.assertIn("order 7", self.notices["flow-inputs-dropped"])
 
     def test_a_repeated_order(self):
         self.violates(fixture("relay", "--repeat", 7), "output-duplicated", "^order 7 .* twice")
@@ -110,6 +111,32 @@ class TopicTest(FlowCase):
     def test_a_refused_output_names_the_error(self):
         self.scenario["topics"]["invoices"]["config"] = {"max.message.bytes": 100}
         self.violates("orders(1, 2); invoices(1, 2)", "output-missing", "MESSAGE_TOO_LARGE.*2 IDs")
+
+
+class StageTest(FlowCase):
+    def test_an_input_may_wait_in_a_changelog(self):
+        self.scenario["application"]["drain"] = "6m"
+        script = "orders(1); invoices(1); consume(); time.sleep(200); print('billed 1')"
+        self.passes(script, output=BILLED)
+
+    def test_a_slow_worker_with_an_inbox_is_not_accused(self):
+        script = "orders(*range(20)); consume()\nfor i in range(20): time.sleep(10); invoices(i)"
+        self.is_inconclusive(script, "still behind")
+
+    def test_hints_name_intended_omissions(self):
+        for step, hint in {
+            "consume()": "filters on purpose",
+            "consume(); invoices(2)": "in invoices.*dead-letter",
+        }.items():
+            script = f"orders(1, 2); print('billed 1'); {step}"
+            self.violates(script, "output-missing", hint, output=BILLED)
+        self.run_flow("orders(1, 2); invoices(2); client.commit('billing', 'orders', 0, 2)")
+        self.assertIn("auto.offset.reset", self.violations["output-missing"])
+
+    def test_every_failed_flow_is_named(self):
+        script = "orders(1, 2); invoices(1); print('billed 2')"
+        others = [{"name": "bill", "output": BILLED}]
+        self.violates(script, "output-missing", "^order 2 .*another flow, bill 1 ", others=others)
 
 
 class StorageTest(FlowCase):
@@ -173,6 +200,7 @@ class IdTest(FlowCase):
             '{"message":"billed 3","text":"billed 3"}',
             "billed 'a-4.b', billed 5: done",
             "unbilled 6",
+            "0 partially-billed requests",
         ]
         text = "\n".join(lines)
         self.passes(f"orders(1, 2, 3, 'a-4.b', 5); print({text!r}, file=sys.stderr)", output=BILLED)
@@ -197,6 +225,16 @@ class PromiseTest(FlowCase):
         script = self.START + "invoices(1); until_sigterm(); print('accepted 2', flush=True)"
         self.violates(script, "output-missing", "^order 2 has no output", input=ACCEPTED)
         self.passes(script + "; invoices(2)", input=ACCEPTED)
+
+    def test_the_final_sigterm_comes_while_a_producer_has_a_buffer(self):
+        self.violates("buffer_invoices()", "output-missing", "has no output", input=ACCEPTED)
+        self.passes("invoices(*buffer_invoices())", input=ACCEPTED)
+
+    def test_the_topics_of_other_instances_do_not_excuse_a_promise(self):
+        self.scenario["workloads"] = {"app": {"type": "program", "count": 2}}
+        script = "import os\nif os.environ['ODRADEK_INSTANCE'] == '1': orders(9); sys.exit()\n"
+        script += self.START + "invoices(1); until_sigterm(); print('accepted 2')"
+        self.violates(script, "output-missing", "^order 2 has no output", input=ACCEPTED)
 
     def test_nobody_can_consume_an_input_from_the_shutdown(self):
         script = "orders(1); consume(); invoices(1); until_sigterm(); print('accepted 2'); "

@@ -97,6 +97,16 @@ class LifecycleTest(ProgramTest):
         self.assertEqual(self.started, ["0.0", "0.1", "0.2"])
         self.assertIn("failed 2 times", self.notices["program-restarted"])
 
+    def test_a_crash_loop_is_inconclusive_unless_it_ends(self):
+        self.run_script(INCONCLUSIVE, scenario(onFailure="restart"), "produce fail=3")
+        self.assertRegex(self.notices["programs-not-tested"], "every restart.*no database")
+        failures = " ".join(f"fail=3@0.{incarnation}" for incarnation in range(5))
+        self.run_script(PASSED, scenario(onFailure="restart"), f"produce {failures} wait")
+
+    def test_a_program_that_uses_no_records_gets_a_notice(self):
+        self.run_script(PASSED, scenario(), "wait")
+        self.assertIn("programs-idle", self.notices)
+
     def test_actions_restart_only_instances_that_have_not_finished(self):
         for action in ("kill-client", "restart", "bounce", "shutdown"):
             with self.subTest(action):
@@ -126,10 +136,12 @@ class LifecycleTest(ProgramTest):
     def test_a_failed_check_replays_and_a_truncated_recording_is_inconclusive(self):
         self.run_script(VIOLATED, scenario(), "produce wait", "--check", "echo 2 rows; exit 5")
         self.assertRegex(self.violations["check-failed"], "status 5.*2 rows")
-        self.assertIn("check-failed", self.odradek("run", self.folder).stdout)
+        self.assertIn("check-failed", self.odradek("replay", self.folder).stdout)
         inputs = self.folder / "inputs.bin"
         inputs.write_bytes(inputs.read_bytes()[: inputs.stat().st_size // 2])
-        self.assertEqual(self.odradek("run", self.folder).returncode, INCONCLUSIVE)
+        done = self.odradek("replay", self.folder)
+        self.assertEqual(done.returncode, INCONCLUSIVE, done)
+        self.assertIn("cut short", done.stdout)
 
     def test_a_program_without_requests_is_inconclusive(self):
         code, output, _ = self.run_test(scenario(), "--seed", "1", command=["true"])

@@ -15,9 +15,11 @@ CONFIG = {
 }
 SHOP = {"type": "producer", "topic": "orders", "rate": "2/s", "template": {"value": "{id}"}}
 KILL = {"at": "8s", "do": "kill-client", "target": "programs", "for": "3s"}
+ORDERS = {"topic": "orders", "id": "value"}
+FLOWS = [{"name": "order", "input": ORDERS, "output": {"line": "billed {id}"}}]
 
 
-def scenario(seconds=15, feed=True, timeline=(), **application):
+def scenario(seconds=15, feed=True, timeline=(), allow=(), **application):
     return {
         "version": 1,
         "name": "progress",
@@ -26,6 +28,7 @@ def scenario(seconds=15, feed=True, timeline=(), **application):
         "topics": {"orders": {"partitions": 1, "replicationFactor": 1}},
         "workloads": {"app": {"type": "program"}, **({"shop": SHOP} if feed else {})},
         "timeline": list(timeline),
+        "expect": {"allow": [{"violation": name, "because": "intended"} for name in allow]},
         "application": {"drain": "120s", "maxRepeatedRequests": 30, **application},
     }
 
@@ -45,6 +48,10 @@ class ProgressCase(ProgramTest):
     def assert_passes(self, behaviour, *notices, **options):
         code = self.run_client(behaviour, **options)
         self.assertEqual((code, self.violations, self.notices), (0, {}, set(notices)))
+
+    def assert_passes_without_records(self, behaviour, *notices, **options):
+        name = "nothing-received"
+        self.assert_passes(behaviour, name, *notices, feed=False, allow=[name], **options)
 
     def assert_violates(self, behaviour, name, pattern, **options):
         self.assertEqual((self.run_client(behaviour, **options), set(self.violations)), (1, {name}))
@@ -84,6 +91,14 @@ class StuckGroupTest(ProgressCase):
     def test_a_consumer_that_retries_one_record_is_stuck(self):
         self.assert_violates("poison", "group-stuck", "keeps fetching the same records")
 
+    def test_a_hung_handler_is_stuck_although_its_client_prefetches(self):
+        self.assert_violates("handler-hangs", "group-stuck", "max.poll.interval.ms", drain="6m")
+        self.assert_passes("commits-rarely", "group-lag-remains", drain="6m")
+        self.assert_passes("closes", "group-lag-remains", drain="6m")
+
+    def test_a_consumer_that_still_prints_outputs_is_not_accused(self):
+        self.assertEqual(self.run_client("prints-slowly", flows=FLOWS, seconds=30), 2)
+
     def test_endless_rebalances_are_reported(self):
         self.assert_violates("rejoins", "group-stuck", "keeps rebalancing")
 
@@ -109,14 +124,14 @@ class RequestStormTest(ProgressCase):
         self.assert_violates("storm", "request-storm", r"app\[0\] repeated Fetch", feed=False)
 
     def test_a_short_burst_is_a_notice(self):
-        self.assert_passes("burst", "request-burst", feed=False)
+        self.assert_passes_without_records("burst", "request-burst")
 
     def test_the_limit_is_configurable(self):
-        self.assert_passes("storm", feed=False, maxRepeatedRequests=200)
+        self.assert_passes_without_records("storm", maxRepeatedRequests=200)
 
     def test_high_throughput_and_idle_polling_are_no_storms(self):
         self.assert_passes("fast-writes", feed=False)
-        self.assert_passes("idle-polls", feed=False)
+        self.assert_passes_without_records("idle-polls")
 
 
 class DrainTest(ProgressCase):
@@ -129,13 +144,11 @@ class DrainTest(ProgressCase):
         self.assertLess(self.virtual_seconds, 90)
 
     def test_it_waits_for_a_dead_member_to_expire(self):
-        self.assert_passes("dead-member", feed=False, timeline=[KILL])
+        self.assert_passes_without_records("dead-member", timeline=[KILL])
         self.assertGreater(self.virtual_seconds, 70)
 
     def test_a_missing_output_does_not_cost_the_whole_drain_phase(self):
-        source = {"topic": "orders", "id": "value"}
-        flows = [{"name": "order", "input": source, "output": {"line": "billed {id}"}}]
-        self.assert_violates("correct", "output-missing", "order", flows=flows, drain="6m")
+        self.assert_violates("correct", "output-missing", "order", flows=FLOWS, drain="6m")
         self.assertLess(self.virtual_seconds, 120)
 
 
@@ -148,10 +161,16 @@ class NoticeTest(ProgressCase):
             "reads-aborted", "aborted-data-fetched", "commit-outside-transaction", feed=False
         )
 
+    def test_programs_that_move_no_record_are_inconclusive(self):
+        self.assertEqual(self.run_client("correct", feed=False), 2)
+        self.assertIn("nothing-received", self.notices)
+        self.assertEqual(self.run_client("only-large-write"), 2)
+        self.assertIn("nothing-acknowledged", self.notices)
+
     def test_a_program_without_requests_is_inconclusive(self):
-        self.assertNotIn(self.run_client("silent"), (0, 1))
+        self.assertEqual(self.run_client("silent"), 2)
         self.assertIn("programs-not-tested", self.notices)
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(verbosity=2)

@@ -253,8 +253,10 @@ void ClientObserver::check_end(check::ClusterEnd const& end, Names const& names,
 void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& notices) const
 {
     findings_.add_to(notices);
-    if (programs_)
+    if (programs_) {
         programs_->flows.describe(external);
+        programs_->progress.add_notices(notices);
+    }
     if (std::uint64_t const count = transactions_.ambiguous_boundaries(); count != 0)
         notices.push_back(
             {"transactions-not-checked", "",
@@ -296,7 +298,8 @@ bool ClientObserver::has_caught_up(check::ClusterEnd const& cluster, Names const
 {
     using State = ExpectedOutputs::State;
     FlowChecker const& flows = programs_->flows;
-    ExpectedOutputs outputs{State::undeclared, flows.last_output_line(), flows.input_topics()};
+    ExpectedOutputs outputs{State::undeclared, flows.last_output_line(), flows.input_topics(),
+                            flows.has_stages()};
     if (flows.expects_outputs())
         outputs.state = flows.has_caught_up(now) ? State::complete : State::missing;
     return programs_->progress.has_caught_up(cluster, outputs, now);
@@ -304,7 +307,7 @@ bool ClientObserver::has_caught_up(check::ClusterEnd const& cluster, Names const
 
 void ClientObserver::on_drain_end(Context const& context)
 {
-    programs_->progress.on_drain_end(context, findings_);
+    programs_->progress.on_drain_end(context, programs_->flows.last_output_line(), findings_);
     programs_->flows.on_drain_end(context);
 }
 

@@ -120,6 +120,10 @@ void ProgramInstance::restart_if_down(ProgramContext const& context)
 
 void ProgramInstance::stop_permanently(ProgramContext const& context)
 {
+    if (!retired_ && backoff_ == max_restart_backoff &&
+        (next_start_ != sim::Instant::never() || context.now() <= started_ + 2 * last_uptime_))
+        crash_loop_ = fmt::format("{} was still failing after every restart; it last {}", name_,
+                                  last_failure_);
     retire(context);
     if (is_running())
         context.cluster.engine().shut_down(plan_.node);
@@ -180,7 +184,8 @@ void ProgramInstance::retire(ProgramContext const& context)
 
 void ProgramInstance::schedule_restart(ProgramContext const& context)
 {
-    if (context.now() - started_ > max_restart_backoff)
+    last_uptime_ = context.now() - started_;
+    if (last_uptime_ > max_restart_backoff)
         backoff_ = {};
     backoff_ = std::clamp(backoff_ * 2, min_restart_backoff, max_restart_backoff);
     next_start_ = context.wake_after(backoff_);
@@ -222,10 +227,12 @@ std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& c
     }
     if (failed && tolerated_failures_++ == 0)
         first_failure_ = failure;
-    if (by_itself && failed)
+    if (by_itself && failed) {
+        last_failure_ = failure;
         schedule_restart(context);
-    else if (by_itself)
+    } else if (by_itself) {
         retire(context);
+    }
     return std::nullopt;
 }
 

@@ -33,6 +33,8 @@ public:
     bool is_running() const { return state_ == State::running; }
     bool is_alive() const { return is_running() || state_ == State::stopping; }
     bool has_finished() const { return retired_ && state_ == State::down; }
+    // Empty unless the instance was failing at every start when it was finally stopped.
+    std::string const& crash_loop() const { return crash_loop_; }
     void add_notices(std::vector<Notice>& notices) const;
 
 private:
@@ -72,6 +74,9 @@ private:
     std::deque<std::string> stderr_tail_;
     std::uint64_t tolerated_failures_{0};
     std::string first_failure_;
+    std::string last_failure_;
+    sim::Duration last_uptime_{};  // Before that failure.
+    std::string crash_loop_;
     std::uint64_t stop_timeouts_{0};
 };
 

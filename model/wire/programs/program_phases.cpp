@@ -52,7 +52,8 @@ bool any_simulated_producer_runs(Situation const& cluster)
 }  // namespace
 
 ProgramPhases::ProgramPhases(Situation const& cluster)
-    : failure_ends_run_(program_failure_decides(cluster.scenario.expect))
+    : expect_(&cluster.scenario.expect),
+      failure_ends_run_(program_failure_decides(cluster.scenario.expect))
 {
     for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i)
         if (cluster.program(cluster.roster.plans()[i]) != nullptr)
@@ -238,6 +239,7 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
     external.programs_finished = finished_;
     for (auto const& [client, instance] : instances_)
         instance.add_notices(notices);
+    weigh(notices, *expect_);
     if (!end_was_checked_)
         return;
     if (failed_) {
@@ -250,6 +252,9 @@ void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& ext
         return;
     }
     std::string reason = incomplete_reason();
+    for (auto const& [client, instance] : instances_)
+        if (reason.empty())
+            reason = instance.crash_loop();
     if (reason.empty())
         reason = observer.inconclusive_reason();
     if (!reason.empty())

@@ -50,6 +50,7 @@ private:
     sim::Instant next_drain_check_;
     sim::Instant drain_end_;
     std::optional<sim::Instant> finished_;
+    Expect const* expect_;  // In the scenario, which copies of the cluster share.
     bool failure_ends_run_;
     bool failed_{false};  // A program's failure has ended the run.
     std::string interruption_;

@@ -14,6 +14,8 @@ namespace {
 
 // A source counts as running if its last input is this recent.
 constexpr sim::Duration flow_source_pause{2'000'000'000};
+// How long the drain phase waits for a running producer to buffer an input again.
+constexpr sim::Duration flow_buffer_wait{10'000'000'000};
 // Retries repeat some inputs. A higher mean suggests that the ID does not identify an item.
 constexpr std::uint64_t max_mean_inputs_per_id = 3;
 
@@ -36,7 +38,7 @@ std::uint64_t count_identified_items(FlowReview& review, ItemStream const& strea
     if (!unreadable.empty())
         review.set_inconclusive(fmt::format(
             "finds no ID at `{}` in {} of {} records: {} has {}; set \"id\" to a location that "
-            "every record has",
+            "every record has, such as a header if some values are malformed on purpose",
             flow_id_text(stream.endpoint().id), unreadable.size(), unreadable.size() + count,
             review.place(*unreadable.front()), unreadable.front()->sample));
     return count;
@@ -118,7 +120,7 @@ void FlowChecker::on_batch(Context const& context, std::string const& topic,
 {
     if (!parsed.batch || topic.empty())
         return;
-    programs_.written_topics.insert(topic);
+    programs_.writers[topic].insert(context.origin.client);
     for (ItemStream& stream : streams_)
         if (stream.endpoint().topic == topic)
             stream.on_sent(context, *parsed.batch);
@@ -179,16 +181,37 @@ FlowItem const* FlowChecker::oldest_waiting_input(TrackedFlow const& tracked) co
     return nullptr;
 }
 
+bool FlowChecker::has_caught_up(TrackedFlow const& tracked, sim::Instant now) const
+{
+    ItemStream const& input = streams_[tracked.input];
+    if (tracked.flow.delivery == Flow::Delivery::at_most_once || input.items().empty())
+        return true;
+    FlowItem const* const waiting = oldest_waiting_input(tracked);
+    FlowItem const& newest = input.items().back();
+    if (newest.written.time + flow_source_pause <= now)
+        return waiting == nullptr;
+    // Stopping a producer only when its buffer is empty would hide a missing flush.
+    if (waiting == nullptr)
+        return tracked.buffer_expected_until <= now;
+    if (waiting->is_line() && !programs_.consumers.contains(waiting->client) &&
+        waiting->written.time + flow_source_pause > now) {
+        tracked.buffer_expected_until = now + flow_buffer_wait;
+        return true;
+    }
+    return programs_.drain_start + 2 * flow_in_flight_time <= now &&
+           waiting->written.time + flow_in_flight_time > now;
+}
+
 bool FlowChecker::has_caught_up(sim::Instant now) const
 {
-    return std::all_of(flows_.begin(), flows_.end(), [&](TrackedFlow const& tracked) {
-        if (tracked.flow.delivery == Flow::Delivery::at_most_once)
-            return true;
-        FlowItem const* const waiting = oldest_waiting_input(tracked);
-        return waiting == nullptr ||
-               (programs_.drain_start + 2 * flow_in_flight_time <= now &&
-                waiting->written.time + flow_in_flight_time > now &&
-                streams_[tracked.input].items().back().written.time + flow_source_pause > now);
+    return std::all_of(flows_.begin(), flows_.end(),
+                       [&](TrackedFlow const& tracked) { return has_caught_up(tracked, now); });
+}
+
+bool FlowChecker::has_stages() const
+{
+    return std::any_of(flows_.begin(), flows_.end(), [&](TrackedFlow const& tracked) {
+        return !programs_.third_topic(tracked.flow).empty();
     });
 }
 

@@ -39,6 +39,7 @@ public:
     bool expects_outputs() const;
     // Every required output exists, except for the latest inputs of a source that keeps running.
     bool has_caught_up(sim::Instant now) const;
+    bool has_stages() const;  // A flow has a ProgramActivity::third_topic().
     // Of the flows whose input is a topic.
     sim::Instant last_output_line() const;
     std::set<std::string> input_topics() const;
@@ -56,9 +57,11 @@ private:
         // The number of leading inputs that wait for nothing, valid until the next election.
         mutable std::size_t settled_inputs{0};
         mutable std::uint64_t elections{0};
+        mutable sim::Instant buffer_expected_until{};
     };
 
     FlowItem const* oldest_waiting_input(TrackedFlow const& tracked) const;
+    bool has_caught_up(TrackedFlow const& tracked, sim::Instant now) const;
 
     sim::Duration drain_;
     std::vector<ItemStream> streams_;

@@ -69,6 +69,16 @@ check::Violation FlowReview::violation(Items const& items, check::Moment at, std
     return check::violation_of(items.front()->partition, at, items.size(), std::move(what));
 }
 
+// Verdicts keeps one violation per invariant and partition, which must name every failed flow.
+void FlowReview::report(LawId invariant, check::Violation found) const
+{
+    if (check::Violation* const earlier = findings.verdicts.find(invariant, found.partition)) {
+        earlier->what += "; in another flow, " + found.what;
+        earlier->missing.insert(earlier->missing.end(), found.missing.begin(), found.missing.end());
+    }
+    findings.verdicts.violated(invariant, std::move(found));
+}
+
 void FlowReview::notice(char const* notice_name, char const* what, Items const& items) const
 {
     if (!items.empty())

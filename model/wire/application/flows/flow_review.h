@@ -34,6 +34,7 @@ struct FlowReview {
 
     // `what` describes the first of the items.
     check::Violation violation(Items const& items, check::Moment at, std::string what) const;
+    void report(LawId invariant, check::Violation found) const;
     // Does nothing if there are no items.
     void notice(char const* notice_name, char const* what, Items const& items) const;
     void set_inconclusive(std::string const& reason);  // The first reason is kept.

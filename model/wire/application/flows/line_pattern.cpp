@@ -23,6 +23,13 @@ bool splits_word(std::string_view line, std::size_t at)
     return at > 0 && at < line.size() && is_word_byte(line[at - 1]) && is_word_byte(line[at]);
 }
 
+// librdkafka logs "0 partially-sent requests", which must not match "sent {id}".
+bool continues_hyphenated_word(std::string_view line, std::size_t at)
+{
+    auto const is_lower = [](char c) { return c >= 'a' && c <= 'z'; };
+    return at >= 2 && is_lower(line[at - 2]) && line[at - 1] == '-' && is_lower(line[at]);
+}
+
 bool is_in_token(std::string_view line, std::size_t at)
 {
     auto const is_plain = [&](std::size_t i) {
@@ -70,7 +77,8 @@ std::optional<LinePattern::Match> LinePattern::match_at(std::string_view line,
                                                         std::size_t& at) const
 {
     bool const starts_with_value = texts_.front().empty();
-    if (splits_word(line, at) || (starts_with_value && at > 0 && is_in_token(line, at - 1)))
+    if (splits_word(line, at) || continues_hyphenated_word(line, at) ||
+        (starts_with_value && at > 0 && is_in_token(line, at - 1)))
         return std::nullopt;
     Match match;
     std::size_t end = at + texts_.front().size();

@@ -3,7 +3,8 @@
 // A placeholder between two texts extends to the first occurrence of the second, and contains no
 // white space. At either end of the pattern it matches a token: letters, digits, non-ASCII bytes,
 // "_" and "-", joined by single characters of ".:/@+". Quotes around a value are not part of it.
-// A match neither begins nor ends inside a word. A value has at most 256 bytes.
+// A match neither begins nor ends inside a word, and does not begin after the hyphen of a
+// lower-case word. A value has at most 256 bytes.
 #pragma once
 
 #include <optional>

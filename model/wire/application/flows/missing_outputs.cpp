@@ -22,8 +22,7 @@ public:
         late_after_ =
             programs.drain_end -
             std::min(flow_in_flight_time, (programs.drain_end - programs.drain_start) / 2);
-        for (std::string const& topic : programs.written_topics)
-            has_stages_ |= topic != review.flow.input.topic && topic != review.flow.output.topic;
+        bool has_queue = false;  // Such as an inbox in a file.
         sim::Instant progress = programs.drain_start;
         for (auto const& [id, indexes] : review.input.by_id()) {
             FlowItem const* const input = review.input.first_committed(id);
@@ -31,6 +30,9 @@ public:
             if (input == nullptr || output == nullptr)
                 continue;
             crosses_instances_ |= indexes.size() == 1 && input->client != output->client;
+            if (auto const* const commit = programs.commits.passing(*input).commit)
+                has_queue |= std::max(commit->at.time, programs.drain_start) + flow_in_flight_time <
+                             output->written.time;
             // Keeping up with new inputs is no progress on the old ones.
             if (input->written.time <= programs.drain_start ||
                 !review.names.is_external(input->client) ||
@@ -38,6 +40,8 @@ public:
                 progress = std::max(progress, output->written.time);
         }
         needs_time_ = programs.were_stopped && progress + flow_stall_time > programs.drain_end;
+        may_follow_commit_ =
+            (has_queue && needs_time_) || !programs.third_topic(review.flow).empty();
     }
 
     InputFate fate_of(FlowItem const& input) const
@@ -48,9 +52,10 @@ public:
         if (input.removed <= (is_passed ? passing.commit->at.time : programs.drain_end))
             return input.was_compacted ? InputFate::compacted : InputFate::deleted;
         // Nothing would deliver these inputs again, so they are due even during the shutdown.
-        bool const is_own_promise =
-            input.is_line() && !crosses_instances_ && !programs.consumers.contains(input.client);
-        if (!has_stages_ && (is_passed || is_own_promise))
+        bool const is_own_promise = input.is_line() && !crosses_instances_ &&
+                                    !programs.consumers.contains(input.client) &&
+                                    programs.third_topic(review_.flow, input.client).empty();
+        if (is_own_promise || (is_passed && !may_follow_commit_))
             return InputFate::missing;
         if (!programs.were_stopped)
             return input.readable > programs.drain_end ? InputFate::late : InputFate::missing;
@@ -64,7 +69,7 @@ public:
 private:
     FlowReview const& review_;
     sim::Instant late_after_;
-    bool has_stages_{false};  // An item may be waiting in a third topic.
+    bool may_follow_commit_{false};  // An output may still come after its input was committed.
     bool crosses_instances_{false};
     bool needs_time_{false};
 };
@@ -125,6 +130,22 @@ check::Proof describe_unanswered_input(FlowReview const& review, FlowItem const&
                         flow_time_text(review.programs.drain_end))};
 }
 
+// Names a way in which a correct program may differ from the declared flow, if one is apparent.
+std::string missing_output_hint(FlowReview const& review, FlowReview::Items const& inputs)
+{
+    constexpr std::uint64_t inputs_per_filtered_input = 5;
+    if (!inputs.front()->was_fetched)
+        return "; hint: no program fetched it, so check auto.offset.reset and any seek";
+    std::string const remedy = "print a line for every handled input, and use it as the output";
+    if (std::string const topic = review.programs.third_topic(review.flow); !topic.empty())
+        return fmt::format("; hint: if inputs wait in {}, increase application.drain; if it is a "
+                           "dead-letter topic, {}",
+                           flow_id_text(topic), remedy);
+    if (inputs.size() * inputs_per_filtered_input >= review.totals.inputs)
+        return "; hint: if the program filters on purpose, " + remedy;
+    return {};
+}
+
 void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
 {
     FlowItem const& first = *inputs.front();
@@ -135,11 +156,13 @@ void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
         review.violation(inputs, output.at.time != sim::Instant{} ? output.at : input.at,
                          fmt::format("{} {}, {} {}", review.name(first), input.what,
                                      is_passed || first.is_line() ? "but" : "and", output.what));
+    if (is_passed && output.at.time == sim::Instant{} && review.mismatch_hint().empty())
+        violation.what += missing_output_hint(review, inputs);
     if (!first.is_line())
         violation.missing.push_back(
             {review.name(first), first.offset,
              first.key ? std::optional{flow_id_text(*first.key)} : std::nullopt});
-    review.findings.verdicts.violated(law("output-missing"), std::move(violation));
+    review.report(law("output-missing"), std::move(violation));
 }
 
 }  // namespace
@@ -160,7 +183,9 @@ void check_missing_outputs(FlowReview& review)
     }
     review.totals.missing = inputs[InputFate::missing].size();
     if (review.flow.delivery == Flow::Delivery::at_most_once)
-        return;
+        return review.notice("flow-inputs-dropped",
+                             "inputs have no output, which at-most-once allows",
+                             inputs[InputFate::missing]);
     review.findings.verdicts.exercised(law("output-missing"), review.totals.inputs);
     if (review.totals.missing != 0)
         report_missing_outputs(review, inputs[InputFate::missing]);

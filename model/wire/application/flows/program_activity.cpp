@@ -60,4 +60,14 @@ GroupCommits::Passing GroupCommits::passing(FlowItem const& record) const
     return {last, passed != 0 && passed == groups->second.size()};
 }
 
+std::string ProgramActivity::third_topic(Flow const& flow,
+                                         std::optional<std::uint32_t> writer) const
+{
+    for (auto const& [topic, instances] : writers)
+        if (topic != flow.input.topic && topic != flow.output.topic &&
+            (!writer || instances.contains(*writer)))
+            return topic;
+    return {};
+}
+
 }  // namespace odradek::kafka::wire

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/process/message.h"
+#include "model/scenario/application.h"
 #include "model/wire/application/flows/flow_item.h"
 #include "model/wire/observer/observer_context.h"
 
@@ -44,10 +45,14 @@ private:
 struct ProgramActivity {
     GroupCommits commits;
     std::set<std::uint32_t> consumers;  // The instances that have sent a Fetch request.
-    std::set<std::string> written_topics;
+    std::map<std::string, std::set<std::uint32_t>> writers;  // The instances, by topic.
     sim::Instant drain_start{sim::Instant::never()};
     sim::Instant drain_end{sim::Instant::never()};  // Never, if the run was cut short.
     bool were_stopped{false};                       // Otherwise they had all exited by then.
+
+    // A topic outside the flow that this instance (or any) writes, or an empty string. An item may
+    // be waiting there for a later stage, or in a changelog.
+    std::string third_topic(Flow const& flow, std::optional<std::uint32_t> writer = {}) const;
 };
 
 }  // namespace odradek::kafka::wire

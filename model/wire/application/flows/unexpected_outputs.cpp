@@ -75,8 +75,7 @@ void check_duplicated_outputs(FlowReview& review)
         outputs.size() == 2 ? "twice" : fmt::format("{} times", outputs.size()),
         inputs > 1 ? fmt::format(" for {} inputs", inputs) : "", review.origin(*outputs.front()),
         review.origin(first), dirty_read_clause(review, first.id));
-    review.findings.verdicts.violated(law("output-duplicated"),
-                                      review.violation(excess, first.written, what));
+    review.report(law("output-duplicated"), review.violation(excess, first.written, what));
 }
 
 void check_output_order(FlowReview& review)
@@ -116,8 +115,8 @@ void check_output_order(FlowReview& review)
     }
     review.findings.verdicts.exercised(law("output-reordered"), compared);
     if (!early.empty())
-        review.findings.verdicts.violated(law("output-reordered"),
-                                          review.violation(early, early.front()->written, what));
+        review.report(law("output-reordered"),
+                      review.violation(early, early.front()->written, what));
     if (compared == 0)
         review.set_inconclusive("has keyOrder, but no two processed inputs share a key; use {key} "
                                 "in the template or the line pattern, or remove keyOrder");
@@ -150,8 +149,7 @@ void check_outputs_without_input(FlowReview& review)
     std::string const what = fmt::format(
         "{} has an output but no input: {} matches no committed record of {}{}", review.name(first),
         review.origin(first), review.flow.input.topic, dirty_read_clause(review, first.id));
-    review.findings.verdicts.violated(law("output-without-input"),
-                                      review.violation(unmatched, first.written, what));
+    review.report(law("output-without-input"), review.violation(unmatched, first.written, what));
 }
 
 }  // namespace odradek::kafka::wire

@@ -11,6 +11,8 @@ constexpr sim::Duration drain_quiet_time{5'000'000'000};
 constexpr sim::Duration drain_retry_backoff{10'000'000'000};
 // This exceeds the default request timeouts of the clients (at most 60 s), plus their backoffs.
 constexpr sim::Duration drain_retry_time{90'000'000'000};
+// This exceeds the default max.poll.interval.ms, after which a hung member leaves its group.
+constexpr sim::Duration drain_poll_timeout{310'000'000'000};
 
 // Until then, a process may still join a group, or cause a rebalance by its absence.
 sim::Instant membership_settles_at(ConsumingProcess const& process)
@@ -42,6 +44,7 @@ struct RemainingWork {
     bool inputs_are_committed{true};
     bool has_commits{false};
     bool may_be_stuck{false};
+    bool member_may_hang{false};
 
     explicit RemainingWork(DrainMonitor::Context const& context)
     {
@@ -58,6 +61,7 @@ struct RemainingWork {
                 lagging.insert(backlog.partition);
                 unfetched = std::min(unfetched, backlog.unfetched.first_appended);
                 may_be_stuck |= backlog.commits_have_stopped;
+                member_may_hang |= backlog.has_members && backlog.group->commits;
             }
         }
         inputs_are_committed = lagging.empty();
@@ -118,7 +122,8 @@ bool DrainMonitor::has_caught_up(Context const& context) const
         return false;
     RemainingWork const work(context);
     State const outputs = context.outputs.state;
-    if (work.may_be_stuck || (outputs == State::missing && !work.inputs_are_committed))
+    if (work.may_be_stuck ||
+        (outputs == State::missing && (!work.inputs_are_committed || context.outputs.has_stages)))
         return false;
 
     // A source is an instance that only writes. It need not ever stop.
@@ -133,6 +138,8 @@ bool DrainMonitor::has_caught_up(Context const& context) const
     sim::Duration quiet = consumer_grace_period;
     if (outputs == State::missing)
         quiet = drain_retry_time;
+    else if (outputs == State::undeclared && work.member_may_hang)
+        quiet = drain_poll_timeout;
     else if (work.uncommitted == sim::Instant::never() &&
              (outputs == State::complete || work.has_commits))
         quiet = drain_quiet_time;

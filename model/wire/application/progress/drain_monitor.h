@@ -18,6 +18,7 @@ struct ExpectedOutputs {
     enum class State : std::uint8_t { undeclared, complete, missing } state{};
     sim::Instant last_line{};  // That is the output of a flow.
     std::set<std::string> input_topics{};
+    bool has_stages{false};  // A committed input may be waiting in another topic.
 };
 
 class DrainMonitor {

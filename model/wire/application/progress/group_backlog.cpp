@@ -31,6 +31,7 @@ struct PartitionConsumers {
     sim::Instant consumed_until{};
     sim::Instant last_progress{};
     sim::Instant last_write{};
+    sim::Instant left{};
     sim::Duration fetched_without_commit{};
     bool has_members{false};
 
@@ -50,6 +51,7 @@ struct PartitionConsumers {
         if (process.ended)
             return;
         last_write = std::max(last_write, process.last_write);
+        left = std::max(left, use.left.value_or(left));
         position = std::max(position, reading.position);
         consumed_until = std::max(consumed_until, use.left.value_or(sim::Instant::never()));
         if (process.owes_commit_since)
@@ -73,6 +75,8 @@ void measure_backlog(GroupBacklog& backlog, PartitionConsumers const& consumers,
     backlog.uncommitted = records.select(backlog.partition, committed);
     backlog.unfetched = records.select(backlog.partition, std::max(committed, consumers.position));
     backlog.consumed_until = consumers.consumed_until;
+    backlog.left = consumers.left;
+    backlog.has_members = consumers.has_members;
     backlog.last_write = consumers.last_write;
     backlog.last_progress =
         std::max({consumers.last_progress, state.advanced, backlog.group->worked_on_backlog});
@@ -121,6 +125,21 @@ StallSymptom symptom_of_stall(GroupBacklog const& backlog, sim::Instant stalled,
     return {};
 }
 
+// A client prefetches for a hung handler, and leaves the group after max.poll.interval.ms. A
+// program that closes its consumer would have committed.
+StallSymptom symptom_of_hang(GroupBacklog const& backlog, sim::Instant now)
+{
+    sim::Instant const waiting =
+        std::max(commits_of_backlog(backlog).advanced, backlog.uncommitted.first_appended);
+    if (!backlog.group->commits || backlog.left + consumer_grace_period > now ||
+        waiting + std::max(consumer_grace_period, 2 * backlog.commit_interval) > backlog.left)
+        return {};
+    return {fmt::format("a member left the group at {} without committing or exiting, as it does "
+                        "when its handler exceeds max.poll.interval.ms",
+                        check::to_ms(backlog.left - sim::Instant{})),
+            backlog.last_write + consumer_grace_period > now};
+}
+
 }  // namespace
 
 std::vector<GroupBacklog> group_backlogs(Consumption const& consumption)
@@ -143,11 +162,13 @@ std::vector<GroupBacklog> group_backlogs(Consumption const& consumption)
 }
 
 std::string check_stuck_groups(Consumption const& consumption, sim::Instant drain_start,
-                               ObserverContext const& context, Findings& findings)
+                               sim::Instant last_output_line, ObserverContext const& context,
+                               Findings& findings)
 {
     std::string unexplained;
     sim::Instant const now = context.now;
-    for (GroupBacklog const& backlog : group_backlogs(consumption)) {
+    for (GroupBacklog& backlog : group_backlogs(consumption)) {
+        backlog.last_write = std::max(backlog.last_write, last_output_line);
         bool const commits = backlog.group->commits;
         findings.verdicts.exercised(law("group-stuck"), commits ? 1 : 0);
         if (backlog.uncommitted.count == 0)
@@ -162,7 +183,9 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
             std::max({consumer_grace_period, (now - drain_start) / 2, 2 * backlog.commit_interval});
         sim::Instant const stalled =
             std::max({drain_start, backlog.last_progress, backlog.uncommitted.first_appended});
-        StallSymptom const symptom = symptom_of_stall(backlog, stalled, limit, now);
+        StallSymptom symptom = symptom_of_stall(backlog, stalled, limit, now);
+        if (symptom.text.empty() && stalled + consumer_grace_period <= now)
+            symptom = symptom_of_hang(backlog, now);
         std::string const stall =
             fmt::format("{} and made no progress in the last {} of the drain phase: {}", lag,
                         check::to_ms(now - stalled), symptom.text);
@@ -176,7 +199,7 @@ std::string check_stuck_groups(Consumption const& consumption, sim::Instant drai
         } else if (!commits) {
             unexplained = stall + "; it never tried to commit, so this may be intended";
         } else if (symptom.may_be_slow) {
-            unexplained = stall + "; it still writes records, so try a longer application.drain";
+            unexplained = stall + "; it still writes outputs, so try a longer application.drain";
         } else {
             findings.verdicts.violated(law("group-stuck"),
                                        check::violation_of(backlog.partition, {now, 0}, 1, stall,

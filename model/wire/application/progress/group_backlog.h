@@ -1,7 +1,8 @@
 // The readable records that the programs' groups have not committed, and group-stuck.
 //
 // Lag alone is no violation: a correct consumer may commit rarely, or lose its last commit and get
-// no further records. A stuck group also fails to fetch, repeats itself, or has stopped committing.
+// no further records. A stuck group also fails to fetch, repeats itself, has stopped committing,
+// or has lost a member that stopped polling.
 #pragma once
 
 #include <string>
@@ -25,6 +26,8 @@ struct GroupBacklog {
     sim::Instant last_progress{};
     sim::Instant last_write{};        // By its consumers.
     sim::Duration commit_interval{};  // The mean.
+    sim::Instant left{};              // When a member whose process still runs last left the group.
+    bool has_members{false};
     bool commits_have_stopped{false};
 
     bool is_consumed() const { return consumed_until == sim::Instant::never(); }
@@ -35,6 +38,7 @@ std::vector<GroupBacklog> group_backlogs(Consumption const& consumption);
 // At the end of the drain phase. If a stall has no provable cause, returns why that leaves the run
 // inconclusive.
 std::string check_stuck_groups(Consumption const& consumption, sim::Instant drain_start,
-                               ObserverContext const& context, Findings& findings);
+                               sim::Instant last_output_line, ObserverContext const& context,
+                               Findings& findings);
 
 }  // namespace odradek::kafka::wire

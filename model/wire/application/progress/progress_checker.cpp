@@ -25,6 +25,11 @@ void ProgressChecker::on_received(Context const& context, std::any const& body)
     consumption_.on_received(context, std::any_cast<OffsetCommitRequest>(&body) != nullptr ||
                                           std::any_cast<TxnOffsetCommitRequest>(&body) != nullptr ||
                                           std::any_cast<FindCoordinatorRequest>(&body) != nullptr);
+    // A consumer of a misspelt topic finds its coordinator, but never joins or fetches.
+    auto const* const lookup = std::any_cast<FindCoordinatorRequest>(&body);
+    if ((lookup != nullptr && lookup->key_type == 0) ||
+        std::any_cast<FetchRequest>(&body) != nullptr)
+        usage_.on_consumer_request();
     if (auto const* const produce = std::any_cast<ProduceRequest>(&body))
         drain_.on_write(context, produce->acks != 0);
 }
@@ -63,9 +68,12 @@ void ProgressChecker::see(Observation const& observation, sim::Instant now)
     usage_.see(observation);
 }
 
-void ProgressChecker::on_drain_end(Context const& context, Findings& findings)
+void ProgressChecker::on_drain_end(Context const& context, sim::Instant last_output_line,
+                                   Findings& findings)
 {
-    unexplained_stall_ = check_stuck_groups(consumption_, drain_start_, context, findings);
+    unexplained_stall_ =
+        check_stuck_groups(consumption_, drain_start_, last_output_line, context, findings);
+    has_drained_ = true;
 }
 
 bool ProgressChecker::has_caught_up(check::ClusterEnd const& cluster,
@@ -80,6 +88,12 @@ void ProgressChecker::finish(Names const& names, Findings& findings) const
 {
     check_skipped_records(consumption_, names, findings);
     usage_.finish(consumption_.records(), names, findings);
+}
+
+void ProgressChecker::add_notices(std::vector<Notice>& notices) const
+{
+    if (has_drained_ && has_requests_)
+        usage_.add_idle_notice(notices);
 }
 
 std::string ProgressChecker::inconclusive_reason() const

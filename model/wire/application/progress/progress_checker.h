@@ -3,6 +3,7 @@
 
 #include <any>
 #include <string>
+#include <vector>
 
 #include "model/scenario/application.h"
 #include "model/wire/application/progress/drain_monitor.h"
@@ -30,11 +31,12 @@ public:
     void on_closed(Context const& context) { drain_.on_closed(context); }
     void see(Observation const& observation, sim::Instant now);
     void on_drain(Context const& context) { drain_start_ = context.now; }
-    void on_drain_end(Context const& context, Findings& findings);
+    void on_drain_end(Context const& context, sim::Instant last_output_line, Findings& findings);
 
     bool has_caught_up(check::ClusterEnd const& cluster, ExpectedOutputs const& outputs,
                        sim::Instant now) const;
     void finish(Names const& names, Findings& findings) const;
+    void add_notices(std::vector<Notice>& notices) const;
     std::string inconclusive_reason() const;
 
 private:
@@ -44,6 +46,7 @@ private:
     DrainMonitor drain_;
     sim::Instant drain_start_{};
     bool has_requests_{false};
+    bool has_drained_{false};
     std::string unexplained_stall_;
 };
 

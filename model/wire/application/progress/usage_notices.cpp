@@ -11,6 +11,7 @@ namespace odradek::kafka::wire {
 void UsageNotices::on_batch(std::string const& workload, std::string const& topic,
                             ClientBatch const& parsed)
 {
+    has_sent_records_ = true;
     if (parsed.batch->transactional)  // If it is refused, the producer must abort.
         transactional_.insert(workload);
     else if (parsed.contents_hash)
@@ -22,6 +23,7 @@ void UsageNotices::see(Observation const& observation)
     auto const* const appended = get_if<RecordsAppended>(&observation);
     if (appended == nullptr || !appended->as_leader || !appended->batch->external())
         return;
+    has_moved_records_ = true;
     if (auto const known = unwritten_.extract(check::BatchIdentity(*appended->batch)))
         written_.insert(known.mapped());
 }
@@ -42,18 +44,37 @@ void UsageNotices::on_produced(std::string const& workload, kafka::ProduceReques
 void UsageNotices::on_response(std::string const& workload, Message const& request,
                                Message const& response)
 {
+    auto const* const fetched = get_if<kafka::FetchResponse>(&response);
+    if (fetched != nullptr)
+        for (FetchPartitionResponse const& part : fetched->partitions)
+            has_moved_records_ |= !part.batches.empty();
     if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
         on_produced(workload, get<kafka::ProduceRequest>(request), *produced);
     } else if (auto const* const commit = get_if<kafka::OffsetCommitRequest>(&request)) {
         plain_commits_[workload].insert(commit->group);
-    } else if (auto const* const fetched = get_if<kafka::FetchResponse>(&response);
-               fetched != nullptr && !get<kafka::FetchRequest>(request).read_committed) {
+    } else if (fetched != nullptr && !get<kafka::FetchRequest>(request).read_committed) {
         for (FetchPartitionResponse const& part : fetched->partitions)
             for (BatchRef const& batch : part.batches)
                 if (batch->transactional)
                     check::add_records(read_uncommitted_[{workload, part.partition}], *batch,
                                        batch->base_offset, batch->end_offset());
     }
+}
+
+void UsageNotices::add_idle_notice(std::vector<Notice>& notices) const
+{
+    if (has_moved_records_)
+        return;
+    if (has_sent_records_)
+        notices.push_back({"nothing-acknowledged", "",
+                           "no record that the programs sent was written; see their logs", true});
+    else if (has_consumer_)
+        notices.push_back({"nothing-received", "",
+                           "the programs received no records; check their topic names and "
+                           "auto.offset.reset, and that a workload writes to those topics",
+                           true});
+    else
+        notices.push_back({"programs-idle", "", "the programs neither produced nor consumed"});
 }
 
 void UsageNotices::finish(ReadableRecords const& records, Names const& names,

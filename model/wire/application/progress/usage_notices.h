@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "model/check/replication/ledger.h"
 #include "model/messages/produce.h"
@@ -17,10 +18,13 @@ namespace odradek::kafka::wire {
 
 class UsageNotices {
 public:
+    void on_consumer_request() { has_consumer_ = true; }
     void on_batch(std::string const& workload, std::string const& topic, ClientBatch const& parsed);
     void on_response(std::string const& workload, Message const& request, Message const& response);
     void see(Observation const& observation);
     void finish(ReadableRecords const& records, Names const& names, Findings& findings) const;
+    // If no program has written or fetched a record.
+    void add_idle_notice(std::vector<Notice>& notices) const;
 
 private:
     using Contents = std::pair<std::string, std::uint64_t>;  // The topic and a hash.
@@ -32,6 +36,9 @@ private:
     void on_produced(std::string const& workload, kafka::ProduceRequest const& request,
                      kafka::ProduceResponse const& response);
 
+    bool has_sent_records_{false};
+    bool has_consumer_{false};
+    bool has_moved_records_{false};
     std::map<check::BatchIdentity, Contents> unwritten_;
     std::set<Contents> written_;
     std::map<Contents, Refusal> refused_;
