@@ -93,6 +93,7 @@ class StuckGroupTest(ProgressCase):
 
     def test_a_hung_handler_is_stuck_although_its_client_prefetches(self):
         self.assert_violates("handler-hangs", "group-stuck", "max.poll.interval.ms", drain="6m")
+        self.assert_violates("heartbeats-stop", "group-stuck", "max.poll.interval.ms", drain="6m")
         self.assert_passes("commits-rarely", "group-lag-remains", drain="6m")
         self.assert_passes("closes", "group-lag-remains", drain="6m")
 

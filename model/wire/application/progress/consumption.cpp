@@ -101,11 +101,14 @@ void Consumption::on_membership_request(ObserverContext const& context, Message 
         use = {true, join->session_timeout, std::nullopt, {}, {}};
         for (GroupProtocol const& protocol : join->protocols)
             use.topics.insert(protocol.metadata.topics.begin(), protocol.metadata.topics.end());
+    } else if (auto const* const heartbeat = get_if<kafka::HeartbeatRequest>(&request)) {
+        use_group(context, heartbeat->group).last_heartbeat = context.now;
     } else if (auto const* const leave = get_if<kafka::LeaveGroupRequest>(&request)) {
         use_group(context, leave->group).left = context.now;
     } else if (auto const* const member = get_if<kafka::ConsumerGroupHeartbeatRequest>(&request)) {
         auto& use = use_group(context, member->group);
         use.has_joined = true;
+        use.last_heartbeat = context.now;
         use.left = member->member_epoch < 0 ? std::optional(context.now) : std::nullopt;
         if (!use.left && member->wish && member->wish->topics)
             use.topics = {member->wish->topics->begin(), member->wish->topics->end()};

@@ -44,6 +44,7 @@ struct ConsumingProcess {
         std::optional<sim::Instant> left;
         std::set<std::string> topics;         // Subscribed or assigned.
         std::set<TopicPartition> partitions;  // It has committed or looked up their offsets.
+        sim::Instant last_heartbeat{sim::Instant::never()};
     };
 
     std::uint32_t client{0};

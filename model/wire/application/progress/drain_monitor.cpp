@@ -11,8 +11,9 @@ constexpr sim::Duration drain_quiet_time{5'000'000'000};
 constexpr sim::Duration drain_retry_backoff{10'000'000'000};
 // This exceeds the default request timeouts of the clients (at most 60 s), plus their backoffs.
 constexpr sim::Duration drain_retry_time{90'000'000'000};
-// This exceeds the default max.poll.interval.ms, after which a hung member leaves its group.
-constexpr sim::Duration drain_poll_timeout{310'000'000'000};
+// This exceeds the default max.poll.interval.ms, after which a hung member stops its heartbeats, by
+// more than consumer_grace_period.
+constexpr sim::Duration drain_poll_timeout{350'000'000'000};
 
 // Until then, a process may still join a group, or cause a rebalance by its absence.
 sim::Instant membership_settles_at(ConsumingProcess const& process)

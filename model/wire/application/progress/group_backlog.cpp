@@ -32,6 +32,7 @@ struct PartitionConsumers {
     sim::Instant last_progress{};
     sim::Instant last_write{};
     sim::Instant left{};
+    sim::Instant oldest_heartbeat{sim::Instant::never()};
     sim::Duration fetched_without_commit{};
     bool has_members{false};
 
@@ -52,6 +53,8 @@ struct PartitionConsumers {
             return;
         last_write = std::max(last_write, process.last_write);
         left = std::max(left, use.left.value_or(left));
+        if (!use.left)
+            oldest_heartbeat = std::min(oldest_heartbeat, use.last_heartbeat);
         position = std::max(position, reading.position);
         consumed_until = std::max(consumed_until, use.left.value_or(sim::Instant::never()));
         if (process.owes_commit_since)
@@ -76,6 +79,7 @@ void measure_backlog(GroupBacklog& backlog, PartitionConsumers const& consumers,
     backlog.unfetched = records.select(backlog.partition, std::max(committed, consumers.position));
     backlog.consumed_until = consumers.consumed_until;
     backlog.left = consumers.left;
+    backlog.oldest_heartbeat = consumers.oldest_heartbeat;
     backlog.has_members = consumers.has_members;
     backlog.last_write = consumers.last_write;
     backlog.last_progress =
@@ -131,12 +135,16 @@ StallSymptom symptom_of_hang(GroupBacklog const& backlog, sim::Instant now)
 {
     sim::Instant const waiting =
         std::max(commits_of_backlog(backlog).advanced, backlog.uncommitted.first_appended);
-    if (!backlog.group->commits || backlog.left + consumer_grace_period > now ||
-        waiting + std::max(consumer_grace_period, 2 * backlog.commit_interval) > backlog.left)
+    // A static member, or librdkafka with KIP-848, only stops its heartbeats.
+    bool const is_silent = backlog.oldest_heartbeat <= now - consumer_grace_period;
+    sim::Instant const left =
+        is_silent ? std::max(backlog.left, backlog.oldest_heartbeat) : backlog.left;
+    if (!backlog.group->commits || left + consumer_grace_period > now ||
+        waiting + std::max(consumer_grace_period, 2 * backlog.commit_interval) > left)
         return {};
     return {fmt::format("a member left the group at {} without committing or exiting, as it does "
                         "when its handler exceeds max.poll.interval.ms",
-                        check::to_ms(backlog.left - sim::Instant{})),
+                        check::to_ms(left - sim::Instant{})),
             backlog.last_write + consumer_grace_period > now};
 }
 

@@ -27,6 +27,7 @@ struct GroupBacklog {
     sim::Instant last_write{};        // By its consumers.
     sim::Duration commit_interval{};  // The mean.
     sim::Instant left{};              // When a member whose process still runs last left the group.
+    sim::Instant oldest_heartbeat{};  // Of the running members that have not left.
     bool has_members{false};
     bool commits_have_stopped{false};
 
