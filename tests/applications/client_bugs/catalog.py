@@ -26,6 +26,7 @@ class Bug:
     violations: str  # A regular expression for the violation of the bad version.
     scenario: dict
     log: str = ""  # A regular expression for the program's output in that run.
+    log_count: int = 1  # The minimum number of matches, which tells a loop from a single retry.
 
 
 def topic(*replicas):
@@ -67,9 +68,10 @@ BUGS = {
             *reassignments(SAME_LEADER, 7, 4000)])),
     # A leader epoch that arrives during a validation is ignored, so every retry is fenced.
     "librdkafka-4433": Bug(
-        CONFLUENT, "2.2.0", "2.3.0", "confluent_reader.py", "request-storm|output-missing",
+        CONFLUENT, "2.2.0", "2.3.0", "confluent_reader.py debug=topic,fetch", "output-missing",
         scenario(READING, "at-least-once", [
-            slow_link("brokers", latency="400ms"), *reassignments(SAME_LEADER, 10, 700)])),
+            slow_link("brokers", latency="400ms"), *reassignments(SAME_LEADER, 10, 700)]),
+        log="OffsetForLeaderEpoch requested failed: Broker: Leader epoch is older", log_count=50),
     # A disconnect advances the next expected sequence number. If the first retried batch is then
     # refused and the second is out of order, the error is fatal. The slow link separates the two
     # batches, so that the ISR can recover between them.
@@ -85,10 +87,11 @@ BUGS = {
         log="sequence desynchronization|rewound sequence"),
     # A consumer that fetches from a follower also sends ListOffsets there, and is refused.
     "librdkafka-4616": Bug(
-        CONFLUENT, "2.6.0", "2.6.1", "confluent_reader.py --rewind-after 100 client.rack=b",
-        "request-storm|output-missing",
+        CONFLUENT, "2.6.0", "2.6.1",
+        "confluent_reader.py --rewind-after 100 client.rack=b debug=topic", "output-missing",
         scenario(READING, "at-least-once", [], {
-            "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector"})),
+            "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector"}),
+        log="failed to query logical offset .*: Not leader for partition", log_count=50),
     # A broker with stale metadata does not know the topic, so the partition loses its leader. The
     # client assigns a leader again only in a higher epoch.
     "librdkafka-4804": Bug(
@@ -99,7 +102,7 @@ BUGS = {
             {"at": "9s", "do": "hold", "between": ["broker:3", "controllers"], "for": "10s"},
             {"at": "10s", "do": "create-topic", "with": {"topic": "orders", **topic(1, 2)}},
         ], {"broker.session.timeout.ms": 30000, "auto.create.topics.enable": False},
-            topics={"invoices": INVOICES})),
+            topics={"invoices": INVOICES}), log="partition count changed from 1 to 0"),
     # Without a subscription, nothing clears a finished coordinator lookup, so no second one starts.
     "kafka-13563": Bug(
         "", "3.1.0", "3.1.2", "AsyncCommitter.java", "program-failed",
@@ -118,15 +121,16 @@ BUGS = {
         "github.com/IBM/sarama@v", "1.46.2", "1.46.3", "sarama_writer/main.go", "program-failed",
         scenario(WRITING, "at-least-once", [
             slow_link("brokers", latency="20ms"), *reassignments(NEW_LEADER, 3, 4000)]),
-        log="sequence"),
+        log="message out of sequence"),
     # A batch that was appended expires after REQUEST_TIMED_OUT. The next batch reuses its sequence
     # numbers, and the leader acknowledges it as a duplicate.
     "franz-go-1217": Bug(
-        FRANZ, "1.20.6", "1.20.7", "franz_writer/main.go", "output-missing|lost-write",
+        FRANZ, "1.20.6", "1.20.7", "franz_writer/main.go", "lost-write",
         scenario(WRITING, "at-least-once", [
             {"at": "10s", "do": "pause", "target": "broker:2", "for": "6s"},
         ], expect={"allow": [{"violation": "output-without-input",
-                              "because": "a send that timed out may have been written"}]})),
+                              "because": "a send that timed out may have been written"}]}),
+        log="records have timed out"),
     # An epoch validation that is pending during an abort overwrites the rewound position.
     "franz-go-undone-rewind": Bug(
         FRANZ, "1.21.3", "1.21.4", "franz_aborter/main.go", "output-missing",
@@ -136,5 +140,6 @@ BUGS = {
     "franz-go-lost-commit": Bug(
         FRANZ, "1.22.3", "1.22.4", "franz_committer/main.go", "output-duplicated",
         scenario(WRITING, "exactly-once", [
-            {"at": "8s", "do": "drop-response", "with": {"api": "EndTxn", "count": 7}}])),
+            {"at": "8s", "do": "drop-response", "with": {"api": "EndTxn", "count": 7}}]),
+        log="aborting: "),
 }

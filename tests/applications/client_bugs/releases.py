@@ -23,8 +23,8 @@ class Comparison:
         if passed(run) or not any(re.fullmatch(self.bug.violations, one["name"])
                                   for one in run["violations"]):
             return False
-        return not self.bug.log or any(re.search(self.bug.log, log.read_text(errors="replace"))
-                                       for log in Path(run["folder"]).glob("programs/*.log"))
+        log = (Path(run["folder"]) / "programs/app-0.log").read_text(errors="replace")
+        return not self.bug.log or len(re.findall(self.bug.log, log)) >= self.bug.log_count
 
     def test(self, launcher, arguments):
         seeds = arguments.bug_seeds
@@ -37,6 +37,7 @@ class Comparison:
             failures = list(filter(self.shows_bug, runs))
             assert failures, "\n".join(["no seed showed the bug", *map(describe, runs[:5])])
             print(f"      {describe(failures[0])}", flush=True)
+            assert all(run["repeat"] == "exact" for run in failures), "a rerun was not exact"
             figures.append(f"{self.bug.bad} fails {len(failures)} of {seeds} seeds")
         if "fixed" not in arguments.skip:
             require_passes(self.sweep(launcher, self.bug.fixed, seeds))
