@@ -26,12 +26,14 @@ class Example:
     def shrink(self, launcher, scenario, command, seed):
         _, result = launcher.call("shrink", "shrink", scenario,
                                   ["--seed", seed, "--violation", self.violation], command)
-        faults = result["after"]["steps"]
-        summary = f"shrunk from {result['before']['steps']} to {faults} in {result['runs']} runs"
+        faults = result["after"]["faults"]
+        summary = f"shrunk from {result['before']['faults']} to {faults} in {result['runs']} runs"
         print(f"      faults: {summary}", flush=True)
         assert "chaos" not in result["scenario"], "the shrunk scenario still has random faults"
         assert result["violation"]["name"] == self.violation, result["violation"]
         assert 1 <= faults <= MAX_FAULTS, f"expected 1 to {MAX_FAULTS} faults"
+        name = result["scenario"]["name"]
+        assert name.startswith(f"{self.violation}-after-"), f"misleading scenario name {name}"
         return summary
 
     def test(self, launcher, arguments):

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "model/catalog/laws.h"
 #include "model/catalog/vocabulary.h"
 #include "model/cluster/cluster.h"
 #include "model/explain/deed_words.h"
@@ -87,10 +88,13 @@ std::string after_steps(Scenario const& scenario)
     return verbs.empty() ? "" : fmt::format(" after {}", fmt::join(verbs, " and "));
 }
 
-// Else it is the name of a law.
+// Whether the name describes the failure ("output-missing"), not the property that should hold.
 bool is_anomaly(Breach const& breach)
 {
-    return find_word(kafka::known_anomalies(), breach.name) != nullptr;
+    return find_word(kafka::known_anomalies(), breach.name) != nullptr ||
+           std::any_of(std::begin(kafka::laws), std::end(kafka::laws), [&](kafka::Law const& law) {
+               return law.name == breach.name && law.judged == kafka::Law::Judged::with_programs;
+           });
 }
 
 }  // namespace
