@@ -278,7 +278,7 @@ std::vector<Ban> const& bans()
     static std::vector<Ban> const list = {
         {{"system_clock", "high_resolution_clock", "gettimeofday", "localtime", "gmtime"},
          all,
-         {"tools/serve/live_server.cpp"},  // It records the start date as an input of the run.
+         {"tools/serve/cluster/recorded_cluster.cpp"},  // The start date is a recorded input.
          "nothing here may know the date; a run's time is sim::Instant"},
         {{"steady_clock", "clock_gettime"},
          all,
@@ -397,6 +397,11 @@ void check_package_homes(Source const& source, Findings& findings)
                          banned->second);
             continue;
         }
+        // Process control is built on the kernel's interface, so its headers need the system's.
+        if (starts_with_any(source.path, {"tools/supervisor/", "tools/programs/run/guard"}) &&
+            starts_with_any(include.path, {"sys/", "linux/", "arpa/", "netinet/", "dirent.h",
+                                           "elf.h", "sched.h"}))
+            continue;
         auto const home = std::find_if(homes().begin(), homes().end(), [&](Home const& each) {
             return include.path.starts_with(each.include);
         });
