@@ -11,8 +11,8 @@ from urllib.parse import urlsplit
 from harness import PROGRAM, ProgramTest, fixture
 
 WORKER = fixture("forgetful_worker")
-AT_REQUEST = {"event": "RequestReceived", "where": {"api": "Metadata"}}
-QUIET = {
+AT_REQUEST: dict = {"event": "RequestReceived", "where": {"api": "Metadata"}}
+QUIET: dict = {
     "version": 1,
     "name": "jobs",
     "run": {"duration": "60s", "settle": "10s", "kafka": "4.4"},
@@ -27,7 +27,7 @@ QUIET = {
     },
 }
 # The pauses are harmless, but each one shifts the later requests.
-CHAOTIC = {
+CHAOTIC: dict = {
     **QUIET,
     "timeline": [
         {"at": "3s", "do": "add-partitions", "with": {"topic": "orders", "partitions": 3}}
@@ -218,7 +218,7 @@ class NoPrograms(AnalysisTest):
     def test_control_api(self):
         url = json.loads(self.first_line_of_server("serve", "--format", "json"))["controlUrl"]
         self.assertLess(self.post(url + "/v1/steps", {"do": "heal"})[0], 300)
-        change = {"workload": "external", **self.workloads["app"]}
+        change: dict = {"workload": "external", **self.workloads["app"]}
         for step in (
             {"do": "restart", "target": "programs"},
             {"do": "heal", "workloads": self.workloads},

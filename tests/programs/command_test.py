@@ -15,7 +15,7 @@ from xml.etree import ElementTree
 
 from harness import PROGRAM, TIMEOUT_SECONDS, ProgramTest, fixture
 
-SCENARIO = {
+SCENARIO: dict = {
     "version": 1,
     "name": "shop",
     "run": {"kafka": "4.4", "duration": "5s", "seed": 1},

@@ -37,14 +37,15 @@ def timeouts():
     poll, epoll = select.poll(), select.epoll()
     poll.register(reader)
     epoll.register(reader)
-    for wait in (
+    waits: tuple = (
         time.sleep,
         threading.Event().wait,
         epoll.poll,
         lambda seconds: poll.poll(seconds * 1000),
         lambda seconds: select.select([reader], [], [], seconds)[0],
         lambda seconds: signal.sigtimedwait([signal.SIGUSR1], seconds),
-    ):
+    )
+    for wait in waits:
         with takes(3600):
             assert not wait(3600)
     with takes(0.1):  # A burst of work is not mistaken for a polling loop.
@@ -60,7 +61,8 @@ def wakeups():
     poll, epoll = select.poll(), select.epoll()
     poll.register(reader)
     epoll.register(reader)
-    for wait in (poll.poll, epoll.poll, lambda: select.select([reader], [], [], 9), lambda: True):
+    waits: tuple = (poll.poll, epoll.poll, lambda: select.select([reader], [], [], 9), lambda: True)
+    for wait in waits:
         with takes(2):
             threading.Timer(2, os.write, (writer, b"x")).start()
             assert wait() and os.read(reader, 9) == b"x"
@@ -132,7 +134,8 @@ def file_locks():
 def signals():
     signal.signal(signal.SIGALRM, signal.default_int_handler)
     reader, _ = os.pipe()
-    for wait in (signal.pause, threading.Event().wait, lambda: os.read(reader, 1)):
+    waits: tuple = (signal.pause, threading.Event().wait, lambda: os.read(reader, 1))
+    for wait in waits:
         with takes(7), raises(KeyboardInterrupt):
             signal.alarm(7)
             wait()
