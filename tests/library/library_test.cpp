@@ -81,8 +81,9 @@ TEST_CASE("a scenario that cannot be read says where it is wrong and what would 
 
 TEST_CASE("the library refuses a scenario with a program")
 {
-    CHECK_THROWS_WITH_AS(odradek::Scenario::from_text(R"({"version": 1, "workloads":
-        {"app": {"type": "program", "command": ["true"]}}})",
+    CHECK_THROWS_WITH_AS(odradek::Scenario::from_text(R"({"version": 1, "name": "program",
+        "cluster": {"brokers": {"count": 1}},
+        "workloads": {"app": {"type": "program", "command": ["true"]}}})",
                                                       "program.json"),
                          doctest::Contains("does not start programs"), odradek::BadScenario);
 }
