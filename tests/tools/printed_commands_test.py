@@ -32,13 +32,16 @@ class Printed(unittest.TestCase):
         os.symlink(PROGRAM, os.path.join(self.folder, "bin", "odradek"))
         for name in ("x.json", "moves.json"):
             shutil.copy(os.path.join(HERE, "pasted", name), self.folder)
+        # The reader's scenario and programs, for `odradek test`.
+        self.shell("odradek new >chaos.json; touch billing.py; "
+                   "echo '#!/bin/sh' | tee billing audit; chmod +x billing audit")
         self.shell("odradek run x.json --out out")
         shutil.copy(os.path.join(self.folder, "out", "x", "latest", "history.ndjson"), self.folder)
 
     def shell(self, command):
         path = os.path.join(self.folder, "bin") + os.pathsep + os.environ["PATH"]
         return subprocess.run(["bash", "-c", command], cwd=self.folder, text=True, check=False,
-                              env={**os.environ, "PATH": path, "HOME": self.folder},
+                              env={**os.environ, "PATH": path, "HOME": self.folder, "DB_URL": "db"},
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=120)
 
     def test_what_the_help_shows_can_be_pasted(self):

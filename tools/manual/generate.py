@@ -117,6 +117,8 @@ CHECK_MODES = {
     "on-request": ("Checked on request", "Kafka does not guarantee these properties, but an "
                    "application may depend on them. To check one, add "
                    '`"invariants": ["all", "NAME"]` to `expect`.'),
+    "programs": ("Checked only with programs", "`odradek test` checks these invariants of "
+                 "[your application](../guides/test.md)."),
     "histories": ("Checked only in client histories", "Only `odradek check` looks for these "
                   "anomalies. Kafka permits some of them; see "
                   "[client histories](../guides/client-histories.md)."),
