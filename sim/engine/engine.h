@@ -59,6 +59,9 @@ struct Happening {
     NodeId node;             // Which.
     bool is_message{false};  // It was a request or an answer to one.
     std::string what;        // "fetch request from broker 2", when listening.
+    // Set for a message, after Outbox::track_coverage().
+    NodeId sender;
+    char const* message_name{""};
 };
 
 template <class Model>

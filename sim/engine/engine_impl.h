@@ -220,6 +220,12 @@ void Engine<Model>::handle_message(Node& node, NetworkInput const& in, Duration 
         return fmt::format("{} from {}", Model::name_of(messages_[handle]), name_of_node(from));
     });
     last_.is_message = true;
+    if (out_.tracks_coverage()) {
+        last_.sender = in.peer.node;
+        // A name that the model builds on demand would not outlive this call.
+        if constexpr (std::is_pointer_v<decltype(Model::name_of(message))>)
+            last_.message_name = Model::name_of(message);
+    }
     if (is_request)
         node.process.on_request(env, in.request, std::move(message), out_);
     else

@@ -322,6 +322,9 @@ public:
     template <HasWords Fact>
     void note(Fact const& fact)
     {
+        constexpr std::uint32_t type = number_of_type<Fact>();
+        if (tracks_coverage_)
+            add_note_type(type);
         if (listening())
             notes_.push_back(note_of(fact, *who_));
     }
@@ -362,6 +365,11 @@ public:
     void introduce(std::shared_ptr<Who const> who) { who_ = std::move(who); }
     Who const& who() const { return *who_; }
     void listen(bool listening) { telling_ = listening ? Telling::everything : Telling::nothing; }
+    // Records the type of each note, which is much cheaper than its text. The numbers depend on the
+    // compiler, so they may only be compared for equality.
+    void track_coverage() { tracks_coverage_ = true; }
+    bool tracks_coverage() const { return tracks_coverage_; }
+    std::vector<std::uint32_t> const& note_types() const { return note_types_; }
     // Keeps the capacity: in steady state nothing is allocated.
     void clear()
     {
@@ -373,9 +381,14 @@ public:
         if (!notes_.empty())
             notes_.clear();
         observations_.clear();
+        note_types_.clear();
     }
 
 private:
+    [[gnu::cold, gnu::noinline]] void add_note_type(std::uint32_t type)
+    {
+        note_types_.push_back(type);
+    }
     [[gnu::flatten]] Wish& add(WishKind kind)
     {
         Wish& wish = wishes_.emplace_back();
@@ -388,7 +401,9 @@ private:
     std::vector<Ref<Blob>> blobs_;
     std::vector<Note> notes_;
     std::vector<Observation> observations_;
+    std::vector<std::uint32_t> note_types_;
     Telling telling_{Telling::nothing};
+    bool tracks_coverage_{false};
     std::shared_ptr<Who const> who_{nobody_known()};
     std::string exit_reason_;
 };
