@@ -104,6 +104,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"cluster", {judges + 1}},
         {"shrink", {judges + 1}},
         {"explain", {judges + 2}},
+        {"guided", {judges + 2}},
         {"restore", {judges + 2}},
         {"wire", {judges + 2}},
         {"workload", {judges + 1}},

@@ -1,0 +1,52 @@
+// A coverage-guided search for failures of one scenario; see README.md in this folder.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/cluster/result.h"
+#include "model/scenario/scenario.h"
+
+namespace odradek::kafka::guided {
+
+// One run of a search.
+struct Trial {
+    std::vector<Step> steps;  // Added to the scenario's timeline.
+    // The digest and the event numbers differ from those of a run of scenario_of(). An operator
+    // action that Kafka rejects makes the verdict inconclusive.
+    RunResult result;
+    std::string error;  // An internal error that ended the run; `result` is then empty.
+    // The sorted names of the unexpected violations and failed expectations, or the error.
+    std::vector<std::string> failures;
+};
+
+// Without guidance, every run starts from the beginning. This is the control for measurements.
+enum class Guidance : std::uint8_t { on, off };
+
+// The sequence of trials depends only on the scenario and the seed. The first one adds no steps.
+// The scenario must not have external clients.
+class Search {
+public:
+    Search(Scenario const& scenario, std::uint64_t seed, Guidance guidance = Guidance::on);
+    Search(Search const&) = delete;
+    Search& operator=(Search const&) = delete;
+    ~Search();
+
+    // Returns nothing if `stop` returns true during the run.
+    std::optional<Trial> next(std::function<bool()> const& stop = {});
+    std::size_t state_count() const;  // The distinct protocol states reached so far.
+
+private:
+    struct State;
+    std::unique_ptr<State> state_;
+};
+
+// An ordinary scenario that repeats a trial. It has the seed and the steps, and no chaos, variant
+// or exhibit. Required violations become allowed ones, and `sometimes` conditions are kept.
+Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<Step> const& steps);
+
+}  // namespace odradek::kafka::guided
