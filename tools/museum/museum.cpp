@@ -34,6 +34,8 @@ struct MuseumArguments : ScenarioArguments {
     bool until_caught{false};
     std::string fix_seeds;
     std::string starts;
+    std::string strategies;
+    std::string budget;
     std::string real;
     std::vector<std::string> reports;
 };
@@ -200,6 +202,15 @@ ExitCode hold_tournament(MuseumArguments const& arguments,
     if (options.seeds && (options.seeds->has_first || options.seeds->count == 0))
         throw usage_error("museum tournament does not take a seed range",
                           "use --seeds N to set the number of seeds per search");
+    if (!arguments.strategies.empty())
+        result.plan.searches = read_searches(arguments.strategies);
+    std::vector<Search> const& searches = result.plan.searches;
+    if (!arguments.budget.empty()) {
+        result.plan.budget_us = (read_time("--budget", arguments.budget) - sim::Instant{}).us();
+        if (*result.plan.budget_us <= 0)
+            throw usage_error("--budget must be greater than zero", "use a time such as 20s");
+        result.plan.seeds = 1'000'000;
+    }
     if (options.seeds)
         result.plan.seeds = options.seeds->count;
     if (!arguments.starts.empty())
@@ -275,6 +286,9 @@ static ExitCode museum(MuseumArguments const& arguments)
                           "choose one from `odradek museum list`, or use --all");
     if (arguments.all && !arguments.names.empty())
         throw usage_error("--all cannot be used with exhibit names");
+    if (action != "tournament" && !(arguments.strategies.empty() && arguments.budget.empty()))
+        throw usage_error("--strategy and --budget only work with `museum tournament`",
+                          "remove them");
     if (!arguments.real.empty())
         require_component(Component::real);
     if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
@@ -313,6 +327,11 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.value("--starts", a.starts, "N",
                   "Repeat each tournament search N times with different seeds and report the "
                   "median (default: 3).");
+    options.value("--strategy", a.strategies, "NAME,...",
+                  "Compare these strategies in a tournament: story, uniform, swarm, priorities, "
+                  "triggers, guided or unguided (default: the first five).");
+    options.value("--budget", a.budget, "TIME",
+                  "End each tournament search after this much CPU time, such as 20s.");
     options.value("--real", a.real, "RELEASE|FOLDER",
                   "Run the exhibit and a control on real brokers of this Kafka release, such as "
                   "4.4.0. Use --seeds for more than one attempt.");

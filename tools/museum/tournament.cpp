@@ -3,13 +3,19 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <sstream>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/catalog/vocabulary.h"
+#include "model/guided/search.h"
 #include "model/scenario/reader.h"
 #include "tools/museum/museum.h"
+#include "tools/run/cpu_time.h"
+#include "tools/terminal/signals.h"
+#include "tools/text/user_error.h"
+#include "tools/text/values.h"
 
 namespace odradek::cli {
 
@@ -51,6 +57,9 @@ std::string_view chaos_of(Search search)
     switch (search) {
     case Search::story:
         return {};
+    case Search::guided:
+    case Search::unguided:
+        return R"({"profile":"none"})";
     case Search::uniform:
         return R"({"profile":"moderate"})";
     case Search::swarm:
@@ -87,81 +96,152 @@ bool is_judge(std::string const& name)
            find_word(kafka::known_final_states(), name) != nullptr;
 }
 
-std::set<std::string> speakers(std::vector<Attempt> const& attempts)
+std::set<std::string> failed_checks(Attempt const& attempt)
 {
     std::set<std::string> names;
-    for (Attempt const& attempt : attempts) {
-        for (Verdict const& verdict : attempt.verdicts)
-            names.insert(verdict.judge);
-        for (std::string const& other : attempt.others)
-            if (is_judge(other))
-                names.insert(other);
-    }
+    for (Verdict const& verdict : attempt.verdicts)
+        names.insert(verdict.judge);
+    for (std::string const& other : attempt.others)
+        if (is_judge(other))
+            names.insert(other);
     return names;
 }
 
-// To the end, flaw and fix: chaos may break what nobody had promised, with the fix as well.
-std::vector<std::string> killers(FoundExhibit const& found, std::uint64_t seed, Watch& watch)
-{
-    Visit const visit = visit_exhibit(found, {seed, 1, false, 1, 1}, watch, [] {});
-    std::set<std::string> const innocent = speakers(visit.fixed);
-    std::vector<std::string> names;
-    for (std::string const& name : speakers(visit.flawed))
-        if (!innocent.contains(name))
-            names.push_back(name);
-    return names;
-}
-
-// The first catch of a match is held against the fix; those after it are taken for the same.
-bool is_caught(Match& match, std::uint64_t seed, Watch& watch)
-{
-    if (!match.killers.empty())
-        return true;
-    std::vector<std::string> names = killers(match.found, seed, watch);
-    std::vector<std::string> const& judges = match.found.exhibit.judges;
-    if (std::any_of(judges.begin(), judges.end(), [&](std::string const& judge) {
-            return std::binary_search(names.begin(), names.end(), judge);
-        }))
-        match.killers = std::move(names);
-    return !match.killers.empty();
-}
-
-Start search_from(Match& match, std::uint64_t first, std::uint64_t seeds, Watch& watch)
-{
-    Start start;
-    while (start.seeds < seeds && !start.caught && !watch.interrupted) {
-        Visit const visit = visit_exhibit(
-            match.found, {first + start.seeds, seeds - start.seeds, true, 0, 1}, watch, [] {});
-        start.seeds += visit.flawed.size();
-        start.cpu_us += visit.cpu_us_with_flaw();
-        if (Attempt const* broken = visit.broken())
-            start.error = fmt::format("seed {}: {}", broken->seed, broken->error);
-        Attempt const* const caught = visit.first_catch();
-        if (caught == nullptr)
-            break;
-        start.seed = caught->seed;
-        start.caught = is_caught(match, caught->seed, watch);
+// One start of a match. All strategies have the same limits and the same control.
+class Contestant {
+public:
+    Contestant(Match& match, TournamentPlan const& plan, Watch& watch)
+        : match_(match),
+          plan_(plan),
+          watch_(watch),
+          flawed_(read_exhibit(match.found, false)),
+          fixed_(read_exhibit(match.found, true))
+    {
     }
-    return start;
-}
+
+    Start search(std::uint64_t first_seed)
+    {
+        if (match_.search == Search::guided || match_.search == Search::unguided)
+            search_with_moves(first_seed);
+        else
+            search_seeds(first_seed);
+        start_.cpu_us = used_us();
+        return start_;
+    }
+
+private:
+    using ScenarioPointer = std::shared_ptr<kafka::Scenario const>;
+
+    std::int64_t used_us() const { return thread_cpu_us() - begun_us_; }
+
+    bool must_stop() const
+    {
+        return start_.caught || start_.seeds >= plan_.seeds || watch_.interrupted ||
+               (plan_.budget_us && used_us() >= *plan_.budget_us);
+    }
+
+    void search_seeds(std::uint64_t first_seed)
+    {
+        while (!must_stop()) {
+            start_.seed = first_seed + start_.seeds++;
+            start_.repeat = fmt::format("{} --seed {}", match_.found.command(), start_.seed);
+            CrashNote const note("repeat: " + start_.repeat);
+            if (run(flawed_, match_.found.exhibit.judges).caught())
+                confirm(flawed_, fixed_);
+        }
+    }
+
+    void search_with_moves(std::uint64_t seed)
+    {
+        namespace guided = kafka::guided;
+        start_.seed = seed;
+        CrashNote const note(fmt::format("repeat: odradek museum tournament {} --strategy {}",
+                                         match_.found.exhibit.name, to_string(match_.search)));
+        guided::Search search(*flawed_, seed,
+                              match_.search == Search::guided ? guided::Guidance::on
+                                                              : guided::Guidance::off);
+        while (!must_stop()) {
+            std::optional<guided::Trial> trial = search.next([&] { return must_stop(); });
+            if (!trial)
+                return;
+            ++start_.seeds;
+            RunRecord const record{.result = std::move(trial->result)};
+            if (trial->error.empty() && !attempt_of(match_.found.exhibit, record).caught())
+                continue;
+            auto const with_steps = [&](ScenarioPointer const& scenario) {
+                return std::make_shared<kafka::Scenario const>(
+                    guided::scenario_of(*scenario, seed, trial->steps));
+            };
+            ScenarioPointer const flawed = with_steps(flawed_);
+            FoundExhibit repeated = match_.found;
+            repeated.set.front() =
+                "/timeline=" + Json::parse(kafka::resolved_json(*flawed))["timeline"].dump();
+            start_.repeat = fmt::format("{} --seed {}", repeated.command(), seed);
+            if (trial->error.empty())
+                confirm(flawed, with_steps(fixed_));
+            else
+                keep_error(trial->error);
+        }
+    }
+
+    // Random faults can also fail a check without the bug, so the run must pass it with the fix.
+    void confirm(ScenarioPointer const& flawed, ScenarioPointer const& fixed)
+    {
+        Attempt const control = run(fixed, match_.found.exhibit.judges);
+        if (control.caught() || !control.error.empty())
+            return;
+        Attempt const attempt = run(flawed, {});
+        start_.caught = attempt.caught() && !watch_.interrupted;
+        if (!start_.caught || !match_.killers.empty())
+            return;
+        std::set<std::string> const unrelated = failed_checks(control);
+        for (std::string const& name : failed_checks(attempt))
+            if (!unrelated.contains(name))
+                match_.killers.push_back(name);
+    }
+
+    Attempt run(ScenarioPointer const& scenario, std::vector<std::string> const& stop_at)
+    {
+        RunRecord const record = run_one({scenario, start_.seed, {}, {}, false, stop_at}, watch_);
+        if (!record.error.empty())
+            keep_error(record.error);
+        return attempt_of(match_.found.exhibit, record);
+    }
+
+    void keep_error(std::string const& error)
+    {
+        start_.error = fmt::format("seed {}: {}\n  repeat: {}", start_.seed, error, start_.repeat);
+    }
+
+    Match& match_;
+    TournamentPlan const& plan_;
+    Watch& watch_;
+    ScenarioPointer flawed_;
+    ScenarioPointer fixed_;
+    std::int64_t begun_us_{thread_cpu_us()};
+    Start start_;
+};
+
+std::vector<std::string_view> const search_names{"story",    "uniform", "swarm",   "priorities",
+                                                 "triggers", "guided",  "unguided"};
 
 }  // namespace
 
-std::string_view to_string(Search search)
+std::string_view to_string(Search search) { return search_names[static_cast<std::size_t>(search)]; }
+
+std::vector<Search> read_searches(std::string const& names)
 {
-    switch (search) {
-    case Search::story:
-        return "story";
-    case Search::uniform:
-        return "uniform";
-    case Search::swarm:
-        return "swarm";
-    case Search::priorities:
-        return "priorities";
-    case Search::triggers:
-        return "triggers";
+    std::vector<Search> searches;
+    std::istringstream list(names + ",");
+    for (std::string name; std::getline(list, name, ',');) {
+        auto const found = std::find(search_names.begin(), search_names.end(),
+                                     choose("--strategy", name, search_names));
+        auto const search = static_cast<Search>(found - search_names.begin());
+        if (std::count(searches.begin(), searches.end(), search) != 0)
+            throw usage_error(fmt::format("--strategy lists {} twice", name), "remove one of them");
+        searches.push_back(search);
     }
-    return {};
+    return searches;
 }
 
 Start const* Match::median() const
@@ -184,7 +264,7 @@ Match play(FoundExhibit const& found, Search search, TournamentPlan const& plan,
     match.found = *changed;
     for (std::uint64_t start = 0; start < plan.starts && !watch.interrupted; ++start)
         match.starts.push_back(
-            search_from(match, found.first_seed + start * plan.seeds, plan.seeds, watch));
+            Contestant(match, plan, watch).search(found.first_seed + start * plan.seeds));
     return match;
 }
 

@@ -2,8 +2,8 @@
 // it was that spoke.
 #pragma once
 
-#include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,10 +20,12 @@ enum class Search : std::uint8_t {
     swarm,       // The same, of which each seed has its own part, and another one every 20 s.
     priorities,  // Chaos profile "priorities".
     triggers,    // Chaos profile "triggers".
+    guided,      // The search of model/guided/.
+    unguided,    // Its moves, without branching from protocol states.
 };
-inline constexpr std::array searches{Search::story, Search::uniform, Search::swarm,
-                                     Search::priorities, Search::triggers};
 std::string_view to_string(Search search);
+// Reads the comma-separated value of --strategy.
+std::vector<Search> read_searches(std::string const& names);
 
 // One search, from a seed on.
 struct Start {
@@ -32,6 +34,7 @@ struct Start {
     std::int64_t cpu_us{0};
     std::uint64_t seed{0};  // That caught it.
     std::string error;      // A bug of ours has ended it.
+    std::string repeat;     // The command that repeats the detection.
 };
 
 // An exhibit under one way of searching.
@@ -50,6 +53,9 @@ struct Match {
 struct TournamentPlan {
     std::uint64_t seeds{50};  // Of a start, at most.
     std::uint64_t starts{3};
+    std::optional<std::int64_t> budget_us;  // The CPU time of a start.
+    std::vector<Search> searches{Search::story, Search::uniform, Search::swarm, Search::priorities,
+                                 Search::triggers};
 };
 
 // A start has seeds that no other start of the match has.

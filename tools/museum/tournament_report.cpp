@@ -23,13 +23,12 @@ using Json = nlohmann::ordered_json;
 constexpr std::size_t seeds_width = 7;
 constexpr std::size_t cpu_width = 7;
 
-std::string cell(Match const& match, TournamentPlan const& plan)
+std::string cell(Match const& match)
 {
     Start const* const median = match.median();
     if (median == nullptr)
         return fmt::format("{:>{}}{:>{}}", "-", seeds_width, "", cpu_width);
-    std::string const seeds =
-        median->caught ? fmt::format("{}", median->seeds) : fmt::format(">{}", plan.seeds);
+    std::string const seeds = fmt::format("{}{}", median->caught ? "" : ">", median->seeds);
     return fmt::format("{:>{}}{:>{}}", seeds, seeds_width, seconds_text(median->cpu_us), cpu_width);
 }
 
@@ -61,7 +60,7 @@ std::vector<std::string> without_kills(Kills const& kills)
 std::string caught_line(TournamentResult const& result, std::size_t name_width)
 {
     std::string text = fmt::format("{:<{}}", "caught", name_width);
-    for (Search const search : searches) {
+    for (Search const search : result.plan.searches) {
         std::int64_t cpu_us = 0;
         std::size_t caught = 0;
         for (Match const& match : result.matches)
@@ -82,15 +81,15 @@ std::string tournament_text(TournamentResult const& result, Paint const& paint)
     for (Match const& match : result.matches)
         name_width = std::max(name_width, match.found.exhibit.name.size());
     std::string text = fmt::format("{:<{}}", "exhibit", name_width);
-    for (Search const search : searches)
+    for (Search const search : result.plan.searches)
         text += fmt::format("{:>{}}", to_string(search), seeds_width + cpu_width);
     text += fmt::format("\n{:<{}}", "", name_width);
-    for (std::size_t i = 0; i < searches.size(); ++i)
+    for (std::size_t i = 0; i < result.plan.searches.size(); ++i)
         text += fmt::format("{:>{}}{:>{}}", "seeds", seeds_width, "CPU s", cpu_width);
     for (Match const& match : result.matches) {
-        if (match.search == searches.front())
+        if (match.search == result.plan.searches.front())
             text += fmt::format("\n{:<{}}", match.found.exhibit.name, name_width);
-        text += cell(match, result.plan);
+        text += cell(match);
     }
     text += "\n" + caught_line(result, name_width) + "\n";
     Kills const kills = kills_of(result.matches);
@@ -104,8 +103,7 @@ std::string tournament_text(TournamentResult const& result, Paint const& paint)
     for (Match const& match : result.matches)
         for (Start const& start : match.starts)
             if (!start.error.empty())
-                text += fmt::format("{}: {}\n  repeat: {}\n", paint.bad("internal error"),
-                                    start.error, match.found.command());
+                text += fmt::format("{}: {}\n", paint.bad("internal error"), start.error);
     return text;
 }
 
@@ -129,6 +127,8 @@ std::string tournament_json(TournamentResult const& result)
               {"seeds", result.plan.seeds},
               {"starts", result.plan.starts},
               {"matches", Json::array()}};
+    if (result.plan.budget_us)
+        json["budgetCpuSeconds"] = static_cast<double>(*result.plan.budget_us) / 1e6;
     for (Match const& match : result.matches) {
         Json item{{"exhibit", match.found.exhibit.name},
                   {"search", to_string(match.search)},
@@ -139,7 +139,7 @@ std::string tournament_json(TournamentResult const& result)
                       {"seeds", start.seeds},
                       {"cpuSeconds", static_cast<double>(start.cpu_us) / 1e6}};
             if (start.caught)
-                each["repeat"] = fmt::format("{} --seed {}", match.found.command(), start.seed);
+                each["repeat"] = start.repeat;
             if (!start.error.empty())
                 each["error"] = start.error;
             item["starts"].push_back(std::move(each));

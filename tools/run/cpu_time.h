@@ -1,0 +1,16 @@
+// CPU time, for budgets and reports. It never influences a run.
+#pragma once
+
+#include <cstdint>
+#include <ctime>
+
+namespace odradek::cli {
+
+inline std::int64_t thread_cpu_us()
+{
+    timespec now{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+    return std::int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
+}
+
+}  // namespace odradek::cli
