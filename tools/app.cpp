@@ -1,6 +1,7 @@
 #include "tools/app.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -133,6 +134,37 @@ UserError in_our_words(CLI::ParseError const& error, int argc, char const* const
     return usage_error(text);
 }
 
+// Whether a word is an operand, such as FILE, although the option could take it as a value.
+bool is_operand_after(CLI::Option const& option, std::string const& word)
+{
+    std::string const type = option.get_type_name();
+    std::error_code ignored;
+    return (type.find('=') != std::string::npos && word.find('=') == std::string::npos) ||
+           (type.starts_with('/') && word.find_first_of("/[") != 0) ||
+           (word.ends_with(".json") && std::filesystem::is_regular_file(word, ignored));
+}
+
+// CLI11 gives a repeatable option all words up to the next option. `--set /a=1 /b=2` relies on
+// that, but `--set /a=1 FILE` needs a "--" before FILE, which only ends the list of values.
+void end_value_lists(CLI::App const& verb, std::vector<char const*>& words)
+{
+    if (verb.get_options([](CLI::Option const* each) { return each->get_positional(); }).empty())
+        return;
+    CLI::Option const* option = nullptr;
+    for (std::size_t i = 1; i < words.size(); ++i) {
+        std::string const word = words[i];
+        if (word.size() > 1 && word[0] == '-') {
+            std::size_t const equals = word.find('=');
+            option = verb.get_option_no_throw(word.substr(0, equals));
+            if (option && option->get_items_expected_min() > 0 && equals >= word.size() - 1)
+                ++i;  // The required value.
+        } else if (option && option->get_allow_extra_args() && is_operand_after(*option, word)) {
+            words.insert(words.begin() + static_cast<std::ptrdiff_t>(i), "--");
+            option = nullptr;
+        }
+    }
+}
+
 }  // namespace
 
 Command parse_command(int argc, char const* const* given, std::vector<Verb> const& verbs)
@@ -169,8 +201,11 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
         if (separator != words.end())
             program->assign(separator + 1, words.end());
     }
+    std::vector<char const*> separated(argv, argv + argc);
+    if (named != words.end() && line.deeds.contains(*named))
+        end_value_lists(*line.app.get_subcommand(*named), separated);
     try {
-        line.app.parse(argc, argv);
+        line.app.parse(static_cast<int>(separated.size()), separated.data());
     } catch (CLI::ParseError const& error) {
         throw in_our_words(error, argc, argv);
     }

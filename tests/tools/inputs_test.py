@@ -44,6 +44,22 @@ class Scenarios(Case):
             self.assertIn("--seeds", self.exits(64, "risk", "quiet.json", "--seeds", seeds).stderr)
         self.assertIn("seeds", self.exits(64, "shrink", *changed("/run/seeds=2000000000")).stderr)
 
+    def test_a_repeatable_option_does_not_swallow_the_file(self):
+        seed, text = "/run/seed=3", "/description=other.json"
+        expected = self.resolved(seed, text)
+        for words in (
+            ("--set", seed, "--set", text, "quiet.json"),
+            (f"--set={seed}", "quiet.json", "--set", text),
+            ("--set", seed, text, "quiet.json"),
+            ("--set", seed, text, "--", "quiet.json"),
+            ("quiet.json", "--set", seed, text),
+        ):
+            self.assertEqual(self.loads(0, "run", *words, "--print-resolved"), expected, words)
+        self.exits(0, "validate", "quiet.json", "--set", seed, "first-failure")
+        self.exits(0, "risk", "--try", "acks=all", "first-failure", "--seeds", "1")
+        self.exits(0, "diff", "--seed", "1", "--seed", "1", "quiet.json")
+        self.exits(0, "run", "--check-determinism", "quiet.json")
+
     def test_controllers_default_to_kraft(self):
         controllers = self.resolved('/cluster/controllers={"count":3}')["cluster"]["controllers"]
         self.assertEqual((controllers["mode"], controllers["count"]), ("kraft", 3))
