@@ -99,7 +99,8 @@ std::string leading_comments(ClusterPlan const& plan, Ledger const& ledger,
     return text + "//\n"
                   "//   odradek run FILE            run it and check the invariants\n"
                   "//   odradek run FILE --story    also print a trace of events\n"
-                  "//   odradek risk FILE           estimate data loss and downtime\n";
+                  "//   odradek explore FILE        search for the fewest faults that break it\n"
+                  "//   odradek risk FILE           compare settings under the faults below\n";
 }
 
 std::string ignored_comments(Ledger const& ledger)
