@@ -9,8 +9,10 @@
 #include "model/words/name.h"
 #include "sim/trace/one_line.h"
 #include "tools/risk/interval.h"
+#include "tools/risk/ties.h"
 #include "tools/text/csv_line.h"
 #include "tools/text/json_text.h"
+#include "tools/text/markdown.h"
 #include "tools/text/paragraph.h"
 #include "tools/text/table.h"
 #include "tools/text/values.h"
@@ -83,14 +85,20 @@ std::string answer(Risks const& risks, RiskRow const& row, Harm const& harm)
 
 std::string what_runs_are(Risks const& risks)
 {
-    std::string const faults =
-        risks.faults.empty()
-            ? std::string{"the scenario's own faults"}
-            : "the chaos profile \"moderate\", because the scenario defines no faults";
     return fmt::format(
-        "Each run simulates {} with {}. Ranges and bounds are 95 % confidence intervals. Compared "
+        "Each run simulates {}. Ranges and bounds are 95 % confidence intervals. Compared "
         "with the first row, - is significantly worse and + significantly better.",
-        kafka::words::brief(risks.scenario->run.duration), faults);
+        kafka::words::brief(risks.scenario->run.duration));
+}
+
+std::string without_markup(std::string const& text) { return text; }
+
+std::string trial_options(Trial const& trial)
+{
+    std::string text;
+    for (std::string const& set : trial.sets)
+        text += " --set " + shell_word(set);
+    return text;
 }
 
 // A run to look at; `verbose`: for each harm.
@@ -109,7 +117,7 @@ std::string ways_to_see(Risks const& risks, bool verbose)
 
 }  // namespace
 
-void RiskRow::add(RunRecord const& run, sim::Duration bound)
+void RiskRow::add(RunRecord const& run, sim::Duration bound, RiskRow const& first)
 {
     if (run.outcome == Outcome::broken) {
         ++broken;
@@ -123,6 +131,13 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound)
     loss.add(run.result.records->lost != 0, run.seed);
     duplicates.add(run.result.records->duplicated != 0, run.seed);
     outage.add(run.result.availability.outages.unwritable.longest > bound, run.seed);
+    latest_seed = run.seed;
+    if (this == &first || first.latest_seed != run.seed)
+        return;
+    ++compared;
+    for (Harm const& harm : harms)
+        if ((this->*harm.hits).in_latest_run != (first.*harm.hits).in_latest_run)
+            ++(this->*harm.hits).differing;
 }
 
 std::string Risks::name(RiskRow const& row, char const* baseline) const
@@ -137,10 +152,24 @@ std::string Risks::name(RiskRow const& row, char const* baseline) const
 
 std::string Risks::command(RiskRow const& row, std::uint64_t seed) const
 {
-    std::string text = fmt::format("odradek run {} --seed {}{}", shell_word(file), seed, settings);
-    for (std::string const& set : row.trial.sets)
-        text += " --set " + shell_word(set);
-    return text;
+    return fmt::format("odradek run {} --seed {}{}{}", shell_word(file), seed, settings,
+                       trial_options(row.trial));
+}
+
+std::string Risks::explore_command(RiskRow const& row) const
+{
+    return "odradek explore " + shell_word(file) + explore_settings + trial_options(row.trial);
+}
+
+std::string risk_faults_text(Risks const& risks)
+{
+    return paragraph("  ", 2, fault_sentences(risks.faults, without_markup)) + "\n";
+}
+
+std::string risk_ties_text(Risks const& risks)
+{
+    TieWarning const ties = tie_warning(risks, without_markup);
+    return ties.text.empty() ? "" : paragraph("  ", 2, ties.text) + "    " + ties.command + "\n\n";
 }
 
 std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
@@ -150,16 +179,22 @@ std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
     RiskRow const& first = risks.rows.front();
     std::string text = fmt::format("{}, {}\n\n", paint.strong(sim::one_line(risks.scenario->name)),
                                    risks.name(first));
+    text += risk_faults_text(risks);
     for (Harm const& harm : harms)
         text += paragraph("  ", 4, answer(risks, first, harm));
-    text += "\n" + table_text(risk_table(risks));
+    text += "\n" + table_text(risk_table(risks)) + risk_ties_text(risks);
     text += paragraph("  ", 2, what_runs_are(risks));
     return text + ways_to_see(risks, verbose);
 }
 
 std::string risks_markdown(Risks const& risks)
 {
-    return table_markdown(risk_table(risks)) + "\n" + what_runs_are(risks) + "\n";
+    std::string text = fault_sentences(risks.faults, in_markdown) + "\n\n" +
+                       table_markdown(risk_table(risks)) + "\n";
+    if (TieWarning const ties = tie_warning(risks, in_markdown); !ties.text.empty())
+        text += fmt::format("{0}\n\n{1}\n{2}\n{1}\n\n", ties.text,
+                            longer_than_any_in(ties.command, 3), ties.command);
+    return text + what_runs_are(risks) + "\n";
 }
 
 std::string risks_json(Risks const& risks)
@@ -170,6 +205,12 @@ std::string risks_json(Risks const& risks)
               {"durationNs", risks.scenario->run.duration.ns},
               {"outageAboveNs", risks.bound.ns},
               {"confidence", 0.95},
+              {"faults",
+               {{"timeline", risks.faults.timeline},
+                {"chaos", risks.faults.chaos},
+                {"random", risks.faults.random},
+                {"defaultChaos", risks.faults.default_chaos},
+                {"varied", risks.faults.varied}}},
               {"configurations", Json::array()}};
     for (RiskRow const& row : risks.rows) {
         Json one{{"settings", Json::object()}, {"runs", row.runs}};
@@ -182,13 +223,20 @@ std::string risks_json(Risks const& risks)
             Hits const& hits = row.*harm.hits;
             Interval const interval = interval_of(hits.runs, row.runs);
             one[harm.key] = {{"runs", hits.runs}, {"low", interval.low}, {"high", interval.high}};
+            if (row.compared != 0)
+                one[harm.key]["differingSeeds"] = hits.differing;
             if (hits.seed) {
                 one[harm.key]["seed"] = std::to_string(*hits.seed);
                 one[harm.key]["repeat"] = risks.command(row, *hits.seed);
             }
         }
+        if (row.compared != 0)
+            one["comparedSeeds"] = row.compared;
+        one["explore"] = risks.explore_command(row);
         json["configurations"].push_back(std::move(one));
     }
+    if (TieWarning const ties = tie_warning(risks, without_markup); !ties.text.empty())
+        json["warning"] = ties.text + " " + ties.command;
     return dump(json);
 }
 

@@ -11,6 +11,7 @@
 #include "sim/trace/one_line.h"
 #include "tools/risk/answer.h"
 #include "tools/risk/doubts.h"
+#include "tools/risk/ties.h"
 #include "tools/run/jobs.h"
 #include "tools/run/load.h"
 #include "tools/terminal/signals.h"
@@ -46,6 +47,24 @@ bool has_writers(kafka::Scenario const& scenario)
                        });
 }
 
+std::string scenario_options_text(RiskArguments const& arguments)
+{
+    std::string text = arguments.lenient_config ? " --lenient-config" : "";
+    for (std::string const& set : arguments.set)
+        text += " --set " + shell_word(set);
+    return text;
+}
+
+void warn_of_early_ties(Risks const& risks, std::uint64_t seeds, ProgressLine& progress)
+{
+    std::string const ties = risk_ties_text(risks);
+    if (ties.empty() || interrupted_flag())
+        return;
+    progress.clear();
+    fmt::print(stderr, "odradek: after {} of {} seeds (Ctrl-C prints the result so far):\n{}{}",
+               seeds_before_warning(risks.faults), seeds, risk_faults_text(risks), ties);
+}
+
 // Every configuration with the first seed, then every one with the second: whoever interrupts has
 // as many runs of each.
 void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> const& scenarios,
@@ -74,9 +93,12 @@ void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> 
         },
         [&](std::size_t i) {
             if (records[i]->outcome != Outcome::interrupted)
-                risks.rows[i % configurations].add(*records[i], risks.bound);
+                risks.rows[i % configurations].add(*records[i], risks.bound, risks.rows.front());
             records[i].reset();
             ++shown.runs_done;
+            if (!arguments.quiet && i + 1 < count &&
+                i + 1 == configurations * seeds_before_warning(risks.faults))
+                warn_of_early_ties(risks, seeds.count, progress);
         },
         [&] {
             shown.events = watch.events;
@@ -94,6 +116,23 @@ std::string in_form(Risks const& risks, RiskArguments const& arguments)
            : arguments.format == "markdown"
                ? risks_markdown(risks)
                : risks_text(risks, arguments.verbose, Paint{shows_color(arguments.color, stdout)});
+}
+
+// Reports excluded runs, and chooses the exit code.
+ExitCode conclude_risks(Risks const& risks)
+{
+    if (interrupted_flag())
+        return ExitCode::interrupted;
+    bool const broken = std::any_of(risks.rows.begin(), risks.rows.end(),
+                                    [](RiskRow const& row) { return row.broken != 0; });
+    std::uint64_t unfinished = 0;
+    for (RiskRow const& row : risks.rows)
+        unfinished += row.unfinished;
+    if (unfinished != 0)
+        fmt::print(stderr,
+                   "runs excluded because they reached run.maxEvents: {}; raise that limit\n",
+                   unfinished);
+    return broken ? ExitCode::internal : unfinished != 0 ? ExitCode::inconclusive : ExitCode::held;
 }
 
 }  // namespace
@@ -123,9 +162,10 @@ static ExitCode risk(RiskArguments const& typed)
                           "add a workload of type producer");
     if (!seeds.has_first && seeds.chosen.empty())
         seeds.first = file->run.seed.value_or(1);
-    risks.faults = faults_for(*file);
-    if (!risks.faults.empty()) {
-        arguments.set.push_back(risks.faults);
+    risks.explore_settings = scenario_options_text(arguments);
+    std::string const default_chaos = faults_for(*file);
+    if (!default_chaos.empty()) {
+        arguments.set.push_back(default_chaos);
         file = read_for_trial(text, arguments, {}, Told::errors);
         if (!file)
             return ExitCode::invalid;
@@ -135,8 +175,7 @@ static ExitCode risk(RiskArguments const& typed)
         knobs.push_back(read_knob(knob, *file));
     risks.file = arguments.files.front();
     risks.scenario = &*file;
-    for (std::string const& set : arguments.set)
-        risks.settings += " --set " + shell_word(set);
+    risks.settings = scenario_options_text(arguments);
     risks.grid = knobs.empty() ? usual_doubts(*file) : every_combination(knobs, *file);
 
     std::vector<std::shared_ptr<kafka::Scenario const>> scenarios;
@@ -152,20 +191,13 @@ static ExitCode risk(RiskArguments const& typed)
         scenarios.push_back(std::make_shared<kafka::Scenario const>(std::move(*changed)));
         risks.rows.emplace_back().trial = trial;
     }
+    risks.faults = summarize_faults(*scenarios.at(0), risks.grid);
+    risks.faults.default_chaos = !default_chaos.empty() && !risks.faults.varied;
     run_each(risks, scenarios, seeds, arguments);
     fmt::print("{}", in_form(risks, arguments));
-    if (interrupted_flag())
-        return ExitCode::interrupted;
-    bool const broken = std::any_of(risks.rows.begin(), risks.rows.end(),
-                                    [](RiskRow const& row) { return row.broken != 0; });
-    std::uint64_t unfinished = 0;
-    for (RiskRow const& row : risks.rows)
-        unfinished += row.unfinished;
-    if (unfinished != 0)
-        fmt::print(stderr,
-                   "runs excluded because they reached run.maxEvents: {}; raise that limit\n",
-                   unfinished);
-    return broken ? ExitCode::internal : unfinished != 0 ? ExitCode::inconclusive : ExitCode::held;
+    if (arguments.format == "csv" && !arguments.quiet)  // CSV has no place for sentences.
+        fmt::print(stderr, "{}{}", risk_faults_text(risks), risk_ties_text(risks));
+    return conclude_risks(risks);
 }
 
 static void risk_options(Options& options, RiskArguments& a)
