@@ -16,11 +16,13 @@ Branch::Branch(Context context, Plan const& plan, Cluster const& start)
       cluster_(start),
       extended_(std::make_shared<Scenario>(cluster_.scenario())),
       path_(std::make_shared<Path>()),
-      moves_left_(plan.move_count),
-      next_move_(plan.move_count > 0 ? plan.branch : sim::Instant::never()),
+      episodes_left_(plan.episodes),
+      next_move_(plan.episodes > 0 ? plan.branch : sim::Instant::never()),
       focus_(plan.focus),
       last_decision_(cluster_.engine().node_count())
 {
+    for (Move const& move : plan.suffix)
+        pending_.emplace(move.at, move);
 }
 
 bool Branch::step()
@@ -74,9 +76,8 @@ bool Branch::act()
 {
     sim::Instant const never = sim::Instant::never();
     sim::Instant const repair = disk_repairs_.empty() ? never : disk_repairs_.begin()->first;
-    sim::Instant const repeat =
-        suffix_position_ < plan_.suffix.size() ? plan_.suffix[suffix_position_].at : never;
-    sim::Instant const due = std::min({repair, repeat, next_move_});
+    sim::Instant const pending = pending_.empty() ? never : pending_.begin()->first;
+    sim::Instant const due = std::min({repair, pending, next_move_});
     // Simultaneous events run in the order of their creation, which differs when the move is read
     // from a file. A move therefore gets a nanosecond of its own.
     sim::Instant const at = std::max(due, cluster_.now() + 1_ns);
@@ -85,11 +86,17 @@ bool Branch::act()
     std::size_t const before = path_->moves.size();
     if (due == repair) {
         restart_if_halted(disk_repairs_.extract(disk_repairs_.begin()).mapped(), at);
-    } else if (due == repeat) {
-        Move move = plan_.suffix[suffix_position_++];
+    } else if (due == pending) {
+        Move move = std::move(pending_.extract(pending_.begin()).mapped());
         move.at = at;
-        if (is_admitted(move, path_->moves, cluster_, context_.searched))
+        if (at < context_.window.until &&
+            is_admitted(move, path_->moves, cluster_, context_.searched))
             schedule(std::move(move));
+    } else if (is_between_episodes_) {
+        is_between_episodes_ = plan_.awaits_recovery && !has_recovered(cluster_.situation());
+        next_move_ = at + context_.random.between(100_ms, 2_s);
+        if (!is_between_episodes_)
+            arm_trigger();
     } else {
         if (at < context_.window.until)
             add_random_move(at);
@@ -106,36 +113,58 @@ void Branch::add_random_move(sim::Instant at)
     Random& random = context_.random;
     Situation const now = cluster_.situation();
     for (int attempt = 0; attempt < attempts; ++attempt) {
-        sim::Duration const length = random.percent(plan_.has_short_faults ? 90 : 20)
-                                         ? random.between(50_ms, 3_s)
-                                         : random.between(3_s, 48_s);
+        sim::Duration const length =
+            random.percent(15) ? random.between(50_ms, 2_s)
+                               : random.between(plan_.longest_fault / 4, plan_.longest_fault);
         std::optional<Move> move =
             draw_move({random.weighted(plan_.weights), at, length, focus_},
                       {context_.searched, now.engine, now.roster, now.names}, random);
-        if (move && is_admitted(*move, path_->moves, cluster_, context_.searched))
-            return schedule(*std::move(move));
+        if (!move || !is_admitted(*move, path_->moves, cluster_, context_.searched))
+            continue;
+        episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
+        // Operators move a leader by reordering the replicas and starting an election.
+        if (move->action.verb == Verb::reassign && random.percent(60))
+            pending_.emplace(
+                at + random.between(20_ms, 1_s),
+                Move{{}, {.verb = Verb::elect_leaders, .with = ElectLeadersDetails{}}, {}});
+        return schedule(*std::move(move));
     }
 }
 
 void Branch::plan_next_move(sim::Instant after)
 {
     Random& random = context_.random;
+    if (moves_left_ == 0) {
+        --episodes_left_;
+        moves_left_ = plan_.episode_size - random.below(1 + plan_.episode_size / 3);
+    }
+    --moves_left_;
     next_move_ = armed_from_ = sim::Instant::never();
-    if (--moves_left_ == 0 || after >= context_.window.until)
+    if ((moves_left_ == 0 && episodes_left_ == 0) || after >= context_.window.until)
         return;
-    if (random.percent(20)) {  // A burst on the same participants.
-        next_move_ = after + random.between(1_ms, 2_s);
+    if (moves_left_ > 0 && random.percent(35)) {  // A burst on the same participants.
+        next_move_ = after + random.between(8_ms, 2_s);
         return;
     }
-    std::uint64_t const span = (context_.window.until - after).ns;
-    sim::Duration const gap{
-        static_cast<std::int64_t>(random.below(1 + 2 * span / (moves_left_ + 2)))};
-    next_move_ = after + gap;
     focus_ = {.partition = focus_.partition};
-    if (plan_.trigger || random.percent(65)) {
-        armed_from_ = after + gap / 2;
-        next_move_ = next_move_ + gap + 2_s;
+    sim::Instant const end = std::max(episode_end_, after);
+    is_between_episodes_ = moves_left_ == 0;
+    if (is_between_episodes_) {
+        next_move_ = end + random.between(200_ms, 6_s);
+        return;
     }
+    if (random.percent(35))
+        next_move_ = end + random.between(1_ms, 1_s);  // During the recovery.
+    else
+        next_move_ = after + (end - after) / 1000 * static_cast<std::int64_t>(random.below(1000));
+    arm_trigger();
+}
+
+// Most moves wait a little longer, for a signal.
+void Branch::arm_trigger()
+{
+    if (waits_for_trigger() || context_.random.percent(65))
+        armed_from_ = std::exchange(next_move_, next_move_ + 4_s);
 }
 
 // As under ordinary chaos, a server that halted because of a disk fault starts when it ends.
@@ -153,8 +182,8 @@ bool Branch::triggers(std::size_t signal)
 {
     if (cluster_.now() < armed_from_)
         return false;
-    return plan_.trigger ? signal == plan_.trigger
-                         : context_.random.below(8 * occurrences_[signal].count) == 0;
+    return waits_for_trigger() ? signal == plan_.trigger
+                               : context_.random.below(8 * occurrences_[signal].count) == 0;
 }
 
 void Branch::observe()

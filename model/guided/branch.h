@@ -40,8 +40,10 @@ private:
     bool act();
     void add_random_move(sim::Instant at);
     void plan_next_move(sim::Instant after);
+    void arm_trigger();
     void restart_if_halted(NodeId node, sim::Instant at);
     void observe();
+    bool waits_for_trigger() const { return plan_.trigger && moves_left_ == 0; }
     bool triggers(std::size_t signal);
 
     Context context_;
@@ -52,9 +54,12 @@ private:
     std::uint64_t steps_{0};
     bool stopped_{false};
 
-    std::size_t suffix_position_{0};
+    std::multimap<sim::Instant, Move> pending_;
     std::multimap<sim::Instant, NodeId> disk_repairs_;
-    std::uint64_t moves_left_;
+    std::uint64_t episodes_left_;
+    std::uint64_t moves_left_{0};  // In the current episode.
+    sim::Instant episode_end_;
+    bool is_between_episodes_{false};
     sim::Instant next_move_;
     sim::Instant armed_from_{sim::Instant::never()};  // A signal may then trigger the move early.
     Focus focus_;

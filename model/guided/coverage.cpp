@@ -101,4 +101,18 @@ std::uint64_t partition_state(Situation const& cluster, TopicPartition id)
     return state;
 }
 
+bool has_recovered(Situation const& cluster)
+{
+    bool recovered = true;
+    cluster.image().for_each_partition([&](TopicPartition, PartitionRegistration const& partition) {
+        recovered = recovered && partition.has_leader() &&
+                    partition.isr.size() == partition.replicas.size();
+    });
+    for (NodeId const node : cluster.roster.clients())
+        if (auto const* const reader = cluster.engine.process(node).as<Reader>();
+            reader != nullptr && reader->group() != nullptr && cluster.engine.running(node))
+            recovered = recovered && (reader->finished() || reader->group()->stable());
+    return recovered;
+}
+
 }  // namespace odradek::kafka::guided

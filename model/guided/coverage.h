@@ -20,6 +20,9 @@ Focus focus_of(Cluster& cluster, std::vector<Signal> const& signals);
 // The roles and relative progress of the replicas. Replicas in the same state are interchangeable.
 std::uint64_t partition_state(Situation const& cluster, TopicPartition id);
 
+// Every partition has a leader and a full ISR, and no consumer is rebalancing.
+bool has_recovered(Situation const& cluster);
+
 constexpr std::uint64_t combine(std::uint64_t hash, std::uint64_t value)
 {
     return sim::mix64(hash + 1) + value;

@@ -43,15 +43,15 @@ public:
 
     Result slow_link()
     {
-        action_.with = LinkDetails{{.latency = delay(20_ms, 3_s)}};
+        action_.with = LinkDetails{{.latency = delay(random_.between(100_ms, 3_s))}};
         return on_link(Verb::link, random_.percent(40));
     }
 
     // A few messages arrive after their sender has given up and used a new connection.
     Result late_messages()
     {
-        length_ = random_.between(10_ms, 1_s);
-        action_.with = LinkDetails{{.latency = delay(1_s, 40_s)}};
+        sim::Duration const latency = std::exchange(length_, random_.between(30_ms, 500_ms));
+        action_.with = LinkDetails{{.latency = delay(latency)}};
         return on_link(Verb::link, false);
     }
 
@@ -75,8 +75,9 @@ public:
 
     Result slow_disk()
     {
-        action_.with = random_.percent(60) ? DiskDetails{.stall = true}
-                                           : DiskDetails{.is = {.fsync = delay(50_ms, 2_s)}};
+        action_.with = random_.percent(60)
+                           ? DiskDetails{.stall = true}
+                           : DiskDetails{.is = {.fsync = delay(random_.between(50_ms, 2_s))}};
         return on_nodes(Verb::disk, targets_.server());
     }
 
@@ -197,9 +198,9 @@ private:
     }
 
     // Healing does not speed up a message or flush that is in flight, so the fault ends earlier.
-    DurationSpec delay(sim::Duration low, sim::Duration high)
+    DurationSpec delay(sim::Duration wanted)
     {
-        sim::Duration const drawn = std::min(random_.between(low, high), remaining_ / 2);
+        sim::Duration const drawn = std::min(wanted, remaining_ / 2);
         length_ = std::min(length_, remaining_ - drawn);
         return DurationSpec::constant(drawn);
     }
@@ -251,22 +252,22 @@ struct BuiltInMove {
 
 constexpr std::array<BuiltInMove, 18> built_in_moves{{
     {&MoveBuilder::crash, 16},
-    {&MoveBuilder::shutdown, 8},
-    {&MoveBuilder::pause, 8},
-    {&MoveBuilder::kill_client, 6},
+    {&MoveBuilder::shutdown, 10},
+    {&MoveBuilder::pause, 12},
+    {&MoveBuilder::kill_client, 8},
     {&MoveBuilder::close_client, 2},
     {&MoveBuilder::isolate, 4},
     {&MoveBuilder::cut, 16},
     {&MoveBuilder::hold, 6},
     {&MoveBuilder::slow_link, 8},
-    {&MoveBuilder::late_messages, 8},
+    {&MoveBuilder::late_messages, 14},
     {&MoveBuilder::reset_connections, 5},
     {&MoveBuilder::power_loss, 8},
     {&MoveBuilder::wipe_disk, 3},
     {&MoveBuilder::slow_disk, 4},
     {&MoveBuilder::fail_directory, 5},
     {&MoveBuilder::elect_leaders, 5, true},
-    {&MoveBuilder::reassign, 5, true},
+    {&MoveBuilder::reassign, 8, true},
     {&MoveBuilder::delete_records, 1},
 }};
 

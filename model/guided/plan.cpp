@@ -1,5 +1,7 @@
 #include "model/guided/plan.h"
 
+#include <array>
+
 #include "model/guided/moves.h"
 
 namespace odradek::kafka::guided {
@@ -14,10 +16,14 @@ Plan plan_with_style(Scenario const& searched, Random& random)
     Plan plan;
     std::vector<std::uint64_t> const usual = move_weights(searched);
     plan.weights = usual;
-    for (std::uint64_t favourites = random.below(5); favourites > 0; --favourites)
-        plan.weights[random.weighted(usual)] = 1000;
-    plan.move_count = 1 + random.below(std::uint64_t{2} << random.below(5));
-    plan.has_short_faults = random.percent(plan.move_count > 8 ? 55 : 10);
+    plan.episode_size = random.pick(std::array{1, 1, 2, 2, 3, 4, 6, 10});
+    if (random.percent(80))
+        for (std::uint64_t count = 1 + random.below(plan.episode_size); count > 0; --count)
+            plan.weights[random.weighted(usual)] = 1000;
+    // Further episodes add little to the cost of a run. They can end a stall, and so hide it.
+    plan.awaits_recovery = random.percent(65);
+    plan.episodes = random.pick(std::array{1, 1, 2, 30, 30, 30, 30});
+    plan.longest_fault = random.pick(std::array{2_s, 6_s, 6_s, 16_s, 16_s, 16_s, 48_s});
     return plan;
 }
 
@@ -33,7 +39,8 @@ void end_active_fault(Plan& plan, Random& random)
     Move& move = *random.pick(active);
     move.action.lasts->value = plan.branch - move.at;
     plan.divergence = move.at;
-    --plan.move_count;
+    if (random.percent(40))
+        plan.episodes = 0;
 }
 
 }  // namespace
@@ -42,7 +49,7 @@ Plan fresh_plan(Scenario const& searched, Window window, Random& random)
 {
     Plan plan = plan_with_style(searched, random);
     std::uint64_t const span = (window.until - window.from).ns;
-    std::uint64_t const offset = random.below(1 + span / std::bit_width(plan.move_count));
+    std::uint64_t const offset = random.below(1 + span / std::bit_width(plan.episodes));
     plan.divergence = plan.branch = window.from + sim::Duration{static_cast<std::int64_t>(offset)};
     return plan;
 }
@@ -57,7 +64,7 @@ Plan branch_plan(Visit const& visit, Scenario const& searched, Window window, Ra
     plan.divergence = plan.branch =
         std::clamp(random.percent(45) ? visit.time - distance : visit.time + distance, window.from,
                    window.until);
-    bool const keeps_suffix = random.percent(plan.move_count < 4 ? 40 : 0);
+    bool const keeps_suffix = random.percent(plan.episodes == 1 ? 30 : 0);
     for (Move const& move : visit.path->moves)
         if (move.at < plan.branch)
             plan.prefix.push_back(move);
@@ -65,7 +72,7 @@ Plan branch_plan(Visit const& visit, Scenario const& searched, Window window, Ra
             plan.suffix.push_back(move);
     if (random.percent(30))
         end_active_fault(plan, random);
-    if (random.percent(20))
+    if (random.percent(40))
         plan.trigger = visit.signal;
     return plan;
 }

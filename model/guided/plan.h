@@ -19,10 +19,13 @@ struct Plan {
     std::vector<Move> suffix;      // Later moves of the parent that are tried again.
     Focus focus;                   // Of the first new move.
 
-    std::uint64_t move_count{0};
+    // An episode is a few overlapping moves. The cluster may recover before the next one.
+    std::uint64_t episodes{0};
+    std::uint64_t episode_size{1};       // At most.
     std::vector<std::uint64_t> weights;  // By kind of move.
-    bool has_short_faults{false};
-    std::optional<std::size_t> trigger;  // A signal that every further move waits for.
+    sim::Duration longest_fault;
+    bool awaits_recovery{false};
+    std::optional<std::size_t> trigger;  // A signal that every further episode waits for.
 };
 
 Plan fresh_plan(Scenario const& searched, Window window, Random& random);

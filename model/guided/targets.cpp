@@ -24,7 +24,7 @@ Nodes Targets::one_of(Nodes const& candidates) const
     for (NodeId const node : candidates)
         weights.push_back(2 + (node == focus.node ? 2 * bonus : 0) +
                           (node == focus.peer ? bonus : 0) + (node == leader ? bonus : 0) +
-                          (node == controller ? bonus / 2 : 0));
+                          (node == controller ? bonus : 0));
     return {candidates[random.weighted(weights)]};
 }
 
@@ -91,7 +91,7 @@ Sides Targets::link() const
         }
     }
     sides[1] = without(sides[1], sides[0]);
-    if (random.percent(25))
+    if (random.percent(35))
         std::swap(sides[0], sides[1]);
     return sides;
 }
