@@ -13,6 +13,7 @@
 #include "tools/run/counts.h"
 #include "tools/run/record_numbers.h"
 #include "tools/run/result_json.h"
+#include "tools/sweep/guided/search_details.h"
 #include "tools/sweep/test_details.h"
 
 namespace odradek::cli {
@@ -288,6 +289,8 @@ std::string write_run_line(RunLine const& line, Cost cost)
         json["untested"] = line.laws.untested;
     if (record.test)
         json["test"] = test_details_json(*record.test);
+    if (record.search)
+        json["search"] = search_details_json(*record.search);
     if (cost == Cost::told || record.test)
         json["cpuUs"] = record.cpu_us;
     return json.dump(-1, ' ', false, Json::error_handler_t::replace);
@@ -320,7 +323,10 @@ RunLine read_run_line(std::string_view text, Campaign const& campaign)
     for (RunCount const& count : run_counts)
         record.result.*count.field = json.value(count.name, std::uint64_t{0});
     read_workloads(json, record);
-    read_records(json, record);
+    if (json.contains("search"))
+        set_search_details(record, read_search_details(json["search"]));
+    else
+        read_records(json, record);
     read_times(json, record);
     line.laws.tested = json.value("tested", std::vector<std::string>{});
     line.laws.untested = json.value("untested", std::vector<std::string>{});

@@ -68,6 +68,7 @@ struct UnreckonedRun {
     std::uint64_t events{0};
 };
 
+struct SearchDetails;
 struct TestDetails;
 
 struct RunRecord {
@@ -88,6 +89,7 @@ struct RunRecord {
     std::optional<UnreckonedRun> unreckoned;  // By --check-reckoning.
     std::int64_t cpu_us{0};  // What the run cost; differs from run to run and decides nothing.
     std::shared_ptr<TestDetails const> test;  // Set by `odradek test`.
+    std::shared_ptr<SearchDetails const> search;  // Set by a guided sweep.
 };
 
 // What many runs share while they run.

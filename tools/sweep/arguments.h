@@ -16,6 +16,8 @@ struct SweepArguments : ScenarioArguments {
     bool keep_going{false};
     std::string time_budget;
     std::string run_limit;
+    std::string strategy;
+    std::string runs_per_search;
     std::string shard;                           // "3/8"
     std::vector<std::string> reports;            // "junit=FILE"
     std::vector<std::string> check_determinism;  // Which share of the runs.

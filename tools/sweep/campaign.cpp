@@ -7,10 +7,13 @@
 #include <fmt/core.h>
 
 #include "sim/trace/one_line.h"
+#include "tools/run/named_run.h"
+#include "tools/text/values.h"
+
 namespace odradek::cli {
 
-Campaign::Campaign(std::vector<Sweep> sweeps, std::string command)
-    : sweeps_(std::move(sweeps)), command_(std::move(command))
+Campaign::Campaign(std::vector<Sweep> sweeps, std::string command, std::uint64_t runs_per_search)
+    : sweeps_(std::move(sweeps)), command_(std::move(command)), runs_per_search_(runs_per_search)
 {
     std::size_t runs = 0;
     std::uint64_t most_seeds = 0;
@@ -80,12 +83,40 @@ std::string Campaign::command(std::size_t run) const
 {
     Part const& part = parts_[part_of(run)];
     Sweep const& sweep = sweep_of(part);
-    return sweep.command(sweep.run_of(part.variant, seed_of(run)));
+    if (!is_guided())
+        return sweep.command(sweep.run_of(part.variant, seed_of(run)));
+    Variant const& variant = variant_of(part);
+    std::string command = "odradek sweep " + shell_word(sweep.file);
+    if (sweep.variants_in_file > 1)
+        command += " --variant " + shell_word(variant.name_in_file.value_or(""));
+    // In a sweep, an array needs a second pair of brackets, or it is a list of variants.
+    for (std::string const& word : shell_words(sweep.settings + variant.settings)) {
+        std::size_t const value = word.find('=') + 1;
+        bool const is_array = word[value] == '[' && word.ends_with(']');
+        command +=
+            " " +
+            shell_word(is_array ? word.substr(0, value) + "[" + word.substr(value) + "]" : word);
+    }
+    if (sweep.options.find("--lenient-config") != std::string::npos)
+        command += " --lenient-config";
+    return fmt::format("{0} --seeds {1}..{1} {2} --keep-going", command, seed_of(run),
+                       strategy_options(runs_per_search_));
+}
+
+std::string Campaign::count_text(std::size_t count) const
+{
+    return fmt::format("{} {}", count, count != 1 ? units() : is_guided() ? "search" : "run");
 }
 
 std::string Campaign::title(std::size_t run) const
 {
     return fmt::format("{}, seed {}", title_of(variant_of(parts_[part_of(run)])), seed_of(run));
+}
+
+std::string strategy_options(std::uint64_t runs_per_search)
+{
+    return runs_per_search == 0 ? "--strategy random"
+                                : fmt::format("--strategy guided --runs {}", runs_per_search);
 }
 
 std::string title_of(Variant const& variant)

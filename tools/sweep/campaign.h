@@ -35,7 +35,7 @@ public:
     };
 
     // `command` repeats it all.
-    Campaign(std::vector<Sweep> sweeps, std::string command);
+    Campaign(std::vector<Sweep> sweeps, std::string command, std::uint64_t runs_per_search = 0);
     Campaign(Campaign const&) = delete;  // Reports point into it.
     Campaign& operator=(Campaign const&) = delete;
 
@@ -56,6 +56,11 @@ public:
         return {variant_of(parts_[part_of(run)]).scenario, seed_of(run), {}, {}};
     }
     bool has_programs() const;  // True for `odradek test`.
+    // In a guided sweep, each "run" of the campaign is a search, which makes many runs.
+    bool is_guided() const { return runs_per_search_ != 0; }
+    std::uint64_t runs_per_search() const { return runs_per_search_; }
+    char const* units() const { return is_guided() ? "searches" : "runs"; }
+    std::string count_text(std::size_t count) const;  // "1 run", "3 searches"
 
     std::size_t run_count() const { return run_at_turn_.size(); }
     std::size_t part_of(std::size_t run) const;
@@ -87,11 +92,15 @@ private:
 
     std::vector<Sweep> sweeps_;
     std::string command_;
+    std::uint64_t runs_per_search_;
     std::vector<Stretch> stretches_;
     std::vector<Part> parts_;
     std::vector<std::uint32_t> run_at_turn_;
     std::vector<std::uint32_t> turn_of_run_;
 };
+
+// "--strategy guided --runs 500", or "--strategy random" for 0.
+std::string strategy_options(std::uint64_t runs_per_search);
 
 // "leader-crash", "variants, acks=1".
 std::string title_of(Variant const& variant);

@@ -13,6 +13,7 @@
 #include "tools/run/notice_text.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/guided/search_output.h"
 #include "tools/sweep/test_text.h"
 
 namespace odradek::cli {
@@ -31,6 +32,7 @@ struct Case {
 struct Suite {
     std::string name;
     std::vector<Case> cases;
+    std::string output{};
 };
 
 // ---- The cases of a variant.
@@ -72,7 +74,8 @@ void add_untried(Suite& suite, CampaignResult const& result, std::size_t part)
             suite.cases.push_back(
                 {Case::Is::skipped,
                  kind.first.name + (kind.first.about.empty() ? "" : " " + kind.first.about),
-                 fmt::format("{} (in {} of {} runs)", kind.first.what, kind.runs, runs.size()),
+                 fmt::format("{} (in {} of {} {})", kind.first.what, kind.runs, runs.size(),
+                             result.campaign->units()),
                  {},
                  {}});
 }
@@ -84,12 +87,12 @@ void add_laws(Suite& suite, CampaignResult const& result, std::size_t part)
     std::set<std::string> told;
     for (FailureKind const& kind : failure_kinds(runs)) {
         told.insert(kind.name);
-        suite.cases.push_back(
-            {kind.expected ? Case::Is::expected_failure : Case::Is::failed, kind.name,
-             fmt::format("in {} of {} runs, first with seed {}", kind.runs, runs.size(),
-                         kind.first->seed),
-             explanation(only_of(kind), "", Paint{}),
-             result.campaign->command(result.campaign->run_of(part, kind.first->seed))});
+        suite.cases.push_back({kind.expected ? Case::Is::expected_failure : Case::Is::failed,
+                               kind.name,
+                               fmt::format("in {} of {} {}, first with seed {}", kind.runs,
+                                           runs.size(), result.campaign->units(), kind.first->seed),
+                               explanation(only_of(kind), "", Paint{}),
+                               repeat_command(*result.campaign, part, *kind.first, kind.name)});
     }
     for (TestedLaws::Law const& law : result.laws.of_part(part)) {
         if (told.contains(law.name))
@@ -108,11 +111,12 @@ void add_sometimes(Suite& suite, CampaignResult const& result, std::size_t part)
     Variant const& variant = result.campaign->variant_of(result.campaign->parts()[part]);
     for (kafka::Sometimes const& sometimes : variant.scenario->expect.sometimes) {
         std::size_t const reached = times_reached(runs, sometimes.name);
-        suite.cases.push_back({reached == 0 ? Case::Is::skipped : Case::Is::passed,
-                               "sometimes, " + sometimes.name,
-                               fmt::format("in {} of {} runs", reached, runs.size()),
-                               {},
-                               {}});
+        suite.cases.push_back(
+            {reached == 0 ? Case::Is::skipped : Case::Is::passed,
+             "sometimes, " + sometimes.name,
+             fmt::format("in {} of {} {}", reached, runs.size(), result.campaign->units()),
+             {},
+             {}});
     }
 }
 
@@ -126,8 +130,7 @@ void add_failed_runs(Suite& suite, CampaignResult const& result, std::size_t par
                                    : run->divergence.empty() ? remark(*run)
                                                              : "not deterministic",
                                    explanation(*run, "", Paint{}) + test_log_lines(*run),
-                                   campaign.command(campaign.run_of(part, run->seed)),
-                                   run->result.end.ns});
+                                   repeat_command(campaign, part, *run), run->result.end.ns});
 }
 
 std::vector<Suite> suites_of(CampaignResult const& result)
@@ -136,6 +139,9 @@ std::vector<Suite> suites_of(CampaignResult const& result)
     Campaign const& campaign = *result.campaign;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Suite suite{title_of(campaign.variant_of(campaign.parts()[part])), {}};
+        if (campaign.is_guided())
+            suite.output = campaign.count_text(complete_count(result.of_part(part))) + ", " +
+                           search_counts_text(result.of_part(part));
         add_runs(suite, result, part);
         add_untried(suite, result, part);
         add_failed_runs(suite, result, part);
@@ -248,6 +254,8 @@ std::string campaign_junit(CampaignResult const& result)
                             count(suite, Case::Is::skipped), junit_time(total_time(suite)));
         for (Case const& each : suite.cases)
             body += case_xml(suite.name, each);
+        if (!suite.output.empty())
+            body += fmt::format("    <system-out>{}</system-out>\n", xml(suite.output));
         body += "  </testsuite>\n";
         tests += suite.cases.size();
         failures += count(suite, Case::Is::failed);

@@ -7,6 +7,8 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
+#include "tools/sweep/guided/search_details.h"
+#include "tools/sweep/guided/search_output.h"
 #include "tools/terminal/signals.h"
 
 namespace odradek::cli {
@@ -66,6 +68,12 @@ std::string gist_of(std::string const& last_words)
 
 }  // namespace
 
+void send_partial_result(std::size_t run, RunRecord record)
+{
+    LawsSeen laws = laws_of(record);
+    Processes::send_partial(write_run_line({run, std::move(record), std::move(laws)}, Cost::told));
+}
+
 Conductor::Conductor(Campaign const& campaign, SweepOptions const& options,
                      RunExecutor const& executor, SweepFolder* folder)
     : campaign_(campaign),
@@ -85,12 +93,22 @@ Processes Conductor::make_workers() const
 
 void Conductor::take_up(std::vector<RunLine> lines)
 {
-    for (RunLine& line : lines)
-        if (line.record.outcome != Outcome::broken) {
+    for (RunLine& line : lines) {
+        if (line.record.outcome == Outcome::broken)
+            continue;
+        SearchDetails const& search = search_details(line.record);
+        if (search.cut_short ||
+            (options_.keep_going && search.counts.runs < campaign_.runs_per_search())) {
+            // The search starts again, and this result stands until the search gets further.
+            done_.laws.add(campaign_.part_of(line.run), campaign_.turn_of(line.run), line.laws);
+            take_partial(std::move(line));
+        } else {
             if (has_failed(line.record))
                 stop_behind(campaign_.turn_of(line.run));
             done_.add(campaign_, std::move(line));
         }
+    }
+    std::erase_if(partial_, [&](auto const& each) { return done_.records.contains(each.first); });
     taken_up_ = done_.records.size();
 }
 
@@ -102,6 +120,9 @@ RunsDone Conductor::perform()
         mine += campaign_.is_in(options_.shard, turn);
     shown_.runs = mine - taken_up_;
     run_all();
+    for (auto& [run, line] : partial_)
+        if (campaign_.turn_of(run) < stop_)
+            add_result(std::move(line));
     done_.cut_behind(campaign_, stop_);
     for (std::size_t turn = 0; turn < next_turn_; ++turn)
         if (std::size_t const run = campaign_.run_at(turn);
@@ -129,9 +150,27 @@ void Conductor::run_all()
         if (!is_waiting(processes))
             break;
         for (Processes::Done const& done : processes.wait(200))
-            take(done);
-        progress_.show(shown_);
+            if (done.is_partial)
+                take_partial(read_run_line(done.answer, campaign_));
+            else
+                take(done);
+        show_progress();
     }
+}
+
+void Conductor::show_progress()
+{
+    if (!campaign_.is_guided()) {
+        progress_.show(shown_);
+        return;
+    }
+    std::vector<RunRecord const*> searches;
+    for (auto const& [run, record] : done_.records)
+        searches.push_back(&record);
+    for (auto const& [run, line] : partial_)
+        searches.push_back(&line.record);
+    progress_.say(fmt::format("{}/{} searches, {}", done_.records.size(), taken_up_ + shown_.runs,
+                              search_counts_text(searches)));
 }
 
 void Conductor::stop_behind(std::size_t turn)
@@ -172,6 +211,10 @@ RunLine Conductor::line_of(Processes::Done const& done)
         return read_run_line(done.answer, campaign_);
     RunLine line;
     line.run = run_in(done.order);
+    if (auto const partial = partial_.find(line.run); partial != partial_.end()) {
+        line = partial->second;  // Keeps the findings from before the worker died.
+        set_cut_short(line.record, false);
+    }
     std::size_t const part = campaign_.part_of(line.run);
     line.record.variant = campaign_.parts()[part].variant;
     line.record.seed = line.record.result.seed = campaign_.seed_of(line.run);
@@ -211,10 +254,27 @@ void Conductor::take(Processes::Done const& done)
     shown_.events += record.result.events;
     shown_.virtual_ns += record.result.end.ns;
     cpu_us_ += record.cpu_us;
-    if (has_failed(record)) {
+    if (has_failed(record))
         ++shown_.failed;
+    partial_.erase(line.run);
+    add_result(std::move(line));
+}
+
+void Conductor::take_partial(RunLine line)
+{
+    set_cut_short(line.record, true);
+    if (!has_failed(line.record))
+        line.record.outcome = Outcome::inconclusive;
+    RunLine& known = partial_[line.run];
+    if (search_details(line.record).counts.runs >= search_details(known.record).counts.runs)
+        known = std::move(line);
+}
+
+void Conductor::add_result(RunLine line)
+{
+    std::size_t const turn = campaign_.turn_of(line.run);
+    if (has_failed(line.record))
         stop_behind(turn);
-    }
     line.laws = done_.laws.add(campaign_.part_of(line.run), turn, line.laws);
     keep(line);
     done_.records.insert_or_assign(line.run, std::move(line.record));

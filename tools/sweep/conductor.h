@@ -3,6 +3,7 @@
 #pragma once
 
 #include <limits>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +15,10 @@
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {
+
+// Called in a worker, with the result of a search so far. It is reported if the search is cut
+// short.
+void send_partial_result(std::size_t run, RunRecord record);
 
 class Conductor {
 public:
@@ -42,6 +47,9 @@ private:
     bool took_too_long(Processes::Done const& done) const;
     RunLine line_of(Processes::Done const& done);
     void take(Processes::Done const& done);
+    void add_result(RunLine line);
+    void take_partial(RunLine line);
+    void show_progress();
     void keep(RunLine const& line);  // A full disk ends the saving, but not the sweep.
     void rerun_failures();
     void compare(Processes::Done const& done);
@@ -54,6 +62,7 @@ private:
     Progress shown_;
     Stopwatch watch_;
     RunsDone done_;
+    std::map<std::size_t, RunLine> partial_;  // Unfinished searches.
     std::size_t taken_up_{0};
     std::size_t next_turn_{0};
     std::string folder_failure_;

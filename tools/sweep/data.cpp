@@ -12,6 +12,7 @@
 #include "tools/run/result_json.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/guided/search_output.h"
 #include "tools/sweep/test_details.h"
 #include "tools/text/csv_line.h"
 #include "tools/text/json_text.h"
@@ -57,7 +58,7 @@ Json variant_json(CampaignResult const& result, std::size_t part)
     json["kafka"] = kafka::to_string(scenario.run.kafka);
     json["firstSeed"] = std::to_string(variant.first_seed);
     json["seeds"] = variant.seeds;
-    json["runs"] = runs.size();
+    json["runs"] = complete_count(runs);
     json["outcomes"] = outcomes_json(runs);
     json["notices"] = Json::array();
     for (NoticeKind const& kind : notice_kinds(runs))
@@ -93,7 +94,7 @@ Json failure_json(Campaign const& campaign, std::size_t part, RunRecord const& r
     for (kafka::ExpectationResult const& each : run.result.expectations)
         if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
             json["expectations"].push_back({{"name", each.name}, {"detail", each.detail}});
-    json["repeat"] = campaign.command(campaign.run_of(part, run.seed));
+    json["repeat"] = repeat_command(campaign, part, run);
     return json;
 }
 
@@ -144,6 +145,8 @@ std::string campaign_json(CampaignResult const& result)
                 json["results"].push_back(
                     test_result_json(*report.sweep->variants[run.variant].scenario, run));
     }
+    if (campaign.is_guided())
+        add_searches_json(json, result);
     Table const table = campaign_table(result);
     json["table"] = Json::array();
     for (TableRow const& row : table.rows)
@@ -166,6 +169,8 @@ std::string campaign_json(CampaignResult const& result)
 std::string campaign_csv(CampaignResult const& result)
 {
     Campaign const& campaign = *result.campaign;
+    if (campaign.is_guided())
+        return searches_csv(result);
     std::string text = "file,scenario,variant,seed,outcome,violations,endNs,digest";
     auto const each = [](std::size_t from, std::size_t to, auto const& add) {
         std::for_each(run_counts.begin() + from, run_counts.begin() + to, add);

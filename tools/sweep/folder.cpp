@@ -83,6 +83,10 @@ Json plan_json(Campaign const& campaign, FolderUse const& use)
             json["dealt"] = "evenly";
     }
     json["keepGoing"] = use.keep_going;
+    if (campaign.is_guided()) {
+        json["strategy"] = "guided";
+        json["runsPerSearch"] = campaign.runs_per_search();
+    }
     json["runs"] = campaign.run_count();
     json["sweeps"] = Json::array();
     for (Sweep const& sweep : campaign.sweeps()) {
@@ -139,7 +143,8 @@ SweepPlan plan_of(Json const& json)
         sweeps.push_back(std::move(sweep));
     }
     SweepPlan plan;
-    plan.campaign = std::make_unique<Campaign>(std::move(sweeps), json.at("command"));
+    plan.campaign = std::make_unique<Campaign>(std::move(sweeps), json.at("command"),
+                                               json.value("runsPerSearch", 0U));
     plan.keep_going = json.at("keepGoing");
     plan.identity = identity_of(json);
     Json made_by;
@@ -172,6 +177,9 @@ std::string difference(Json const& there, Json const& wanted)
             return fmt::format(
                 "contains a sweep started by a different build ({}; this build is {})",
                 there.value("build", "unknown"), wanted.value("build", "unknown"));
+    if (there.value("runsPerSearch", 0U) != wanted.value("runsPerSearch", 0U))
+        return strategy_difference(there.value("runsPerSearch", 0U),
+                                   wanted.value("runsPerSearch", 0U));
     if (there.value("shard", "") == wanted.value("shard", "") &&
         there.value("dealt", "") != wanted.value("dealt", ""))
         return "contains a sweep from an earlier release, which assigned runs to shards "
@@ -210,6 +218,12 @@ bool has_result_files(fs::path const& folder)
 }
 
 }  // namespace
+
+std::string strategy_difference(std::uint64_t saved_runs, std::uint64_t wanted_runs)
+{
+    return fmt::format("contains a sweep with {}, not {}", strategy_options(saved_runs),
+                       strategy_options(wanted_runs));
+}
 
 bool holds_sweep(std::string const& folder)
 {

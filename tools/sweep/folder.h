@@ -26,6 +26,8 @@ struct SweepPlan {
 // What DIR/sweep.json says. UserError (74).
 SweepPlan read_plan(std::string const& folder);
 bool holds_sweep(std::string const& folder);
+// The error message for a folder with another number of runs per search.
+std::string strategy_difference(std::uint64_t saved_runs, std::uint64_t wanted_runs);
 
 // What DIR/runs.ndjson says. A line that was torn, or is damaged, is left out: that run is run
 // again.

@@ -67,12 +67,13 @@ void tell_github(CampaignResult const& result)
             annotate("error", campaign.sweep_of(campaign.parts()[part]).file,
                      campaign.title(number),
                      fmt::format("{}\nrepeat: {}", run->test ? test_headline(*run) : remark(*run),
-                                 campaign.command(number)));
+                                 repeat_command(campaign, part, *run)));
         }
     for (NeverReached const& each : never_reached(result))
         if (each.counts && told++ < annotations)
-            annotate("warning", {}, each.scenario,
-                     fmt::format("{}: never reached in {} runs", each.name, each.runs));
+            annotate(
+                "warning", {}, each.scenario,
+                fmt::format("{}: never reached in {}", each.name, campaign.count_text(each.runs)));
     std::string const summary = environment_text("GITHUB_STEP_SUMMARY");
     if (summary.empty())
         return;

@@ -14,6 +14,7 @@
 #include "tools/components/component.h"
 #include "tools/run/folder.h"
 #include "tools/sweep/folder.h"
+#include "tools/sweep/guided/finding_files.h"
 #include "tools/sweep/output.h"
 #include "tools/sweep/test_details.h"
 #include "tools/text/user_error.h"
@@ -69,6 +70,11 @@ Shards read_shards(std::vector<std::string> const& folders)
         shards.parts.push_back({folder, plan.shard});
         if (shards.plan.campaign == nullptr) {
             shards.plan = std::move(plan);
+        } else if (std::uint64_t const runs = shards.plan.campaign->runs_per_search();
+                   plan.campaign->runs_per_search() != runs) {
+            throw UserError{ExitCode::io, folder,
+                            strategy_difference(plan.campaign->runs_per_search(), runs),
+                            "all shards must use the same --strategy and --runs"};
         } else if (plan.identity != shards.plan.identity || plan.shard.of != shards.plan.shard.of ||
                    plan.shard.dealt != shards.plan.shard.dealt) {
             throw UserError{
@@ -106,18 +112,20 @@ bool check_complete(Shards const& shards, std::size_t last)
     std::size_t const of = shards.plan.shard.of;
     std::map<std::size_t, std::size_t> missing;  // Runs, by shard.
     for (std::size_t turn = 0; turn < campaign.run_count() && turn <= last; ++turn)
-        if (!shards.done.records.contains(campaign.run_at(turn)))
+        if (auto const found = shards.done.records.find(campaign.run_at(turn));
+            found == shards.done.records.end() || search_details(found->second).cut_short)
             ++missing[campaign.shard_of(turn, shards.plan.shard)];
     for (auto const& [number, runs] : missing) {
         auto const part = std::find_if(
             shards.parts.begin(), shards.parts.end(),
             [wanted = number](Part const& each) { return each.shard.number == wanted; });
         if (part == shards.parts.end())
-            fmt::print(stderr, "odradek: shard {} of {} is missing ({} run{})\n", number, of, runs,
-                       runs == 1 ? "" : "s");
+            fmt::print(stderr, "odradek: shard {} of {} is missing ({})\n", number, of,
+                       campaign.count_text(runs));
         else
-            fmt::print(stderr, "odradek: {}: shard {} of {} is incomplete: {} run{} missing; {}\n",
-                       part->folder, number, of, runs, runs == 1 ? " is" : "s are",
+            fmt::print(stderr, "odradek: {}: shard {} of {} is incomplete: {} {} missing; {}\n",
+                       part->folder, number, of, campaign.count_text(runs),
+                       runs == 1 ? "is" : "are",
                        campaign.has_programs()
                            ? "run it again with `odradek test`"
                            : "to resume: odradek sweep --out " + shell_word(part->folder));
@@ -191,6 +199,7 @@ static ExitCode merge(SweepArguments const& arguments)
         else
             copy_run_folders(shards, arguments.out);
     }
+    save_findings(campaign, shards.done, arguments.out);
     CampaignResult result = sum_up(campaign, Shard{}, std::move(shards.done), false);
     if (!complete && result.code == ExitCode::held)
         result.code = ExitCode::inconclusive;

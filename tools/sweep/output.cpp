@@ -9,6 +9,7 @@
 #include "tools/report/reports_of_runs.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/github.h"
+#include "tools/sweep/guided/search_output.h"
 #include "tools/sweep/test_report.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
@@ -68,6 +69,13 @@ bool reports_show_runs(SweepArguments const& arguments)
 static void write_reports_with_runs(std::vector<ReportFile> const& files,
                                     CampaignResult const& result)
 {
+    std::vector<Sweep> const& sweeps = result.campaign->sweeps();
+    std::string const title = sweeps.size() == 1 ? sweeps.front().variants.front().scenario->name
+                                                 : fmt::format("{} scenarios", sweeps.size());
+    if (result.campaign->is_guided()) {
+        write_search_reports(files, title, result);
+        return;
+    }
     std::vector<report::Candidate> all;
     for (Report const& of_file : result.reports)
         for (report::Candidate& candidate : report::candidates_in(of_file)) {
@@ -77,13 +85,11 @@ static void write_reports_with_runs(std::vector<ReportFile> const& files,
             candidate.is_whole = false;
             all.push_back(std::move(candidate));
         }
-    std::vector<Sweep> const& sweeps = result.campaign->sweeps();
     auto const write =
         result.campaign->has_programs() ? write_test_reports : report::write_reports_of;
     write(files,
           {.kind = "sweep",
-           .title = sweeps.size() == 1 ? sweeps.front().variants.front().scenario->name
-                                       : fmt::format("{} scenarios", sweeps.size()),
+           .title = title,
            .command = result.repeat(),
            .text = campaign_text(result, /*verbose*/ false, Paint{})},
           all);

@@ -1,6 +1,7 @@
 #include "tools/sweep/plan.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdio>
 #include <map>
 #include <optional>
@@ -21,6 +22,9 @@ namespace odradek::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+constexpr std::uint64_t default_searches = 4;
+constexpr std::uint64_t default_runs_per_search = 500;
 
 // ---- Grids: --set /pointer=[a,b].
 
@@ -121,6 +125,8 @@ public:
     {
         if (!arguments.seeds.empty())
             seeds_ = read_seeds(arguments.seeds);
+        else if (runs_per_search_ != 0)
+            seeds_ = SeedRange{.count = default_searches};
     }
 
     std::vector<Sweep> sweeps()
@@ -226,7 +232,7 @@ private:
         variant.seeds = seeds_ ? seeds_->count : in_file;
         if (seeds_)
             variant.chosen = seeds_->chosen;
-        variant.whole = variant.seeds >= in_file;
+        variant.whole = variant.seeds * std::max<std::uint64_t>(runs_per_search_, 1) >= in_file;
         variant.scenario = std::make_shared<kafka::Scenario const>(std::move(scenario));
         return variant;
     }
@@ -235,6 +241,7 @@ private:
     std::vector<kafka::Diagnostic>& diagnostics_;
     std::vector<std::string> fixed_;
     std::vector<std::vector<Setting>> combinations_;
+    std::uint64_t runs_per_search_{read_runs_per_search(arguments_)};
     std::optional<SeedRange> seeds_;
     std::optional<std::uint64_t> drawn_;
     bool invalid_{false};
@@ -304,7 +311,31 @@ std::unique_ptr<Campaign> plan_campaign(SweepArguments const& arguments,
     check_names(sweeps);
     check_size(sweeps);
     std::string command = command_of(arguments, sweeps);
-    return std::make_unique<Campaign>(std::move(sweeps), std::move(command));
+    std::uint64_t const runs_per_search = read_runs_per_search(arguments);
+    if (runs_per_search != 0)
+        command += " " + strategy_options(runs_per_search);
+    return std::make_unique<Campaign>(std::move(sweeps), std::move(command), runs_per_search);
+}
+
+std::uint64_t read_runs_per_search(SweepArguments const& arguments, std::uint64_t saved)
+{
+    bool const guided = arguments.strategy.empty() ? saved != 0
+                                                   : choose("--strategy", arguments.strategy,
+                                                            {"random", "guided"}) == "guided";
+    if (arguments.runs_per_search.empty())
+        return !guided ? 0 : saved != 0 ? saved : default_runs_per_search;
+    if (!guided)
+        throw usage_error("--runs needs --strategy guided",
+                          "with the random strategy, --seeds sets the number of runs");
+    std::string const& text = arguments.runs_per_search;
+    std::uint64_t runs = 0;
+    char const* const end = text.data() + text.size();
+    // The first run adds no faults, so one run would test nothing.
+    if (std::from_chars(text.data(), end, runs).ptr != end || runs < 2 ||
+        runs > Campaign::most_runs)
+        throw usage_error(
+            fmt::format("--runs: \"{}\" is not a number from 2 to {}", text, Campaign::most_runs));
+    return runs;
 }
 
 Shard read_shard(std::string const& text)

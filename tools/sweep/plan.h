@@ -16,6 +16,10 @@ namespace odradek::cli {
 std::unique_ptr<Campaign> plan_campaign(SweepArguments const& arguments,
                                         std::vector<kafka::Diagnostic>& diagnostics);
 
+// From --strategy and --runs; 0 for the random strategy. `saved` is the value of a resumed sweep,
+// which supplies the defaults.
+std::uint64_t read_runs_per_search(SweepArguments const& arguments, std::uint64_t saved = 0);
+
 // "3/8".
 Shard read_shard(std::string const& text);
 

@@ -25,6 +25,9 @@ namespace odradek::cli {
 
 namespace {
 
+constexpr char partial_prefix = '+';
+int worker_response_pipe = -1;  // Set only in a worker process.
+
 [[noreturn]] void fail(char const* what)
 {
     throw io_error("<process>", fmt::format("{}: {}", what, std::strerror(errno)));
@@ -154,13 +157,23 @@ std::vector<Processes::Done> Processes::wait(int milliseconds)
         Child& child = *asked[i];
         if (!read_answer(child)) {
             done.push_back(bury(child));
-        } else if (child.answer.ends_with('\n')) {
-            child.answer.pop_back();
-            child.busy = false;
-            done.push_back({child.order, std::move(child.answer)});
+            continue;
+        }
+        for (std::size_t end = 0; (end = child.answer.find('\n')) != std::string::npos;) {
+            child.busy = child.answer.starts_with(partial_prefix);
+            std::size_t const begin = child.busy ? 1 : 0;
+            done.push_back({.order = child.order,
+                            .answer = child.answer.substr(begin, end - begin),
+                            .is_partial = child.busy});
+            child.answer.erase(0, end + 1);
         }
     }
     return done;
+}
+
+void Processes::send_partial(std::string const& line)
+{
+    write_all(worker_response_pipe, partial_prefix + line + "\n");
 }
 
 void Processes::start(Child& child)
@@ -203,6 +216,7 @@ void Processes::serve(Child const& child) const
     std::signal(SIGTERM, SIG_IGN);
     if (child.said >= 0)
         dup2(child.said, STDERR_FILENO);
+    worker_response_pipe = child.answers;
     std::FILE* const orders = fdopen(child.orders, "r");
     std::string order;
     for (int c = std::fgetc(orders); c != EOF; c = std::fgetc(orders)) {

@@ -22,6 +22,7 @@ public:
         // on stderr.
         std::string death{};
         std::string last_words{};
+        bool is_partial{false};  // From send_partial(): the order is still in progress.
     };
 
     Processes(unsigned count, Work work);
@@ -35,6 +36,8 @@ public:
     void give(std::string order);
     // Waits until something is done, a signal comes or the time is over.
     std::vector<Done> wait(int milliseconds);
+    // Sends an intermediate response from within `work`.
+    static void send_partial(std::string const& line);
 
 private:
     struct Child {

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <utility>
 
+#include "tools/text/values.h"
+
 namespace odradek::cli {
 
 namespace {
@@ -21,11 +23,35 @@ ExitCode worst_of(std::vector<Report> const& reports)
     return ExitCode::held;
 }
 
+// Corrects the verdict on the expectations that span runs, because judge() sees a search as one
+// run.
+void judge_searches(Campaign const& campaign, Report& report)
+{
+    bool const complete = has_all_runs(campaign, report);
+    std::erase_if(report.findings,
+                  [&](Finding const& each) { return !complete || !each.violates; });
+    if (!complete) {
+        if (report.code == ExitCode::violated && report.count(Outcome::violated) == 0)
+            report.code = ExitCode::inconclusive;
+        return;
+    }
+    for (std::string const& name : unreached(report.runs)) {
+        report.findings.push_back(
+            {name, "this `sometimes` condition was not reached in any run", false});
+        if (report.code == ExitCode::held)
+            report.code = ExitCode::inconclusive;
+    }
+}
+
 }  // namespace
 
 void RunsDone::add(Campaign const& campaign, RunLine line)
 {
     laws.add(campaign.part_of(line.run), campaign.turn_of(line.run), line.laws);
+    if (auto const known = records.find(line.run);
+        known != records.end() && search_details(line.record).cut_short &&
+        search_details(line.record).counts.runs < search_details(known->second).counts.runs)
+        return;
     records.insert_or_assign(line.run, std::move(line.record));
 }
 
@@ -35,12 +61,15 @@ void RunsDone::cut_behind(Campaign const& campaign, std::size_t turn)
     laws.forget_behind(turn);
 }
 
-std::size_t CampaignResult::run_count() const
+std::size_t CampaignResult::run_count() const { return complete_count(records()); }
+
+std::vector<RunRecord const*> CampaignResult::records() const
 {
-    std::size_t count = 0;
+    std::vector<RunRecord const*> all;
     for (Report const& report : reports)
-        count += report.runs.size();
-    return count;
+        for (RunRecord const& record : report.runs)
+            all.push_back(&record);
+    return all;
 }
 
 std::size_t CampaignResult::planned_count() const
@@ -56,10 +85,48 @@ std::vector<RunRecord const*> CampaignResult::of_part(std::size_t part) const
 
 std::string CampaignResult::repeat() const
 {
-    for (Report const& report : reports)
-        if (report.code == code && report.culprit() != nullptr)
-            return report.repeat();
+    std::size_t first_part = 0;
+    for (Report const& report : reports) {
+        RunRecord const* const culprit = report.code == code ? report.culprit() : nullptr;
+        if (culprit != nullptr && (has_failed(*culprit) || !search_details(*culprit).cut_short))
+            return repeat_command(*campaign, first_part + culprit->variant, *culprit);
+        first_part += report.sweep->variants.size();
+    }
     return campaign->command();
+}
+
+std::size_t complete_count(std::vector<RunRecord const*> const& records)
+{
+    return static_cast<std::size_t>(
+        std::count_if(records.begin(), records.end(),
+                      [](RunRecord const* record) { return !search_details(*record).cut_short; }));
+}
+
+bool has_all_runs(Campaign const& campaign, Report const& report)
+{
+    return report.runs.size() == report.sweep->run_count() &&
+           std::all_of(report.runs.begin(), report.runs.end(), [&](RunRecord const& record) {
+               return search_details(record).counts.runs == campaign.runs_per_search();
+           });
+}
+
+std::string repeat_command(Campaign const& campaign, std::size_t part, RunRecord const& record,
+                           std::string const& name)
+{
+    std::size_t const run = campaign.run_of(part, record.seed);
+    for (SearchFinding const& finding : search_details(record).findings)
+        if (name.empty() ? finding.error == record.error && record.divergence.empty()
+                         : finding.name == name)
+            return finding_command(campaign, run, &finding);
+    return campaign.command(run);
+}
+
+std::string finding_command(Campaign const& campaign, std::size_t run, SearchFinding const* finding)
+{
+    if (finding == nullptr || finding->file.empty())
+        return campaign.command(run);
+    return "odradek run " + shell_word(finding->file) +
+           campaign.sweep_of(campaign.parts()[campaign.part_of(run)]).options;
 }
 
 CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted)
@@ -77,8 +144,11 @@ CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool
     for (auto& [run, record] : done.records)
         result.reports[campaign.parts()[campaign.part_of(run)].sweep].runs.push_back(
             std::move(record));
-    for (Report& report : result.reports)
+    for (Report& report : result.reports) {
         judge(report);
+        if (campaign.is_guided())
+            judge_searches(campaign, report);
+    }
     result.code = worst_of(result.reports);
     // What was not tried has not passed.
     if (result.code == ExitCode::held && result.run_count() < result.planned_count())

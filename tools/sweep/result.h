@@ -9,6 +9,7 @@
 
 #include "tools/run/tested_laws.h"
 #include "tools/sweep/campaign.h"
+#include "tools/sweep/guided/search_details.h"
 
 namespace odradek::cli {
 
@@ -34,8 +35,21 @@ struct CampaignResult {
     std::size_t run_count() const;  // Of those done.
     std::size_t planned_count() const;
     std::vector<RunRecord const*> of_part(std::size_t part) const;
+    std::vector<RunRecord const*> records() const;
     std::string repeat() const;  // The command that shows why the code is what it is.
 };
+
+// Excludes searches that were cut short.
+std::size_t complete_count(std::vector<RunRecord const*> const& records);
+// False if a run is missing, or a search made fewer runs than planned.
+bool has_all_runs(Campaign const& campaign, Report const& report);
+
+// The command that repeats a record's failure, or its failure with the given name.
+std::string repeat_command(Campaign const& campaign, std::size_t part, RunRecord const& record,
+                           std::string const& name = {});
+// Runs the finding's file. If there is none, repeats the campaign's run.
+std::string finding_command(Campaign const& campaign, std::size_t run,
+                            SearchFinding const* finding);
 
 CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted);
 

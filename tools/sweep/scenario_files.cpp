@@ -10,6 +10,7 @@
 #include "tools/reference/gallery.h"
 #include "tools/run/folder_mark.h"
 #include "tools/run/load.h"
+#include "tools/sweep/guided/finding_files.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 
@@ -22,7 +23,7 @@ namespace fs = std::filesystem;
 bool is_result_folder(fs::path const& path)
 {
     std::error_code absent;
-    return is_run_folder(path.string()) ||
+    return is_run_folder(path.string()) || path.filename() == default_findings_folder ||
            (fs::exists(path / "sweep.json", absent) && fs::exists(path / "runs.ndjson", absent));
 }
 

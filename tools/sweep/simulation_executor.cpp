@@ -1,7 +1,8 @@
 #include "tools/sweep/simulation_executor.h"
 
+#include <ctime>
+
 #include <fmt/core.h>
-#include <sys/resource.h>
 
 #include "tools/run/determinism.h"
 #include "tools/run/folder.h"
@@ -11,32 +12,33 @@
 
 namespace odradek::cli {
 
-namespace {
-
-// The system ends this process when it has used so much more CPU time; it counts whole seconds.
-void limit_cpu(std::int64_t seconds)
+WorkerCpuLimit::WorkerCpuLimit(std::optional<std::int64_t> seconds)
 {
-    rusage used{};
-    getrusage(RUSAGE_SELF, &used);
+    if (!seconds)
+        return;
     rlimit limit{};
     getrlimit(RLIMIT_CPU, &limit);
-    limit.rlim_cur = static_cast<rlim_t>(used.ru_utime.tv_sec + used.ru_stime.tv_sec + 1 + seconds);
+    previous_ = limit;
+    limit.rlim_cur = static_cast<rlim_t>(std::clock() / CLOCKS_PER_SEC + 1 + *seconds);
     setrlimit(RLIMIT_CPU, &limit);
 }
 
-}  // namespace
+WorkerCpuLimit::~WorkerCpuLimit()
+{
+    if (previous_)
+        setrlimit(RLIMIT_CPU, &*previous_);
+}
 
 RunRecord SimulationExecutor::execute(std::size_t run) const
 {
-    if (options_.run_limit_s)
-        limit_cpu(*options_.run_limit_s);
+    std::optional<WorkerCpuLimit> limit(std::in_place, options_.run_limit_s);
     RunRequest const request = campaign_.request_of(run);
     Watch watch{interrupted_flag()};
     RunRecord record = run_one(request, watch);
     if (options_.run_twice && is_in_share(run, *options_.run_twice)) {
         // Two more runs, which are compared event by event.
         if (options_.run_limit_s)
-            limit_cpu(4 * *options_.run_limit_s);
+            limit.emplace(4 * *options_.run_limit_s);
         run_twice(record, request, interrupted_flag());
     }
     return record;
@@ -44,8 +46,7 @@ RunRecord SimulationExecutor::execute(std::size_t run) const
 
 RunRecord SimulationExecutor::rerun(std::size_t run) const
 {
-    if (options_.run_limit_s)
-        limit_cpu(*options_.run_limit_s);
+    WorkerCpuLimit const limit(options_.run_limit_s);
     Campaign::Part const& part = campaign_.parts()[campaign_.part_of(run)];
     RunRequest const request = campaign_.request_of(run);
     RunFolder folder(out_, *request.scenario, request.seed);

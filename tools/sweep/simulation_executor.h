@@ -4,10 +4,24 @@
 #include <string>
 #include <utility>
 
+#include <sys/resource.h>
+
 #include "tools/run/folder.h"
 #include "tools/sweep/run_executor.h"
 
 namespace odradek::cli {
+
+// While it exists, the system ends this process after that much more CPU time, rounded up.
+class WorkerCpuLimit {
+public:
+    explicit WorkerCpuLimit(std::optional<std::int64_t> seconds);
+    WorkerCpuLimit(WorkerCpuLimit const&) = delete;
+    WorkerCpuLimit& operator=(WorkerCpuLimit const&) = delete;
+    ~WorkerCpuLimit();
+
+private:
+    std::optional<rlimit> previous_;
+};
 
 class SimulationExecutor final : public RunExecutor {
 public:

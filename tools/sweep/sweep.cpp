@@ -13,6 +13,8 @@
 #include "tools/sweep/conductor.h"
 #include "tools/sweep/folder.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/guided/finding_files.h"
+#include "tools/sweep/guided/search_executor.h"
 #include "tools/sweep/output.h"
 #include "tools/sweep/plan.h"
 #include "tools/sweep/simulation_executor.h"
@@ -55,6 +57,10 @@ SweepPlan plan_in_folder(SweepArguments const& arguments)
     if (plan.campaign->has_programs())
         throw usage_error(arguments.out + " contains a test of programs, which cannot be resumed",
                           "run `odradek test` again");
+    std::uint64_t const saved = plan.campaign->runs_per_search();
+    if (std::uint64_t const wanted = read_runs_per_search(arguments, saved); wanted != saved)
+        throw usage_error(arguments.out + " " + strategy_difference(saved, wanted),
+                          "omit --strategy and --runs to resume it");
     return plan;
 }
 
@@ -76,10 +82,11 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
         Progress const& shown = conductor.shown();
         std::int64_t const ms = conductor.milliseconds();
         if (conductor.taken_up() != 0)
-            fmt::print(stderr, "{} runs were already complete\n", conductor.taken_up());
+            fmt::print(stderr, "{} {} were already complete\n", conductor.taken_up(),
+                       result.campaign->units());
         if (shown.runs_done != 0)
-            fmt::print(stderr, "{} run{} in {}.{:03} s ({}x real time), {} ms of CPU time each\n",
-                       shown.runs_done, shown.runs_done == 1 ? "" : "s", ms / 1000, ms % 1000,
+            fmt::print(stderr, "{} in {}.{:03} s ({}x real time), {} ms of CPU time each\n",
+                       result.campaign->count_text(shown.runs_done), ms / 1000, ms % 1000,
                        shown.virtual_ns / 1'000'000 / std::max<std::int64_t>(ms, 1),
                        conductor.cpu_us() / 1000 / static_cast<std::int64_t>(shown.runs_done));
         std::size_t const left = result.planned_count() - result.run_count();
@@ -90,8 +97,9 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
         bool const stopped = !keep_going && result.code != ExitCode::interrupted &&
                              !conductor.out_of_time() && left != 0;
         if (conductor.out_of_time() && left != 0)
-            fmt::print(stderr, "the time budget of {} expired after {} of {} runs\n",
-                       arguments.time_budget, result.run_count(), result.planned_count());
+            fmt::print(stderr, "the time budget of {} expired after {} of {} {}\n",
+                       arguments.time_budget, result.run_count(), result.planned_count(),
+                       result.campaign->units());
         if (stopped)
             fmt::print(stderr,
                        "stopped at the first failure; --keep-going runs the remaining {}{}\n", left,
@@ -162,6 +170,7 @@ ExitCode run_campaign(Campaign const& campaign, SweepArguments const& arguments,
         conductor.take_up(folder->runs(campaign));
     RunsDone done = conductor.perform();
     executor.finish(done);
+    save_findings(campaign, done, arguments.out);
     CampaignResult result = sum_up(campaign, options.shard, std::move(done), interrupted_flag());
     std::string not_written = conductor.folder_failure();
     if (folder && not_written.empty() && !interrupted_flag())
@@ -192,6 +201,8 @@ static ExitCode sweep(SweepArguments const& arguments)
     }
     if (campaign == nullptr)
         return ExitCode::invalid;
+    if (campaign->is_guided())
+        return run_campaign(*campaign, arguments, options, SearchExecutor{*campaign, options});
     return run_campaign(*campaign, arguments, options,
                         SimulationExecutor{*campaign, options, arguments.out});
 }
@@ -232,6 +243,12 @@ static void sweep_options(Options& options, SweepArguments& a)
                   "Scenarios to run: files, folders, or built-in examples by name or folder. Omit "
                   "them to resume the sweep in --out.");
     add_run_selection(options, a);
+    options.value(
+        "--strategy", a.strategy, "random|guided",
+        "Choose how faults are selected (default: random). With `guided`, each seed (4 "
+        "by default) is a search that branches from runs that reach new protocol states.");
+    options.value("--runs", a.runs_per_search, "N",
+                  "Make N runs in each guided search (default: 500).");
     options.value("--out", a.out, "DIR",
                   "Save every result, and the traces of failed runs, in DIR. An interrupted sweep "
                   "can resume from there.");

@@ -10,6 +10,7 @@
 #include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
+#include "tools/sweep/guided/search_output.h"
 #include "tools/sweep/test_table.h"
 #include "tools/sweep/test_text.h"
 #include "tools/text/counted.h"
@@ -28,10 +29,12 @@ std::string header(CampaignResult const& result, Paint const& paint)
     std::string text = paint.strong(campaign.has_programs() ? "test" : "sweep") + "  " +
                        counted(campaign.sweeps().size(), "scenario") + ", " +
                        counted(campaign.parts().size(), "variant") + ", " +
-                       counted(campaign.run_count(), "run");
+                       campaign.count_text(campaign.run_count());
+    if (campaign.is_guided())
+        text += fmt::format(" of {} runs", campaign.runs_per_search());
     if (result.shard != Shard{})
         text += fmt::format("  shard {} of {}: {}", result.shard.number, result.shard.of,
-                            counted(result.planned_count(), "run"));
+                            result.campaign->count_text(result.planned_count()));
     return text + "\n\n";
 }
 
@@ -116,6 +119,14 @@ std::string notices(CampaignResult const& result, Paint const& paint)
     return text;
 }
 
+std::string failures_and_notices(CampaignResult const& result, bool verbose, Paint const& paint)
+{
+    if (result.campaign->is_guided())
+        return search_failures(result, verbose, paint);
+    return (verbose ? every_failure(result, paint) : failures(result, paint)) +
+           notices(result, paint);
+}
+
 std::string findings(CampaignResult const& result, Paint const& paint)
 {
     std::string text;
@@ -126,14 +137,16 @@ std::string findings(CampaignResult const& result, Paint const& paint)
                                     sim::one_line(report.sweep->variants.front().scenario->name),
                                     paint.bad(finding.name), finding.detail);
     for (NeverReached const& each : never_reached(result))
-        text += fmt::format(
-            "  {}: {}: {} {}\n", sim::one_line(each.scenario),
-            each.counts ? paint.warning(sim::one_line(each.name)) : sim::one_line(each.name),
-            each.counts ? "never reached in" : "not reached so far in", counted(each.runs, "run"));
+        text += fmt::format("  {}: {}: {} {}\n", sim::one_line(each.scenario),
+                            each.counts ? paint.warning(sim::one_line(each.name))
+                                        : sim::one_line(each.name),
+                            each.counts ? "never reached in" : "not reached so far in",
+                            result.campaign->count_text(each.runs));
     if (result.code == ExitCode::inconclusive && result.run_count() < result.planned_count())
-        text += fmt::format("  {} of {} did not run, so the {} cannot pass\n",
+        text += fmt::format("  {} of {} did not {}, so the {} cannot pass\n",
                             result.planned_count() - result.run_count(),
-                            counted(result.planned_count(), "run"),
+                            result.campaign->count_text(result.planned_count()),
+                            result.campaign->is_guided() ? "finish" : "run",
                             result.campaign->has_programs() ? "test" : "sweep");
     return text.empty() ? text : text + "\n";
 }
@@ -185,11 +198,14 @@ std::string summary(CampaignResult const& result)
 {
     Totals const totals = totals_of(result);
     std::size_t const planned = result.planned_count();
-    std::string text = counted(result.run_count(), "run");
+    std::string text = result.campaign->count_text(result.run_count());
     if (result.run_count() < planned)
         text += fmt::format(" of {}", planned);
-    text += fmt::format("  {} violated  {} s virtual, {} events", totals.violated,
-                        totals.virtual_ns / 1'000'000'000, totals.events);
+    text += fmt::format("  {} violated  ", totals.violated);
+    text += result.campaign->is_guided()
+                ? search_counts_text(result.records())
+                : fmt::format("{} s virtual, {} events", totals.virtual_ns / 1'000'000'000,
+                              totals.events);
     std::vector<TestedLaws::Law> const laws = result.laws.of_all();
     auto const untested = std::count_if(laws.begin(), laws.end(),
                                         [](TestedLaws::Law const& law) { return !law.tested; });
@@ -209,11 +225,10 @@ std::vector<NeverReached> never_reached(CampaignResult const& result)
     if (result.shard != Shard{})
         return all;
     for (Report const& report : result.reports)
-        if (report.runs.size() > 1)
+        if (report.runs.size() > 1 || result.campaign->is_guided())
             for (std::string const& name : unreached(report.runs))
                 all.push_back({report.sweep->variants.front().scenario->name, name,
-                               report.runs.size(),
-                               report.runs.size() == report.sweep->run_count()});
+                               report.runs.size(), has_all_runs(*result.campaign, report)});
     return all;
 }
 
@@ -228,6 +243,8 @@ Table campaign_table(CampaignResult const& result)
         variants.push_back(
             {name.empty() ? title_of(variant) : name, result.of_part(part), which.sweep});
     }
+    if (result.campaign->is_guided())
+        return search_table(variants);
     return result.campaign->has_programs() ? test_table(variants) : variants_table(variants);
 }
 
@@ -243,11 +260,10 @@ std::string campaign_text(CampaignResult const& result, bool verbose, Paint cons
                                           : "") +
                rows(result, paint) + test_coverage(result, verbose) + "\n";
     else
-        text = overview + rows(result, paint) + "\n" +
-               (verbose ? every_failure(result, paint) : failures(result, paint)) +
-               notices(result, paint);
+        text = overview + rows(result, paint) + "\n" + failures_and_notices(result, verbose, paint);
     text += findings(result, paint);
-    if (verbose || (!is_test && result.campaign->parts().size() == 1))
+    if (!result.campaign->is_guided() &&
+        (verbose || (!is_test && result.campaign->parts().size() == 1)))
         text += numbers(result);
     if (verbose)
         text += untested_names(result);
@@ -265,7 +281,7 @@ std::string campaign_plan(CampaignResult const& nothing_done)
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Variant const& variant = campaign.variant_of(campaign.parts()[part]);
         text += fmt::format("  {}  {}  {}\n", title_of(variant), seeds_text(variant),
-                            counted(nothing_done.planned[part], "run"));
+                            campaign.count_text(nothing_done.planned[part]));
     }
     return text;
 }
@@ -288,7 +304,7 @@ std::string campaign_markdown(CampaignResult const& result)
     std::string const more =
         (campaign.has_programs()
              ? test_failures(result, false, Paint{}) + test_coverage(result, false)
-             : failures(result, Paint{}) + notices(result, Paint{})) +
+             : failures_and_notices(result, false, Paint{})) +
         findings(result, Paint{});
     std::string const fence = longer_than_any_in(more, 3);
     if (!more.empty())

@@ -1,0 +1,31 @@
+// The parts of a sweep's output that differ for a guided sweep.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "tools/report/report_files.h"
+#include "tools/run/variants_table.h"
+#include "tools/sweep/result.h"
+#include "tools/terminal/terminal.h"
+
+namespace odradek::cli {
+
+// "412 runs, 3 failed, up to 950 states per search"
+std::string search_counts_text(std::vector<RunRecord const*> const& searches);
+Table search_table(std::vector<VariantRuns> const& variants);
+
+// Each kind of failure of each variant, from the search that needed the fewest steps, or from every
+// search if `verbose`. The notices follow.
+std::string search_failures(CampaignResult const& result, bool verbose, Paint const& paint);
+
+void add_searches_json(nlohmann::ordered_json& json, CampaignResult const& result);
+std::string searches_csv(CampaignResult const& result);
+
+// The reports that show runs: HTML, Perfetto and ShiViz.
+void write_search_reports(std::vector<ReportFile> const& files, std::string const& title,
+                          CampaignResult const& result);
+
+}  // namespace odradek::cli
