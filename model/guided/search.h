@@ -13,6 +13,8 @@
 
 namespace odradek::kafka::guided {
 
+inline constexpr std::uint64_t default_runs_per_search = 500;
+
 // One run of a search.
 struct Trial {
     std::vector<Step> steps;  // Added to the scenario's timeline.

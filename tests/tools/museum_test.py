@@ -234,6 +234,32 @@ class Tournament(Case):
         run = again["variants"][0]["runs"][0]
         self.assertIn(found[0]["killers"][0], json.dumps(run))
 
+    def test_a_guided_detection_repeats_with_the_bug_and_not_with_the_fix(self):
+        result = self.loads(0, "museum", "tournament", "truncation-high-watermark", "--strategy",
+                            "guided", "--seeds", "1000", "--starts", "1", "--format", "json")
+        (match,) = result["matches"]
+        self.assertTrue(match["starts"][0]["caught"])
+        repeat = shlex.split(match["starts"][0]["repeat"])[1:]
+        for options, violated in (([], True), (["--with-fix"], False)):
+            again = json.loads(cli_test.odradek(*repeat, *options, "--format", "json").stdout)
+            names = {one["name"] for one in again["variants"][0]["runs"][0]["violations"]}
+            self.assertEqual(bool(names & set(match["killers"])), violated)
+
+    def test_the_budget_ends_a_search(self):
+        result = self.loads(0, "museum", "tournament", "registers-over-former-session", "--budget",
+                            "50ms", "--strategy", "swarm,unguided", "--starts", "1", "--format",
+                            "json")
+        self.assertEqual(result["budgetCpuSeconds"], 0.05)
+        self.assertEqual([(one["search"], one["starts"][0]["caught"]) for one in result["matches"]],
+                         [("swarm", False), ("unguided", False)])
+
+    def test_invalid_options_are_rejected(self):
+        for option, value in (("--strategy", "guidde"), ("--strategy", "swarm,swarm"),
+                              ("--strategy", "swarm,"), ("--budget", "0s")):
+            self.assertIn(option, self.exits(64, "museum", "tournament", "--all", option,
+                                             value).stderr)
+        self.exits(64, "museum", "list", "--budget", "1s")
+
 
 class Examples(Case):
     def test_the_gallery_travels_with_the_program(self):

@@ -122,7 +122,8 @@ public:
     Start search(std::uint64_t first_seed)
     {
         if (match_.search == Search::guided || match_.search == Search::unguided)
-            search_with_moves(first_seed);
+            for (std::uint64_t seed = first_seed; !must_stop(); ++seed)
+                search_with_moves(seed);
         else
             search_seeds(first_seed);
         start_.cpu_us = used_us();
@@ -160,7 +161,7 @@ private:
         guided::Search search(*flawed_, seed,
                               match_.search == Search::guided ? guided::Guidance::on
                                                               : guided::Guidance::off);
-        while (!must_stop()) {
+        for (auto left = guided::default_runs_per_search; left > 0 && !must_stop(); --left) {
             std::optional<guided::Trial> trial = search.next([&] { return must_stop(); });
             if (!trial)
                 return;

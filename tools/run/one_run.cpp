@@ -1,7 +1,6 @@
 #include "tools/run/one_run.h"
 
 #include <algorithm>
-#include <ctime>
 #include <exception>
 
 #include <fmt/core.h>
@@ -12,6 +11,7 @@
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
 #include "sim/trace/story.h"
+#include "tools/run/cpu_time.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {
@@ -19,14 +19,6 @@ namespace odradek::cli {
 namespace {
 
 using kafka::RunResult;
-
-// CPU time of this thread.
-std::int64_t cpu_now_us()
-{
-    timespec now{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-    return std::int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
-}
 
 // False: interrupted.
 bool run_on(kafka::Cluster& cluster, RunRequest const& request, Watch& watch)
@@ -244,12 +236,12 @@ void keep_failure(RunRecord& record, std::function<void()> const& run)
 
 RunRecord run_one(RunRequest const& request, Watch& watch)
 {
-    std::int64_t const begun = cpu_now_us();
+    std::int64_t const begun = thread_cpu_us();
     RunRecord record;
     record.seed = request.seed;
     record.result.seed = request.seed;
     run_into(record, request, watch);
-    record.cpu_us = cpu_now_us() - begun;
+    record.cpu_us = thread_cpu_us() - begun;
     return record;
 }
 

@@ -11,6 +11,7 @@
 #include <fmt/core.h>
 #include <nlohmann/json.hpp>
 
+#include "model/guided/search.h"
 #include "tools/run/chosen_variants.h"
 #include "tools/run/load.h"
 #include "tools/sweep/scenario_files.h"
@@ -24,7 +25,6 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr std::uint64_t default_searches = 4;
-constexpr std::uint64_t default_runs_per_search = 500;
 
 // ---- Grids: --set /pointer=[a,b].
 
@@ -323,7 +323,7 @@ std::uint64_t read_runs_per_search(SweepArguments const& arguments, std::uint64_
                                                    : choose("--strategy", arguments.strategy,
                                                             {"random", "guided"}) == "guided";
     if (arguments.runs_per_search.empty())
-        return !guided ? 0 : saved != 0 ? saved : default_runs_per_search;
+        return !guided ? 0 : saved != 0 ? saved : kafka::guided::default_runs_per_search;
     if (!guided)
         throw usage_error("--runs needs --strategy guided",
                           "with the random strategy, --seeds sets the number of runs");
