@@ -342,6 +342,7 @@ model_suites = [
   ['zookeeper', zookeeper_tests, 120],
   ['record_bytes', record_bytes_tests, 300],
   ['shrink', shrink_tests, 60],
+  ['guided', ['guided/search_test.cpp'], 120],
   ['explain', explain_tests, 60],
 ]
 # One target compiles all of them, so that they share a precompiled header.
@@ -390,7 +391,9 @@ endforeach
 odradek_base = partial_programs[0]
 quick_targets = [odradek_base] + test_backends
 foreach row : unit_suites
-  is_quick = row[0] not in ['explain', 'shrink', 'kraft', 'zookeeper', 'machine', 'cluster']
+  is_quick = row[0] not in [
+    'explain', 'shrink', 'guided', 'kraft', 'zookeeper', 'machine', 'cluster',
+  ]
   quick_targets += is_quick ? row[1] : []
   test(row[0], row[1],
     depends: test_backends,

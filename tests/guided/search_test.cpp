@@ -1,0 +1,147 @@
+#include "model/guided/search.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "model/scenario/reader.h"
+#include "tests/support/model_cluster.h"
+
+namespace odradek::tests::search_test {
+
+using namespace kafka;
+using namespace sim::literals;
+using guided::Guidance;
+using guided::Trial;
+
+namespace {
+
+constexpr std::uint64_t seed = 5;
+
+Scenario small_scenario(std::vector<std::string> set = {})
+{
+    set.insert(set.begin(), {"/workloads/payments/rate=5/s", "/run/duration=40s"});
+    return test::make_scenario(set);
+}
+
+std::vector<Trial> trials_of(Scenario const& scenario, std::size_t count,
+                             Guidance guidance = Guidance::on)
+{
+    guided::Search search(scenario, seed, guidance);
+    std::vector<Trial> trials;
+    while (trials.size() < count) {
+        trials.push_back(search.next().value());
+        REQUIRE(trials.back().error == "");
+    }
+    return trials;
+}
+
+sim::Duration begin_of(Step const& step) { return std::get<At>(step.trigger).at; }
+
+}  // namespace
+
+TEST_CASE("a search starts without faults, and repeats from its seed")
+{
+    std::vector<Trial> const first = trials_of(small_scenario(), 30);
+    std::vector<Trial> const second = trials_of(small_scenario(), 30);
+    CHECK(first.front().steps.empty());
+    std::set<std::string> digests;
+    for (std::size_t i = 0; i < first.size(); ++i) {
+        CHECK(first[i].result.digest == second[i].result.digest);
+        digests.insert(first[i].result.digest);
+    }
+    CHECK(digests.size() > 20);
+}
+
+TEST_CASE("every trial repeats from its scenario file, and the moves include operator actions")
+{
+    Scenario const scenario = small_scenario(
+        {"/cluster/config/log.dirs=d0,d1", R"(/cluster/controllers={"count":3})",
+         R"(/timeline=[{"at":"20s","do":"pause","target":"leader:orders-0","for":"2s"}])"});
+    std::set<Verb> verbs;
+    for (Trial const& trial : trials_of(scenario, 150)) {
+        ReadResult const read =
+            read_scenario(resolved_json(guided::scenario_of(scenario, seed, trial.steps)), "trial");
+        REQUIRE_MESSAGE(!read.has_errors(), render(read.diagnostics));
+        RunResult const fresh = Cluster(std::make_shared<Scenario>(read.variants[0]), seed).run();
+        CHECK(fresh.events == trial.result.events);
+        CHECK(fresh.bytes_on_the_wire == trial.result.bytes_on_the_wire);
+        CHECK(fresh.verdict == trial.result.verdict);
+        for (Step const& step : trial.steps)
+            verbs.insert(step.action.verb);
+    }
+    for (Verb const verb : {Verb::crash, Verb::partition, Verb::reassign, Verb::elect_leaders})
+        CHECK(verbs.contains(verb));
+}
+
+TEST_CASE("only a guided search continues earlier runs")
+{
+    auto const continuations = [](Guidance guidance) {
+        std::set<sim::Duration> first_moves;
+        int count = 0;
+        for (Trial const& trial : trials_of(small_scenario(), 60, guidance))
+            if (!trial.steps.empty() && !first_moves.insert(begin_of(trial.steps[0])).second)
+                ++count;
+        return count;
+    };
+    CHECK(continuations(Guidance::on) > 10);
+    CHECK(continuations(Guidance::off) == 0);
+}
+
+TEST_CASE("a chaos section limits the faults, their number, their overlap and their times")
+{
+    Scenario const scenario = small_scenario({R"json(/chaos={"from":"10s","until":"30s",
+        "budget":{"brokersDown":1},
+        "faults":[{"every":"5s","do":"pause","target":"broker:*(1)","for":"3s","limit":3}]})json"});
+    std::size_t most_pauses = 0;
+    for (Trial const& trial : trials_of(scenario, 80)) {
+        std::vector<Step> pauses;
+        for (Step const& step : trial.steps) {
+            CHECK(begin_of(step) >= 10_s);
+            CHECK(begin_of(step) < 30_s);
+            if (step.action.verb == Verb::reassign || step.action.verb == Verb::elect_leaders)
+                continue;
+            REQUIRE(step.action.verb == Verb::pause);
+            CHECK(step.action.lasts->value == 3_s);
+            if (!pauses.empty() && pauses.back().action.target != step.action.target)
+                CHECK(begin_of(step) >= begin_of(pauses.back()) + 3_s);
+            pauses.push_back(step);
+        }
+        most_pauses = std::max(most_pauses, pauses.size());
+    }
+    CHECK(most_pauses == 3);
+}
+
+TEST_CASE("built-in faults discard the data of one broker at most, and delay nothing past healing")
+{
+    std::size_t most_victims = 0;
+    for (Trial const& trial : trials_of(small_scenario(), 150)) {
+        std::set<std::string> victims;
+        for (Step const& step : trial.steps) {
+            Action const& action = step.action;
+            if (auto const* link = std::get_if<LinkDetails>(&action.with); link && link->is.latency)
+                CHECK(begin_of(step) + action.lasts->value + link->is.latency->value < 40_s + 1_ms);
+            if (action.verb != Verb::power_loss && action.verb != Verb::disk_wipe)
+                continue;
+            for (SelectorTerm const& term : action.target.terms) {
+                CHECK(term.kind != SelectorKind::brokers);
+                if (term.kind == SelectorKind::broker)
+                    victims.insert(to_string(term));
+            }
+        }
+        most_victims = std::max(most_victims, victims.size());
+    }
+    CHECK(most_victims == 1);
+}
+
+TEST_CASE("a stopped run is no trial")
+{
+    guided::Search search(small_scenario(), seed);
+    CHECK_FALSE(search.next([] { return true; }));
+    CHECK(search.state_count() == 0);
+    CHECK(search.next());
+    CHECK(search.state_count() > 0);
+}
+
+}  // namespace odradek::tests::search_test
