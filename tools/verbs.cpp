@@ -34,6 +34,7 @@ std::vector<Verb> verbs()
         command<analysis, merge_verb>("merge", "Combine the results of a sharded sweep."),
         command<analysis, tune_verb>("tune", "Compare throughput and latency across settings."),
         command<analysis, risk_verb>("risk", "Estimate the risk of data loss and outages."),
+        command<analysis, explore_verb>("explore", "Find the fewest faults that break a cluster."),
         command<analysis, replay_verb>("replay", "Repeat a saved run, exactly or with a change."),
         command<analysis, diff_verb>("diff", "Find the first event where two runs diverge."),
         command<analysis, debug_verb>("debug", "Step forward and backward through a run."),

@@ -17,6 +17,7 @@ Verb sweep_verb();
 Verb merge_verb();
 Verb tune_verb();
 Verb risk_verb();
+Verb explore_verb();
 Verb replay_verb();
 Verb diff_verb();
 Verb debug_verb();

@@ -26,7 +26,7 @@ constexpr CommandGroup command_groups[] = {
     {"Write and run scenarios", "examples new validate run sweep merge"},
     {"Test real clients", "test serve ctl"},
     {"Debug a failure", "explain shrink replay diff debug"},
-    {"Compare settings", "tune risk"},
+    {"Compare settings", "tune risk explore"},
     {"Learn about Kafka", "course museum"},
     {"Check recorded data", "check storage"},
     {"Kafka's command-line tools, reimplemented",

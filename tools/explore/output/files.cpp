@@ -1,0 +1,105 @@
+// The scenario files and the HTML report of the findings.
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/scenario/concise.h"
+#include "model/scenario/reader.h"
+#include "tools/explore/output/formats.h"
+#include "tools/explore/output/text.h"
+#include "tools/report/written_reports.h"
+#include "tools/text/path_part.h"
+#include "tools/text/whole_file.h"
+
+namespace odradek::cli::explore {
+
+namespace {
+
+std::string finding_file_text(kafka::Scenario const& scenario, Finding const& finding)
+{
+    // concise_json() takes quadratic time.
+    constexpr std::size_t max_concise_bytes = 30'000;
+    if (std::string text = kafka::resolved_json(scenario); text.size() > max_concise_bytes)
+        return text;
+    std::vector<std::string> notes;
+    for (Fault const& fault : finding.faults)
+        notes.push_back(fault_text(fault));
+    notes.resize(scenario.timeline.size(), "tells --real which data the power loss discards");
+    return kafka::concise_json(scenario, notes);
+}
+
+}  // namespace
+
+void save_findings(Exploration& all, std::string const& folder)
+{
+    std::map<Category, int> numbers;
+    for (Finding& finding : all.findings) {
+        Category const category = finding.symptom.category;
+        int const number = ++numbers[category];
+        auto const save = [&](kafka::Scenario scenario, char const* suffix, std::string note) {
+            scenario.name = fmt::format("{}-{}-{}{}", path_part(scenario.name),
+                                        name_of(category).key, number, suffix);
+            scenario.description = fmt::format("{}, {}.", finding_title(finding), note);
+            std::filesystem::create_directories(folder);
+            std::string path = std::filesystem::path{folder} / (scenario.name + ".json");
+            write_file(path, finding_file_text(scenario, finding));
+            return path;
+        };
+        if (finding.confirmed)
+            finding.file = save(finding.full.scenario, "", "found by odradek explore");
+        if (!finding.faults.empty())
+            finding.reduced_file = save(finding.reduced, "-reduced", "reduced to one partition");
+        if (finding.remedy)
+            finding.remedy->file =
+                save(finding.remedy->scenario, "-fixed", "prevented by " + finding.remedy->change);
+    }
+}
+
+void write_finding_reports(Exploration const& all, std::vector<ReportFile> const& files,
+                           std::string const& command)
+{
+    constexpr std::size_t max_runs = 6;
+    report::ReportData data{.kind = "explore",
+                            .title = all.baseline.scenario.name,
+                            .command = command,
+                            .text = exploration_text(all, true, Paint{}),
+                            .summary = {verdict_line(all, Paint{}) + "."}};
+    for (CategoryName const& name : categories)
+        data.summary.push_back(
+            fmt::format("{}: {}.", name.title, category_summary(all, name.category)));
+    auto const text_table = [](char const* title, std::vector<char const*> const& columns) {
+        Table table{title, {}, {}};
+        for (char const* const column : columns)
+            table.columns.push_back({column, column, TableColumn::Is::text});
+        return table;
+    };
+    Table findings = text_table("Findings", {"finding", "faults", "result", "remedy"});
+    std::vector<report::RunToRecord> runs;
+    for (Finding const& finding : all.findings) {
+        std::vector<std::string> faults;
+        for (Fault const& fault : finding.faults)
+            faults.push_back(fault_text(fault));
+        findings.rows.push_back(
+            {{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
+              finding.symptom.detail, finding.remedy ? remedy_sentence(finding) : ""}});
+        if (!finding.confirmed || runs.size() == max_runs)
+            continue;
+        findings.rows.back().run = runs.size();
+        auto scenario = std::make_shared<kafka::Scenario>(finding.full.scenario);
+        scenario->variant = finding_title(finding);
+        runs.push_back({.scenario = std::move(scenario), .seed = finding.full.run.seed});
+    }
+    if (!findings.rows.empty())
+        data.tables.push_back(std::move(findings));
+    Table& coverage = data.tables.emplace_back(text_table("Coverage", {"status", "scope"}));
+    for (auto const& [status, items] :
+         {std::pair{"gap", all.gaps}, {"covered", covered(all)}, {"not covered", not_covered(all)}})
+        for (std::string const& item : items)
+            coverage.rows.push_back({{std::string{status}, item}});
+    report::write_reports(files, std::move(data), std::move(runs));
+}
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,229 @@
+#include "tools/explore/output/text.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/text/counted.h"
+#include "tools/text/paragraph.h"
+#include "tools/text/values.h"
+
+namespace odradek::cli::explore {
+
+namespace {
+
+std::string wrapped_item(std::string const& lead, std::string const& text)
+{
+    return paragraph(lead, lead.size(), sim::one_line(text));
+}
+
+std::string bullet_section(std::string const& title, std::vector<std::string> const& items)
+{
+    std::string text = items.empty() ? "" : "\n" + title + "\n";
+    for (std::string const& item : items)
+        text += wrapped_item("  - ", item);
+    return text;
+}
+
+std::string abridged_topics(std::set<std::string> const& topics)
+{
+    constexpr std::size_t shown = 5;
+    std::vector<std::string> names{topics.begin(), topics.end()};
+    names.resize(std::min(names.size(), shown));
+    return fmt::format("{}{}", fmt::join(names, ", "),
+                       topics.size() > shown ? fmt::format(" and {} more", topics.size() - shown)
+                                             : "");
+}
+
+std::vector<std::string> class_lines(Exploration const& all)
+{
+    std::vector<std::string> lines;
+    for (std::size_t i = 0; i < all.classes.size(); ++i) {
+        PartitionClass const& group = all.classes[i];
+        lines.push_back(fmt::format(
+            "{} of {} ({}), represented by {}-{} on brokers {}: {}, complete up to {}",
+            counted(group.partitions, "partition"), abridged_topics(group.topics), group.settings,
+            group.full.topic, group.full.partition, fmt::join(group.full.replicas, ", "),
+            counted(all.coverage[i].runs, "run"), counted(all.coverage[i].faults, "fault")));
+    }
+    return lines;
+}
+
+}  // namespace
+
+std::string category_summary(Exploration const& all, Category category)
+{
+    std::string unconfirmed;
+    for (Finding const& finding : all.findings) {  // In ascending order of faults.
+        if (finding.symptom.category != category)
+            continue;
+        std::string const count = counted(finding.faults.size(), "fault");
+        if (finding.confirmed)
+            return unconfirmed.empty() ? count : count + "; " + unconfirmed;
+        if (unconfirmed.empty())
+            unconfirmed = "unconfirmed with " + count;
+    }
+    if (!unconfirmed.empty())
+        return unconfirmed;
+    if (all.faults_covered() == 0)
+        return "not found, but the search is incomplete";
+    return "not found with up to " + counted(all.faults_covered(), "fault") +
+           (all.gaps.empty() ? "" : " (see the gaps below)");
+}
+
+std::string finding_title(Finding const& finding)
+{
+    return fmt::format("{} with {}{}", name_of(finding.symptom.category).title,
+                       counted(finding.faults.size(), "fault"),
+                       !finding.confirmed      ? " (not confirmed)"
+                       : finding.symptom.fails ? ""
+                       : finding.symptom.category == Category::unavailability
+                           ? " (a failure only with --outage)"
+                           : " (allowed by the scenario)");
+}
+
+std::string remedy_sentence(Finding const& finding)
+{
+    if (!finding.remedy)
+        return finding.remedies_tried ? "none found" : "not tried before the search was stopped";
+    constexpr std::array others{"Other combinations were not searched with it.",
+                                "No other combination of as many faults was found.",
+                                "Another combination of as many faults still has this effect."};
+    return fmt::format("{} prevents it in these topics. {}", finding.remedy->change,
+                       others[static_cast<std::size_t>(finding.remedy->others)]);
+}
+
+std::string finding_text(Exploration const& all, Finding const& finding)
+{
+    auto const command = [&](char const* lead, std::string const& file) {
+        return file.empty()
+                   ? ""
+                   : fmt::format("{}odradek run {}{}\n", lead, shell_word(file), all.run_options);
+    };
+    std::string text;
+    std::size_t number = 0;
+    for (Fault const& fault : finding.confirmed ? finding.faults : finding.reduced_faults)
+        text +=
+            wrapped_item(fmt::format("  {}. ", ++number),
+                         fmt::format("{}: {}", to_string(1_ms * (fault.at - sim::Instant{}).ms()),
+                                     fault_text(fault)));
+    text += wrapped_item("  result:   ",
+                         finding.symptom.detail +
+                             (finding.confirmed
+                                  ? " (full scenario)"
+                                  : fmt::format(" (reduced scenario only; {} on the full one)",
+                                                counted(finding.attempts, "attempt"))));
+    if (finding.faults.empty())
+        return text + command("  repeat:   ", finding.file);
+    PartitionClass const& origin = all.classes[finding.origin];
+    text += wrapped_item("  aimed at: ", fmt::format("{}-{} ({})", origin.full.topic,
+                                                     origin.full.partition, origin.settings));
+    text += wrapped_item("  at risk:  ", counted(all.partitions_of(finding), "partition") + " of " +
+                                             abridged_topics(all.topics_of(finding)));
+    text += command("  repeat:   ", finding.file) + command("  reduced:  ", finding.reduced_file);
+    if (finding.confirmed)
+        text += wrapped_item("  remedy:   ", remedy_sentence(finding));
+    return finding.remedy ? text + command("            ", finding.remedy->file) : text;
+}
+
+std::vector<std::string> covered(Exploration const& all)
+{
+    FaultSpace const& space = all.context.space;
+    Coverage total;
+    std::size_t partitions = 0;
+    for (std::size_t i = 0; i < all.classes.size(); ++i) {
+        total.runs += all.coverage[i].runs;
+        total.pruned += all.coverage[i].pruned;
+        partitions += all.classes[i].partitions;
+    }
+    std::vector<std::string> kinds;
+    for (FaultKind const kind : space.kinds)
+        kinds.push_back(
+            kind == FaultKind::replication_cut
+                ? fmt::format("{} ({})", name_of(kind), to_string(space.replication_cut_duration))
+                : std::string{name_of(kind)});
+    return {fmt::format("{} in {}, each searched as one partition with little traffic",
+                        counted(partitions, "partition"), counted(all.classes.size(), "class")),
+            fmt::format("all combinations of up to {}: {} in total, and {} skipped as equivalent",
+                        counted(all.faults_covered(), "fault"), counted(total.runs, "run"),
+                        total.pruned),
+            fmt::format("faults of a replica, a controller or a rack, lasting {}: {}",
+                        to_string(space.duration), fmt::join(kinds, ", ")),
+            "faults that begin together, or just after an acknowledgement, ISR change or election",
+            "write outages longer than " + to_string(all.context.outage.longest)};
+}
+
+std::vector<std::string> not_covered(Exploration const& all)
+{
+    std::vector<std::string> items;
+    if (all.faults_covered() < all.context.max_faults)
+        items.push_back(
+            fmt::format("the remaining combinations of {} or more faults: the search ends at the "
+                        "first data loss, or with the budget",
+                        all.faults_covered() + 1));
+    items.push_back(
+        fmt::format("lost disks on a majority of the metadata quorum ({}), which can lose data "
+                    "whatever the topic settings are",
+                    counted(all.context.space.quorum_majority(), "server")));
+    items.emplace_back("other seeds, timings and loads; faults of clients and their connections; "
+                       "faults aimed at coordinators and internal topics");
+    kafka::Scenario const& scenario = all.baseline.scenario;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (std::holds_alternative<kafka::TransformWorkload>(workload.is))
+            items.push_back(fmt::format(
+                "the processing guarantee of {}: only its producer is searched", workload.name));
+    std::set<std::string> unwritten;
+    for (auto const& [topic, partitions] : all.placement.topics)
+        if (!has_producer(scenario, topic))
+            unwritten.insert(topic);
+    if (!unwritten.empty())
+        items.push_back(fmt::format(
+            "the real producers of {}: the scenario has none, so Kafka's defaults are assumed",
+            abridged_topics(unwritten)));
+    if (!scenario.expect.all_invariants || !scenario.expect.skip.empty())
+        items.emplace_back("invariants that the scenario disables");
+    if (!all.baseline.changes.empty())
+        items.push_back(
+            fmt::format("the file as written: {}", fmt::join(all.baseline.changes, "; ")));
+    return items;
+}
+
+std::string coverage_text(Exploration const& all, Paint const& paint)
+{
+    return bullet_section(paint.strong("Covered"), covered(all)) +
+           bullet_section(paint.strong("Not covered"), not_covered(all)) +
+           bullet_section(paint.warning("Gaps that rule out a pass"), all.gaps);
+}
+
+std::string verdict_line(Exploration const& all, Paint const& paint)
+{
+    std::size_t fewest = SIZE_MAX;
+    for (Finding const& finding : all.findings)
+        if (finding.confirmed && finding.symptom.fails)
+            fewest = std::min(fewest, finding.faults.size());
+    if (fewest != SIZE_MAX)
+        return paint.bad("FAIL") + "  the smallest failure found has " + counted(fewest, "fault");
+    if (all.exit_code() != ExitCode::held)
+        return paint.warning("INCONCLUSIVE") + "  no confirmed failure, but the search has gaps";
+    return fmt::format("{}  no failure found with up to {}; this is not a proof",
+                       paint.good("PASS"), counted(all.faults_covered(), "fault"));
+}
+
+std::string exploration_text(Exploration const& all, bool verbose, Paint const& paint)
+{
+    kafka::Scenario const& scenario = all.baseline.scenario;
+    std::string text = fmt::format("{}  kafka {}  seed {}  up to {}\n\n",
+                                   sim::one_line(scenario.name), to_string(scenario.run.kafka),
+                                   *scenario.run.seed, counted(all.context.max_faults, "fault"));
+    for (CategoryName const& name : categories)
+        text += fmt::format("  {:<17}{}\n", name.title, category_summary(all, name.category));
+    for (Finding const& finding : all.findings)
+        text += "\n" + paint.strong(finding_title(finding)) + "\n" + finding_text(all, finding);
+    if (verbose)
+        text += bullet_section(paint.strong("Classes"), class_lines(all));
+    text += coverage_text(all, paint);
+    return text + "\n" + verdict_line(all, paint) + "\n";
+}
+
+}  // namespace odradek::cli::explore

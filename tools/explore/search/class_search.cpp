@@ -1,0 +1,128 @@
+#include "tools/explore/search/class_search.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/run/jobs.h"
+#include "tools/text/counted.h"
+
+namespace odradek::cli::explore {
+
+ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverage& coverage)
+    : subject_(reduced),
+      context_(context),
+      coverage_(coverage),
+      idempotent_(durability_of(reduced).idempotent)
+{
+    Trial trial{subject_, subject_.scenario, context_};
+    trial.advance_to(subject_.start);
+    for (Moment::Kind const kind : {Moment::Kind::acknowledgement, Moment::Kind::replication})
+        if (std::optional<State> const state = trial.await({kind}))
+            frontier_.push_back({{}, *state});
+        else if (kind == Moment::Kind::acknowledgement)
+            coverage_.gap = "no record is acknowledged, even without faults";
+}
+
+std::vector<ClassSearch::Branch> ClassSearch::plan(BranchPoint const& point)
+{
+    FaultSpace const& space = context_.space;
+    std::vector<Branch> branches;
+    for (Fault& fault : next_faults(point.state, point.earlier, space)) {
+        Faults faults = point.earlier;
+        faults.push_back(std::move(fault));
+        if (!space.prune || visited_.insert(canonical_form(point.state, faults, space)).second)
+            branches.push_back({std::move(faults)});
+        else
+            ++coverage_.pruned;
+    }
+    return branches;
+}
+
+// Branches of equal duration start from copies of one run of the earlier faults.
+void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& stop) const
+{
+    std::map<sim::Duration, Trial> prefixes;
+    for (Branch& branch : branches) {
+        if (stop)
+            return;
+        kafka::Scenario scenario = with_faults(subject_.scenario, branch.faults, context_.space);
+        sim::Duration const duration = scenario.run.duration;
+        if (!prefixes.contains(duration)) {
+            kafka::Scenario prefix = scenario;
+            prefix.timeline.pop_back();
+            prefixes.try_emplace(duration, subject_, std::move(prefix), context_);
+            prefixes.at(duration).advance_to(branch.faults.back().at);
+        }
+        Trial trial = prefixes.at(duration);
+        trial.extend(std::move(scenario));
+        RunRecord const result = trial.finish();
+        branch.symptoms = symptoms_of(result, {subject_.topic}, context_.outage);
+        branch.gap = inconclusive_reason(result);
+        branch.moments = trial.moments();
+    }
+}
+
+void ClassSearch::record(BranchPoint const& point, Branch const& branch)
+{
+    ++coverage_.runs;
+    if (!branch.gap.empty() && coverage_.gap.empty()) {
+        coverage_.gap = branch.gap;
+        for (Fault const& fault : branch.faults)
+            coverage_.gap += "; " + fault_text(fault);
+    }
+    // A fault between replication and acknowledgement causes a retry. With idempotence, that is
+    // tried only as a single fault.
+    auto const is_combined = [&](State const& state) {
+        return state.moment.kind != Moment::Kind::replication || !idempotent_ ||
+               !context_.space.prune;
+    };
+    if (branch.faults.size() == context_.max_faults || !is_combined(point.state))
+        return;
+    frontier_.push_back({branch.faults, point.state});
+    frontier_.back().state.moment = {};
+    for (State const& state : branch.moments)
+        if (is_combined(state))
+            frontier_.push_back({branch.faults, state});
+}
+
+bool ClassSearch::deepen(Visitor const& visit)
+{
+    std::multimap<std::size_t, BranchPoint> points;
+    for (BranchPoint& point : std::exchange(frontier_, {})) {
+        std::size_t const copies = intact_copies(point.state, point.earlier, context_.space);
+        points.emplace(copies, std::move(point));
+    }
+    std::atomic<bool> stop{false};
+    std::size_t finished = 0;
+    auto const tick = [&] {
+        context_.progress(fmt::format("{} on {}: {}/{} states, {}",
+                                      counted(coverage_.faults + 1, "fault"), subject_.topic,
+                                      finished, points.size(), counted(coverage_.runs, "run")));
+    };
+    constexpr std::size_t batch_size = 256;  // Limits the memory for planned branches.
+    for (auto next = points.begin(); next != points.end() && !stop;) {
+        std::vector<std::pair<BranchPoint const*, std::vector<Branch>>> batch;
+        for (; next != points.end() && batch.size() < batch_size; ++next)
+            batch.emplace_back(&next->second, plan(next->second));
+        auto const work = [&](std::size_t i) { run(batch[i].second, stop); };
+        auto const done = [&](std::size_t i) {
+            ++finished;
+            for (Branch const& branch : batch[i].second)
+                if (!stop) {
+                    record(*batch[i].first, branch);
+                    stop = !visit(branch.faults, branch.symptoms);
+                }
+        };
+        in_order(batch.size(), context_.jobs, work, done, tick, stop);
+    }
+    if (coverage_.runs == 0 && coverage_.gap.empty())
+        coverage_.gap = "none of the selected kinds of fault applies";
+    if (!stop)
+        ++coverage_.faults;
+    return !stop;
+}
+
+}  // namespace odradek::cli::explore

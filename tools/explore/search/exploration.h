@@ -1,0 +1,61 @@
+// Searches all partition classes of a scenario, and confirms the findings on the full scenario.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/exit_code.h"
+#include "tools/explore/search/class_search.h"
+#include "tools/explore/space/classes.h"
+
+namespace odradek::cli::explore {
+
+struct Remedy {
+    // The result of a new search with as many faults.
+    enum class Others : std::uint8_t { not_searched, none_found, found };
+
+    std::string change;
+    kafka::Scenario scenario;  // The full scenario with the change and the same faults.
+    Others others{Others::not_searched};
+    std::string file{};
+};
+
+struct Finding {
+    Symptom symptom;
+    std::size_t origin{0};          // The class that the faults are aimed at.
+    std::set<std::size_t> classes;  // Those with its settings that break with as many faults.
+    Faults faults;                  // Timed for the full scenario.
+    Faults reduced_faults;
+    Reproduction full;
+    kafka::Scenario reduced;
+    bool confirmed{false};
+    unsigned attempts{0};  // To confirm it.
+    bool remedies_tried{false};
+    std::optional<Remedy> remedy;
+    std::string file;
+    std::string reduced_file;
+};
+
+struct Exploration {
+    Context context;
+    Baseline baseline;
+    Placement placement;
+    std::vector<PartitionClass> classes;
+    std::vector<Coverage> coverage;  // By class.
+    std::vector<Finding> findings;
+    std::vector<std::string> gaps;  // Each one rules out a pass.
+    std::string run_options;        // Needed to run the saved scenarios.
+
+    unsigned faults_covered() const;  // In every class.
+    std::set<std::string> topics_of(Finding const& finding) const;
+    std::size_t partitions_of(Finding const& finding) const;
+    ExitCode exit_code() const;
+};
+
+// Needs `context` and `baseline`, and fills in the rest.
+void run_exploration(Exploration& exploration);
+
+}  // namespace odradek::cli::explore

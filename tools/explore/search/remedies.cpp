@@ -1,0 +1,187 @@
+#include "tools/explore/search/remedies.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace odradek::cli::explore {
+
+namespace {
+
+// A complete search with more faults takes minutes.
+constexpr std::size_t max_faults_to_recheck = 2;
+
+struct SettingsChange {
+    kafka::ConfigMap producer{};
+    kafka::ConfigMap topic{};
+    std::size_t replicas{0};  // Spread over the racks; 0 keeps the placement.
+};
+
+std::string settings_change_text(SettingsChange const& change, Subject const& subject)
+{
+    std::vector<std::string> parts;
+    if (change.replicas != 0)
+        parts.push_back(change.replicas == subject.replicas.size()
+                            ? "replicas spread evenly over the racks"
+                            : fmt::format("replication factor {}", change.replicas));
+    for (kafka::ConfigMap const* const config : {&change.topic, &change.producer})
+        for (auto const& [key, value] : *config)
+            parts.push_back(fmt::format("{}={}", key, value));
+    return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+// Keeps the leader, and as many of the other replicas as an even spread permits.
+Replicas spread_replicas(Replicas candidates, std::size_t count, kafka::ClusterSpec const& cluster)
+{
+    for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
+        candidates.push_back(cluster.brokers.first_id + i);
+    Replicas chosen;
+    std::map<std::string, int> used;
+    while (chosen.size() < count && !candidates.empty()) {
+        chosen.push_back(*std::ranges::min_element(
+            candidates, {}, [&](std::int32_t id) { return used[cluster.rack_of_broker(id)]; }));
+        ++used[cluster.rack_of_broker(chosen.back())];
+        std::erase(candidates, chosen.back());
+    }
+    return chosen;
+}
+
+std::vector<SettingsChange> candidate_changes(Finding const& finding, Subject const& reduced)
+{
+    Durability const now = durability_of(reduced);
+    Category const category = finding.symptom.category;
+    bool const is_outage = category == Category::unavailability || category == Category::bound;
+    if (category == Category::duplicates && !now.idempotent)
+        return {{.producer = {{"acks", "all"}, {"enable.idempotence", "true"}}}};
+    Replicas const spread =
+        spread_replicas(reduced.replicas, std::max<std::size_t>(reduced.replicas.size(), 3),
+                        reduced.scenario.cluster);
+    std::vector<SettingsChange> changes;
+    if (!is_outage && now.acks != "all")
+        changes.push_back({.producer = {{"acks", "all"}}});
+    if (is_outage ? now.min_isr > 2 : now.min_isr < 2 && spread.size() > 1)
+        changes.push_back({.topic = {{"min.insync.replicas", "2"}}});
+    if (!is_outage && now.unclean_elections)
+        changes.push_back({.topic = {{"unclean.leader.election.enable", "false"}}});
+    if (!std::ranges::is_permutation(spread, reduced.replicas))
+        changes.push_back({.replicas = spread.size()});
+    if (changes.size() > 1) {
+        SettingsChange combined{.replicas = changes.back().replicas};
+        for (SettingsChange const& change : changes) {
+            combined.producer.insert(change.producer.begin(), change.producer.end());
+            combined.topic.insert(change.topic.begin(), change.topic.end());
+        }
+        changes.push_back(std::move(combined));
+    }
+    if (!is_outage && std::ranges::count(finding.faults, FaultKind::power_loss, &Fault::kind) != 0)
+        changes.push_back({.topic = {{"flush.messages", "1"}}});
+    return changes;
+}
+
+Subject with_change(SettingsChange const& change, Finding const& finding, Exploration const& all)
+{
+    Subject subject = all.classes[finding.origin].full;
+    kafka::Scenario& scenario = subject.scenario;
+    std::set<std::string> const affected = all.topics_of(finding);
+    for (std::string const& topic : affected)
+        for (kafka::Workload& workload : scenario.workloads)
+            if (kafka::ConfigMap* const config = producer_config(workload, topic))
+                for (auto const& [key, value] : change.producer)
+                    (*config)[key] = value;
+    for (kafka::Topic& topic : scenario.topics) {
+        if (!affected.contains(topic.name))
+            continue;
+        for (auto const& [key, value] : change.topic)
+            topic.config[key] = value;
+        if (change.replicas == 0)
+            continue;
+        topic.replication_factor =
+            std::max(topic.replication_factor, static_cast<std::int32_t>(change.replicas));
+        std::int32_t index = 0;
+        for (Placement::Partition const& partition : all.placement.topics.at(topic.name))
+            topic.assignment[index++] = spread_replicas(
+                partition.replicas, static_cast<std::size_t>(topic.replication_factor),
+                scenario.cluster);
+        if (topic.name == subject.topic)
+            subject.replicas = topic.assignment.at(subject.partition);
+    }
+    return subject;
+}
+
+// The scenario in which the finding's faults no longer cause it, or nothing.
+std::optional<kafka::Scenario> run_if_prevented(Subject const& changed, Finding const& finding,
+                                                Exploration const& all)
+{
+    Context const& context = all.context;
+    Faults faults = finding.faults;
+    for (Fault& fault : faults)  // An added replica is on the other side of a replication cut.
+        for (std::size_t i = 0; is_cut(fault.kind) && i < context.space.servers.size(); ++i)
+            if (std::ranges::count(changed.replicas, context.space.servers[i].broker) != 0 &&
+                std::ranges::count(fault.targets, i) + std::ranges::count(fault.cut_from, i) == 0)
+                fault.cut_from.push_back(i);
+    Reproduction result = reproduce(
+        changed, with_faults(changed.scenario, retime(faults, changed, context), context.space),
+        context);
+    if (!inconclusive_reason(result.run).empty())
+        return {};
+    std::set<std::string> const topics = all.topics_of(finding);
+    for (Symptom const& symptom : symptoms_of(result.run, topics, context.outage))
+        if (symptom.same_as(finding.symptom))
+            return {};
+    for (std::size_t i = 0; i < result.run.result.violations.size(); ++i)
+        if (!result.run.result.expected[i] &&
+            std::ranges::count(finding.full.run.result.violations,
+                               result.run.result.violations[i].name,
+                               &kafka::check::Violation::name) == 0)
+            return {};
+    return std::move(result.scenario);
+}
+
+Remedy::Others search_other_combinations(Subject const& reduced, Finding const& finding,
+                                         Context context)
+{
+    if (finding.faults.size() > max_faults_to_recheck)
+        return Remedy::Others::not_searched;
+    context.max_faults = static_cast<unsigned>(finding.faults.size());
+    Coverage coverage;
+    ClassSearch search{reduced, context, coverage};
+    while (coverage.faults < context.max_faults)
+        if (!search.deepen([&](Faults const&, std::vector<Symptom> const& symptoms) {
+                return std::ranges::none_of(
+                    symptoms, [&](Symptom const& one) { return one.same_as(finding.symptom); });
+            }))
+            return Remedy::Others::found;
+    return coverage.gap.empty() ? Remedy::Others::none_found : Remedy::Others::not_searched;
+}
+
+}  // namespace
+
+void find_remedy(Finding& finding, Exploration const& all)
+{
+    Subject const& original = all.classes[finding.origin].reduced;
+    for (SettingsChange const& change : candidate_changes(finding, original)) {
+        std::string const text = settings_change_text(change, original);
+        all.context.progress("trying " + text);
+        Subject const full = with_change(change, finding, all);
+        Subject const reduced = reduce(full);
+        if (!run_if_prevented(reduced, finding, all))
+            continue;
+        std::optional<kafka::Scenario> fixed = run_if_prevented(full, finding, all);
+        if (!fixed)
+            continue;
+        Remedy remedy{text, std::move(*fixed)};
+        bool const is_first = !finding.remedy;
+        if (is_first)
+            finding.remedy = remedy;  // Remains valid if the budget ends in the next search.
+        remedy.others = search_other_combinations(reduced, finding, all.context);
+        if (is_first || remedy.others == Remedy::Others::none_found)
+            finding.remedy = remedy;
+        if (remedy.others != Remedy::Others::found)
+            break;
+    }
+    finding.remedies_tried = true;
+}
+
+}  // namespace odradek::cli::explore

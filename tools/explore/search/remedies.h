@@ -1,0 +1,13 @@
+// Tries changes of settings against a finding.
+#pragma once
+
+#include "tools/explore/search/exploration.h"
+
+namespace odradek::cli::explore {
+
+// Sets `finding.remedy` if a change prevents the finding in the reduced and the full scenario,
+// without causing a new failure. Prefers a change that no other combination of as many faults
+// defeats.
+void find_remedy(Finding& finding, Exploration const& all);
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,145 @@
+#include "tools/explore/search/trial.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "model/observations/any.h"
+#include "model/scenario/reader.h"
+#include "tools/explore/space/classes.h"
+#include "tools/terminal/signals.h"
+
+namespace odradek::cli::explore {
+
+void Context::check_budget() const
+{
+    if (interrupted_flag() || clock.milliseconds() >= budget_ms)
+        throw SearchStopped{};
+}
+
+Trial::Trial(Subject const& subject, kafka::Scenario scenario, Context const& context)
+    : subject_(subject),
+      context_(context),
+      cluster_(std::make_shared<kafka::Scenario const>(std::move(scenario)),
+               *subject.scenario.run.seed),
+      state_{subject.replicas, subject.replicas.front(), subject.replicas}
+{
+}
+
+void Trial::run_while(std::function<bool()> const& condition)
+{
+    cluster_.listen_to_facts([this](kafka::check::Fact const& fact) { observe(fact); });
+    for (unsigned events = 0; condition() && cluster_.step(); ++events)
+        if (events % 4096 == 0)
+            context_.check_budget();
+}
+
+void Trial::advance_to(sim::Instant time)
+{
+    run_while([&] { return cluster_.now().ns == 0 || cluster_.next_event_time() < time; });
+    moments_.clear();
+    state_.moment = {};
+    committing_client_.reset();
+}
+
+void Trial::extend(kafka::Scenario longer)
+{
+    cluster_.lengthen_timeline(std::make_shared<kafka::Scenario const>(std::move(longer)));
+}
+
+std::optional<State> Trial::await(Moment moment)
+{
+    auto const find = [&] { return std::ranges::find(moments_, moment, &State::moment); };
+    run_while([&] { return find() == moments_.end() && cluster_.now() < cluster_.heal_time(); });
+    return find() == moments_.end() ? std::nullopt : std::optional{*find()};
+}
+
+RunRecord Trial::finish()
+{
+    RunRecord record;
+    record.seed = *subject_.scenario.run.seed;
+    keep_failure(record, [&] {
+        run_while([] { return true; });
+        conclude(cluster_, {}, record);
+    });
+    return record;
+}
+
+void Trial::observe(kafka::check::Fact const& fact)
+{
+    auto const is_subject = [&](auto const* event) {
+        return event != nullptr && event->partition.partition == subject_.partition &&
+               cluster_.names().topic(event->partition.topic) == subject_.topic;
+    };
+    if (auto const* ack = get_if<kafka::RecordsAcknowledged>(&fact.is); is_subject(ack)) {
+        // A transactional record counts as acknowledged when its transaction commits.
+        if (ack->batch->transactional)
+            committing_client_ = ack->client;
+        else
+            mark(Moment::Kind::acknowledgement);
+    } else if (auto const* end = get_if<kafka::TransactionEnded>(&fact.is)) {
+        if (committing_client_ == end->client &&
+            end->outcome == kafka::TransactionOutcome::committed)
+            mark(Moment::Kind::acknowledgement);
+    } else if (auto const* append = get_if<kafka::RecordsAppended>(&fact.is); is_subject(append)) {
+        if (!append->as_leader)
+            mark(Moment::Kind::replication);
+    } else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is); is_subject(change)) {
+        bool const is_election = state_.leader != change->leader.value;
+        state_.leader = change->leader.value;
+        state_.isr = broker_numbers(change->isr);
+        state_.elr = broker_numbers(change->elr);
+        ++state_.moment.changes;
+        committing_client_.reset();
+        mark(is_election ? Moment::Kind::election : Moment::Kind::isr_change);
+    } else if (get_if<kafka::QuorumLeaderElected>(&fact.is) != nullptr) {
+        mark(Moment::Kind::controller_election);
+    }
+}
+
+// Records the first moment of each kind after each change of the partition.
+void Trial::mark(Moment::Kind kind)
+{
+    state_.moment.kind = kind;
+    if (cluster_.now() >= cluster_.heal_time() ||
+        std::ranges::count(moments_, state_.moment, &State::moment) != 0)
+        return;
+    state_.at = sim::Instant{(cluster_.now().ns / 1000 + 1) * 1000};
+    state_.controller = active_controller(cluster_);
+    moments_.push_back(state_);
+}
+
+Faults retime(Faults const& faults, Subject const& subject, Context const& context)
+{
+    Faults moved;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        Fault fault = faults[i];
+        sim::Instant const previous = i == 0 ? subject.start : moved.back().at;
+        fault.at = i == 0 ? previous : previous + (faults[i].at - faults[i - 1].at);
+        if (fault.moment.kind != Moment::Kind::together) {
+            Trial trial{subject, with_faults(subject.scenario, moved, context.space), context};
+            trial.advance_to(previous);
+            if (std::optional<State> const state = trial.await(fault.moment))
+                fault.at = state->at;
+        }
+        moved.push_back(std::move(fault));
+    }
+    return moved;
+}
+
+Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
+                       Context const& context)
+{
+    kafka::ReadOptions options;
+    options.lenient_config = true;
+    kafka::ReadResult const read =
+        kafka::read_scenario(kafka::resolved_json(scenario), "generated scenario", options);
+    if (!read.has_errors())
+        return {read.variants.front(), Trial{subject, read.variants.front(), context}.finish()};
+    Reproduction invalid{scenario, {}};
+    invalid.run.outcome = Outcome::broken;
+    invalid.run.error = kafka::render(read.diagnostics);
+    return invalid;
+}
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,72 @@
+// A run that records the moments at which another fault could begin. A copy runs independently.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+#include "tools/explore/search/symptoms.h"
+#include "tools/explore/space/branches.h"
+#include "tools/terminal/terminal.h"
+
+namespace odradek::cli::explore {
+
+// Thrown by any run when the budget ends or the user interrupts.
+struct SearchStopped {};
+
+struct Context {
+    FaultSpace space;
+    OutageLimit outage;
+    unsigned max_faults{0};
+    unsigned jobs{1};
+    std::int64_t budget_ms{0};
+    Stopwatch clock;
+    std::function<void(std::string const&)> progress;
+
+    void check_budget() const;
+};
+
+// Copies share reference counts, so they must stay on one thread.
+class Trial {
+public:
+    // `scenario` is the subject's, with faults.
+    Trial(Subject const& subject, kafka::Scenario scenario, Context const& context);
+
+    // Runs to just before `time`, and restarts the recording of moments there.
+    void advance_to(sim::Instant time);
+    // The scenario must differ only in additional steps.
+    void extend(kafka::Scenario longer);
+    std::optional<State> await(Moment moment);
+    RunRecord finish();
+
+    std::vector<State> const& moments() const { return moments_; }
+
+private:
+    void run_while(std::function<bool()> const& condition);
+    void observe(kafka::check::Fact const& fact);
+    void mark(Moment::Kind kind);
+
+    Subject const& subject_;
+    Context const& context_;
+    kafka::Cluster cluster_;
+    State state_;
+    std::vector<State> moments_;
+    std::optional<std::uint32_t> committing_client_;
+};
+
+// Moves each fault to its moment in a run of `subject`. A fault whose moment does not occur there
+// keeps its distance from the previous one.
+Faults retime(Faults const& faults, Subject const& subject, Context const& context);
+
+struct Reproduction {
+    kafka::Scenario scenario;
+    RunRecord run;
+};
+// Writes the scenario as JSON, reads it back and runs it from the start, as `odradek run` would.
+Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
+                       Context const& context);
+
+}  // namespace odradek::cli::explore

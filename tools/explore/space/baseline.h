@@ -1,0 +1,32 @@
+// The user's scenario without its own faults, and a record of everything that was removed.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/explore/space/faults.h"
+
+namespace odradek::cli::explore {
+
+struct Baseline {
+    kafka::Scenario scenario;
+    sim::Instant start;                // All clients are running.
+    std::vector<std::string> changes;  // Differences from the file that permit a pass.
+    std::vector<std::string> gaps;     // Differences that do not.
+};
+
+Baseline make_baseline(kafka::Scenario scenario);
+
+bool is_loss_invariant(std::string const& name);
+
+// Zero if `expect.metrics` limits no outage.
+sim::Duration longest_outage_bound(kafka::Scenario const& scenario);
+
+// The longest session timeout, and the longest time that a lagging follower stays in the ISR.
+struct DetectionTimes {
+    sim::Duration session;
+    sim::Duration lag;
+};
+DetectionTimes detection_times(kafka::Scenario const& scenario);
+
+}  // namespace odradek::cli::explore

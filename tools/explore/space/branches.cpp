@@ -1,0 +1,183 @@
+#include "tools/explore/space/branches.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace odradek::cli::explore {
+
+namespace {
+
+struct FaultTarget {
+    ServerSet servers;
+    std::string rack;  // Empty: a single server.
+};
+
+template <class T>
+bool has_item(std::vector<T> const& items, T item)
+{
+    return std::find(items.begin(), items.end(), item) != items.end();
+}
+
+std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier,
+                                       FaultSpace const& space)
+{
+    std::vector<Server> const& servers = space.servers;
+    // A standby voter matters once another voter has failed. ZooKeeper servers have no known role.
+    bool const standbys = !space.prune || (state.controller && !servers[*state.controller].voter) ||
+                          std::ranges::any_of(earlier, [&](Fault const& fault) {
+                              return fault.targets.size() == 1 && servers[fault.targets[0]].voter;
+                          });
+    std::vector<FaultTarget> targets;
+    for (std::int32_t const broker : state.replicas) {
+        auto const index = std::ranges::find(servers, broker, &Server::broker) - servers.begin();
+        targets.push_back({{static_cast<std::size_t>(index)}, {}});
+    }
+    std::map<std::string, ServerSet> racks;
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+        if (!has_item(state.replicas, servers[i].broker) &&
+            (state.controller == i || (standbys && servers[i].voter)))
+            targets.push_back({{i}, {}});
+        racks[servers[i].rack].push_back(i);
+    }
+    for (auto const& [rack, members] : racks)
+        if (!rack.empty() && members.size() > 1 && std::ranges::any_of(members, [&](std::size_t i) {
+                return servers[i].voter || has_item(state.replicas, servers[i].broker);
+            }))
+            targets.push_back({members, rack});
+    return targets;
+}
+
+// A server that is down or paused gets no second fault, and one that is cut off no second cut.
+bool accepts_fault(std::size_t server, Fault const& fault, Faults const& earlier)
+{
+    return std::ranges::none_of(earlier, [&](Fault const& other) {
+        return other.end() > fault.at && has_item(other.targets, server) &&
+               (!is_cut(other.kind) || is_cut(fault.kind) || other.at == fault.at);
+    });
+}
+
+bool destroys_metadata(Fault const& fault, Faults faults, FaultSpace const& space)
+{
+    faults.push_back(fault);
+    std::set<std::size_t> voters;
+    for (Fault const& each : faults)
+        for (std::size_t const server : each.targets)
+            if (each.kind == FaultKind::lost_disk && space.servers[server].voter)
+                voters.insert(server);
+    return voters.size() >= space.quorum_majority();
+}
+
+// Narrows the fault to the servers that it applies to. False: there are none.
+bool restrict_targets(Fault& fault, State const& state, Faults const& earlier,
+                      FaultSpace const& space)
+{
+    bool const replicas_only = fault.kind == FaultKind::replication_cut;
+    auto const is_exempt = [&](std::size_t i) {
+        return replicas_only && !has_item(state.replicas, space.servers[i].broker);
+    };
+    std::erase_if(fault.targets, is_exempt);
+    if (is_cut(fault.kind)) {
+        for (std::size_t i = 0; i < space.servers.size(); ++i)
+            if (!has_item(fault.targets, i) && !is_exempt(i))
+                fault.cut_from.push_back(i);
+        if (fault.cut_from.empty())
+            return false;
+    }
+    if (fault.kind == FaultKind::lost_disk && destroys_metadata(fault, earlier, space))
+        std::erase_if(fault.targets, [&](std::size_t i) { return space.servers[i].voter; });
+    return std::ranges::any_of(fault.targets,
+                               [&](std::size_t i) { return accepts_fault(i, fault, earlier); });
+}
+
+std::string target_with_roles(FaultTarget const& target, State const& state,
+                              FaultSpace const& space)
+{
+    std::vector<std::string> names;
+    for (std::size_t const i : target.servers) {
+        Server const& server = space.servers[i];
+        char const* role = state.controller == i ? " (active controller)" : "";
+        if (has_item(state.replicas, server.broker))
+            role = server.broker == state.leader ? " (leader)" : " (follower)";
+        names.push_back(server.selector + role);
+    }
+    return target.rack.empty() ? names.front()
+                               : fmt::format("rack {} [{}]", target.rack, fmt::join(names, ", "));
+}
+
+// Empty if the server does not matter to the partition.
+std::string server_form(std::size_t index, State const& state, Faults const& faults,
+                        Server const& server)
+{
+    bool const is_replica = has_item(state.replicas, server.broker);
+    if (!is_replica && !server.voter && state.controller != index)
+        return {};
+    char role = '-';
+    if (is_replica)
+        role = server.broker == state.leader        ? 'L'
+               : has_item(state.isr, server.broker) ? 'I'
+               : has_item(state.elr, server.broker) ? 'E'
+                                                    : 'R';
+    std::string form = server.traits + '/' + role + (state.controller == index ? "A" : "");
+    bool const has_recovered = state.isr.size() == state.replicas.size();
+    for (Fault const& fault : faults) {
+        bool const is_active = fault.end() > state.at;
+        if (!has_item(fault.targets, index) || (!is_active && has_recovered))
+            continue;
+        auto const later = std::count_if(faults.begin(), faults.end(),
+                                         [&](Fault const& other) { return other.at > fault.at; });
+        form += static_cast<char>((is_active ? 'a' : 'p') + static_cast<int>(fault.kind));
+        form += std::to_string(later);
+    }
+    return form;
+}
+
+}  // namespace
+
+Faults next_faults(State const& state, Faults const& earlier, FaultSpace const& space)
+{
+    Faults faults;
+    for (FaultTarget const& target : fault_targets(state, earlier, space))
+        for (FaultKind const kind : space.kinds) {
+            Fault fault{kind, target.servers, {}, {}, state.moment, state.at, space.duration};
+            if (kind == FaultKind::replication_cut)
+                fault.duration = space.replication_cut_duration;
+            if (!restrict_targets(fault, state, earlier, space))
+                continue;
+            fault.target_text = target_with_roles({fault.targets, target.rack}, state, space);
+            faults.push_back(std::move(fault));
+        }
+    std::ranges::stable_sort(faults, {}, &Fault::kind);
+    return faults;
+}
+
+std::string canonical_form(State const& state, Faults const& faults, FaultSpace const& space)
+{
+    std::map<std::string_view, std::multiset<std::string>> racks;
+    for (std::size_t i = 0; i < space.servers.size(); ++i)
+        if (std::string form = server_form(i, state, faults, space.servers[i]); !form.empty())
+            racks[space.servers[i].rack].insert(std::move(form));
+    std::multiset<std::string> forms;
+    for (auto const& [rack, members] : racks)
+        forms.insert(fmt::format("{}{}", rack.empty() ? "" : "rack ", fmt::join(members, " ")));
+    // The first of several simultaneous faults names the event that they follow.
+    auto const first = std::ranges::find(faults, state.at, &Fault::at);
+    return fmt::format("{} {}", first == faults.end() ? 0 : static_cast<int>(first->moment.kind),
+                       fmt::join(forms, ";"));
+}
+
+std::size_t intact_copies(State const& state, Faults const& faults, FaultSpace const& space)
+{
+    Replicas copies = state.isr;
+    copies.insert(copies.end(), state.elr.begin(), state.elr.end());
+    for (Fault const& fault : faults)
+        if (destroys_data(fault.kind) && fault.end() > state.at)
+            for (std::size_t const server : fault.targets)
+                std::erase(copies, space.servers[server].broker);
+    return copies.size();
+}
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,47 @@
+// Groups partitions that have the same settings, and the same placement up to symmetry.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/protocol/types.h"
+#include "tools/explore/space/baseline.h"
+#include "tools/explore/space/reduction.h"
+
+namespace odradek::kafka {
+class Cluster;
+}
+
+namespace odradek::cli::explore {
+
+// Observed in a run without faults.
+struct Placement {
+    struct Partition {
+        Replicas replicas;
+        std::uint64_t acknowledgements{0};
+    };
+    std::map<std::string, std::vector<Partition>> topics;  // Without internal topics.
+    std::optional<std::size_t> controller;                 // The active one.
+};
+
+struct PartitionClass {
+    std::string settings;  // "3 replicas in 3 racks, min.insync.replicas=2, acks=all"
+    std::set<std::string> topics;
+    std::size_t partitions{0};
+    Subject full;  // Its partition represents the class.
+    Subject reduced;
+};
+
+Replicas broker_numbers(std::vector<kafka::BrokerId> const& brokers);
+std::vector<Server> servers_of(kafka::Cluster const& cluster);
+std::optional<std::size_t> active_controller(kafka::Cluster const& cluster);
+
+std::vector<PartitionClass> classify(Baseline const& baseline, Placement const& placement,
+                                     FaultSpace const& space);
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,96 @@
+#include "tools/explore/space/faults.h"
+
+#include <algorithm>
+
+#include <fmt/core.h>
+
+#include "model/scenario/selector.h"
+
+namespace odradek::cli::explore {
+
+namespace {
+
+kafka::Selector select_servers(ServerSet const& servers, FaultSpace const& space)
+{
+    kafka::Selector selector;
+    for (std::size_t const server : servers)
+        selector.terms.push_back(*kafka::parse_selector_term(space.servers[server].selector).value);
+    return selector;
+}
+
+kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
+{
+    using kafka::Verb;
+    constexpr std::array verbs{Verb::crash,     Verb::partition,  Verb::pause,
+                               Verb::partition, Verb::power_loss, Verb::disk_wipe};
+    static_assert(verbs.size() == fault_kind_names.size());
+    kafka::Step step;
+    step.trigger = kafka::At{fault.at - sim::Instant{}};
+    step.action.verb = verbs[static_cast<std::size_t>(fault.kind)];
+    step.action.lasts = kafka::DurationSpec::constant(fault.duration);
+    if (is_cut(fault.kind))
+        step.action.between = {select_servers(fault.targets, space),
+                               select_servers(fault.cut_from, space)};
+    else
+        step.action.target = select_servers(fault.targets, space);
+    if (fault.kind == FaultKind::power_loss)
+        step.action.with = kafka::PowerLossDetails{};
+    return step;
+}
+
+}  // namespace
+
+std::string_view name_of(FaultKind kind)
+{
+    return fault_kind_names[static_cast<std::size_t>(kind)];
+}
+
+bool is_cut(FaultKind kind)
+{
+    return kind == FaultKind::network_cut || kind == FaultKind::replication_cut;
+}
+
+bool destroys_data(FaultKind kind)
+{
+    return kind == FaultKind::power_loss || kind == FaultKind::lost_disk;
+}
+
+std::size_t FaultSpace::quorum_majority() const
+{
+    return static_cast<std::size_t>(std::ranges::count_if(servers, &Server::voter)) / 2 + 1;
+}
+
+std::string_view moment_text(Moment moment)
+{
+    constexpr std::array texts{"at the same time",
+                               "just after an acknowledgement",
+                               "just after a follower copies a batch",
+                               "just after an ISR change",
+                               "just after a leader change",
+                               "just after a controller election"};
+    return texts[static_cast<std::size_t>(moment.kind)];
+}
+
+std::string fault_text(Fault const& fault)
+{
+    constexpr std::array effects{"crashes and is down", "is cut off from the other servers",
+                                 "is paused",           "is cut off from the other replicas",
+                                 "loses power",         "loses its stored data and is down"};
+    return fmt::format("{}, {} {} for {}", moment_text(fault.moment), fault.target_text,
+                       effects[static_cast<std::size_t>(fault.kind)], to_string(fault.duration));
+}
+
+kafka::Scenario with_faults(kafka::Scenario scenario, Faults const& faults, FaultSpace const& space)
+{
+    sim::Instant end;
+    scenario.timeline.clear();
+    for (Fault const& fault : faults) {
+        scenario.timeline.push_back(fault_step(fault, space));
+        end = std::max(end, fault.end());
+    }
+    if (!faults.empty())
+        scenario.run.duration = 1_s * ((end - sim::Instant{}) / 1_s) + 6_s;
+    return scenario;
+}
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,90 @@
+// The faults that `explore` combines, and their translation to an ordinary timeline.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "sim/time.h"
+
+namespace odradek::cli::explore {
+
+using namespace sim::literals;
+
+// In search order: a finding uses the milder fault if either suffices.
+enum class FaultKind : std::uint8_t {
+    crash,
+    network_cut,  // From all other servers. Clients still reach the target.
+    pause,
+    replication_cut,  // Only from the other replicas, so the controller does not fence the target.
+    power_loss,
+    lost_disk,
+};
+inline constexpr std::array<std::string_view, 6> fault_kind_names{
+    "crash", "network-cut", "pause", "replication-cut", "power-loss", "lost-disk"};
+
+std::string_view name_of(FaultKind kind);
+bool is_cut(FaultKind kind);
+bool destroys_data(FaultKind kind);
+
+struct Server {
+    std::string selector;  // "broker:1"
+    std::string rack;
+    std::int32_t broker{-1};  // -1: not a broker.
+    bool voter{false};        // In the KRaft quorum or the ZooKeeper ensemble.
+    std::string traits{};     // Equal for servers that the scenario configures identically.
+};
+using ServerSet = std::vector<std::size_t>;  // Indices into FaultSpace::servers.
+
+struct FaultSpace {
+    std::vector<Server> servers;
+    std::vector<FaultKind> kinds;
+    sim::Duration duration;
+    sim::Duration replication_cut_duration;
+    bool prune{true};
+
+    std::size_t quorum_majority() const;
+};
+
+// The event that a fault follows. Unlike a time, it means the same in the reduced and the full
+// scenario.
+struct Moment {
+    enum class Kind : std::uint8_t {
+        together,  // With the previous fault.
+        acknowledgement,
+        replication,
+        isr_change,
+        election,
+        controller_election,
+    };
+    Kind kind{Kind::together};
+    unsigned changes{0};  // ISR and leader changes since the previous fault.
+
+    bool operator==(Moment const&) const = default;
+};
+
+struct Fault {
+    FaultKind kind{};
+    ServerSet targets;
+    ServerSet cut_from;
+    std::string target_text;  // "broker:1 (leader)"
+    Moment moment;
+    sim::Instant at;
+    sim::Duration duration;
+
+    sim::Instant end() const { return at + duration; }
+};
+using Faults = std::vector<Fault>;
+
+std::string_view moment_text(Moment moment);
+std::string fault_text(Fault const& fault);
+
+// The timeline becomes `faults`, and the clients stop shortly after the last one has ended.
+kafka::Scenario with_faults(kafka::Scenario scenario, Faults const& faults,
+                            FaultSpace const& space);
+
+}  // namespace odradek::cli::explore
