@@ -103,9 +103,9 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     space.prune = !arguments.no_pruning;
     space.duration =
         duration("--fault-duration", arguments.fault_duration, std::max(failover, limit) + 1_s);
-    space.replication_cut_duration = arguments.fault_duration.empty()
-                                         ? std::max(space.duration, detection.lag + 10_s)
-                                         : space.duration;
+    space.partial_cut_duration = arguments.fault_duration.empty()
+                                     ? std::max(space.duration, detection.partial_cut + 10_s)
+                                     : space.duration;
     return context;
 }
 
@@ -166,7 +166,7 @@ void explore_options(Options& options, ExploreArguments& a)
     options.value("--faults", a.faults, "N", "Combine up to N faults (default: 3).");
     options.value("--kinds", a.kinds, "A,B,...",
                   "Use only these kinds of fault: crash, network-cut, pause, replication-cut, "
-                  "power-loss, lost-disk (default: all).");
+                  "response-cut, power-loss, lost-disk (default: all).");
     options.value("--fault-duration", a.fault_duration, "TIME",
                   "End each fault after this time. By default, a fault outlasts the cluster's "
                   "failure detection and every outage limit.");

@@ -139,10 +139,9 @@ std::vector<std::string> covered(Exploration const& all)
     }
     std::vector<std::string> kinds;
     for (FaultKind const kind : space.kinds)
-        kinds.push_back(
-            kind == FaultKind::replication_cut
-                ? fmt::format("{} ({})", name_of(kind), to_string(space.replication_cut_duration))
-                : std::string{name_of(kind)});
+        kinds.push_back(is_partial_cut(kind) ? fmt::format("{} ({})", name_of(kind),
+                                                           to_string(space.partial_cut_duration))
+                                             : std::string{name_of(kind)});
     return {fmt::format("{} in {}, each searched as one partition with little traffic",
                         counted(partitions, "partition"), counted(all.classes.size(), "class")),
             fmt::format("all combinations of up to {}: {} in total, and {} skipped as equivalent",
@@ -166,7 +165,7 @@ std::vector<std::string> not_covered(Exploration const& all)
         fmt::format("lost disks on a majority of the metadata quorum ({}), which can lose data "
                     "whatever the topic settings are",
                     counted(all.context.space.quorum_majority(), "server")));
-    items.emplace_back("other seeds, timings and loads; faults of clients and their connections; "
+    items.emplace_back("other seeds, timings and loads; faults of clients; "
                        "faults aimed at coordinators and internal topics");
     kafka::Scenario const& scenario = all.baseline.scenario;
     for (kafka::Workload const& workload : scenario.workloads)

@@ -90,10 +90,12 @@ void ClassSearch::record(BranchPoint const& point, Branch const& branch)
 
 bool ClassSearch::deepen(Visitor const& visit)
 {
-    std::multimap<std::size_t, BranchPoint> points;
+    // Few copies of a newly acknowledged record are the most promising state.
+    std::multimap<std::pair<std::size_t, bool>, BranchPoint> points;
     for (BranchPoint& point : std::exchange(frontier_, {})) {
         std::size_t const copies = intact_copies(point.state, point.earlier, context_.space);
-        points.emplace(copies, std::move(point));
+        bool const has_new_record = point.state.moment.kind == Moment::Kind::acknowledgement;
+        points.emplace(std::pair{copies, !has_new_record}, std::move(point));
     }
     std::atomic<bool> stop{false};
     std::size_t finished = 0;

@@ -80,11 +80,11 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
     finding.full = reproduce(
         group.full, with_faults(group.full.scenario, finding.faults, context.space), context);
     ++finding.attempts;
-    for (Symptom const& symptom : symptoms_of(finding.full.run, group.topics, context.outage))
-        if (symptom.same_as(finding.symptom)) {
-            finding.symptom = symptom;
-            finding.confirmed = true;
-        }
+    if (auto const symptom =
+            find_symptom(finding.full.run, finding.symptom, group.topics, context.outage)) {
+        finding.symptom = *symptom;
+        finding.confirmed = true;
+    }
 }
 
 // Classes with the same durability settings share a finding. True if that is confirmed.

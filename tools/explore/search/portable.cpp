@@ -65,9 +65,8 @@ void make_portable(Finding& finding, Exploration const& all)
         earlier.push_back(fault);
     }
     Reproduction const result = reproduce(subject, scenario, all.context);
-    for (Symptom const& symptom : symptoms_of(result.run, {subject.topic}, all.context.outage))
-        if (symptom.same_as(finding.symptom))
-            finding.reduced = result.scenario;
+    if (find_symptom(result.run, finding.symptom, {subject.topic}, all.context.outage))
+        finding.reduced = result.scenario;
 }
 
 }  // namespace odradek::cli::explore

@@ -126,10 +126,8 @@ std::optional<kafka::Scenario> run_if_prevented(Subject const& changed, Finding 
         context);
     if (!inconclusive_reason(result.run).empty())
         return {};
-    std::set<std::string> const topics = all.topics_of(finding);
-    for (Symptom const& symptom : symptoms_of(result.run, topics, context.outage))
-        if (symptom.same_as(finding.symptom))
-            return {};
+    if (find_symptom(result.run, finding.symptom, all.topics_of(finding), context.outage))
+        return {};
     for (std::size_t i = 0; i < result.run.result.violations.size(); ++i)
         if (!result.run.result.expected[i] &&
             std::ranges::count(finding.full.run.result.violations,

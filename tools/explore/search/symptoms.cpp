@@ -79,6 +79,24 @@ std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> con
     return symptoms;
 }
 
+std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
+                                    std::set<std::string> const& topics, OutageLimit limit)
+{
+    for (Symptom const& symptom : symptoms_of(run, topics, limit))
+        if (symptom.same_as(wanted))
+            return symptom;
+    auto const with_detail = [&](std::string const& detail) {
+        return Symptom{wanted.category, true, wanted.name, wanted.name + ": " + detail};
+    };
+    for (std::size_t i = 0; i < run.result.violations.size(); ++i)
+        if (run.result.violations[i].name == wanted.name && !run.result.expected[i])
+            return with_detail(run.result.violations[i].what);
+    for (kafka::ExpectationResult const& expectation : run.result.expectations)
+        if (expectation.name == wanted.name && !expectation.held && !expectation.bound)
+            return with_detail(expectation.detail);
+    return {};
+}
+
 std::string inconclusive_reason(RunRecord const& run)
 {
     if (run.outcome == Outcome::broken)

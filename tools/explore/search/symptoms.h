@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -51,6 +52,10 @@ struct Symptom {
 // Loss, duplicates and outages count only in `topics`.
 std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> const& topics,
                                  OutageLimit limit);
+
+// Also finds a violation or an unmet expectation that symptoms_of() omits beside another failure.
+std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
+                                    std::set<std::string> const& topics, OutageLimit limit);
 
 // The reason why a run proves nothing; empty if there is none.
 std::string inconclusive_reason(RunRecord const& run);

@@ -40,6 +40,7 @@ void Trial::advance_to(sim::Instant time)
     moments_.clear();
     state_.moment = {};
     committing_client_.reset();
+    first_new_offset_.reset();
 }
 
 void Trial::extend(kafka::Scenario longer)
@@ -72,6 +73,9 @@ void Trial::observe(kafka::check::Fact const& fact)
                cluster_.names().topic(event->partition.topic) == subject_.topic;
     };
     if (auto const* ack = get_if<kafka::RecordsAcknowledged>(&fact.is); is_subject(ack)) {
+        // A batch that has waited for an ISR change may already have been flushed.
+        if (ack->acks != 0 && (!first_new_offset_ || ack->base_offset < *first_new_offset_))
+            return;
         // A transactional record counts as acknowledged when its transaction commits.
         if (ack->batch->transactional)
             committing_client_ = ack->client;
@@ -84,6 +88,8 @@ void Trial::observe(kafka::check::Fact const& fact)
     } else if (auto const* append = get_if<kafka::RecordsAppended>(&fact.is); is_subject(append)) {
         if (!append->as_leader)
             mark(Moment::Kind::replication);
+        else if (!first_new_offset_)
+            first_new_offset_ = append->batch->base_offset;
     } else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is); is_subject(change)) {
         bool const is_election = state_.leader != change->leader.value;
         state_.leader = change->leader.value;
@@ -91,6 +97,7 @@ void Trial::observe(kafka::check::Fact const& fact)
         state_.elr = broker_numbers(change->elr);
         ++state_.moment.changes;
         committing_client_.reset();
+        first_new_offset_.reset();
         mark(is_election ? Moment::Kind::election : Moment::Kind::isr_change);
     } else if (get_if<kafka::QuorumLeaderElected>(&fact.is) != nullptr) {
         mark(Moment::Kind::controller_election);

@@ -54,6 +54,7 @@ private:
     kafka::Cluster cluster_;
     State state_;
     std::vector<State> moments_;
+    std::optional<kafka::Offset> first_new_offset_;  // Since the last fault or partition change.
     std::optional<std::uint32_t> committing_client_;
 };
 

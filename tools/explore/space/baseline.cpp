@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/figures/metrics.h"
+#include "model/config/client_config.h"
 #include "model/config/server_config.h"
 #include "tools/text/counted.h"
 
@@ -183,8 +184,14 @@ DetectionTimes detection_times(kafka::Scenario const& scenario)
         times.session = std::max(times.session, cluster.zookeeper ? config.zookeeper_session_timeout
                                                                   : config.broker_session_timeout);
         // The leader checks its ISR at half of this interval.
-        times.lag = std::max(times.lag, config.replica_lag_time_max * 3 / 2);
+        times.partial_cut = std::max(times.partial_cut, config.replica_lag_time_max * 3 / 2);
     }
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is))
+            times.partial_cut =
+                std::max(times.partial_cut,
+                         kafka::resolve_producer_config(scenario.run.kafka, producer->config)
+                             .request_timeout);
     return times;
 }
 

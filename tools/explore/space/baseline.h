@@ -22,10 +22,10 @@ bool is_loss_invariant(std::string const& name);
 // Zero if `expect.metrics` limits no outage.
 sim::Duration longest_outage_bound(kafka::Scenario const& scenario);
 
-// The longest session timeout, and the longest time that a lagging follower stays in the ISR.
+// The longest times until a fault is noticed.
 struct DetectionTimes {
     sim::Duration session;
-    sim::Duration lag;
+    sim::Duration partial_cut;  // A follower leaves the ISR, or a produce request times out.
 };
 DetectionTimes detection_times(kafka::Scenario const& scenario);
 

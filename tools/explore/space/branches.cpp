@@ -51,12 +51,13 @@ std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier
     return targets;
 }
 
-// A server that is down or paused gets no second fault, and one that is cut off no second cut.
+// A server that is down or paused gets no second fault, and no link is cut twice.
 bool accepts_fault(std::size_t server, Fault const& fault, Faults const& earlier)
 {
     return std::ranges::none_of(earlier, [&](Fault const& other) {
         return other.end() > fault.at && has_item(other.targets, server) &&
-               (!is_cut(other.kind) || is_cut(fault.kind) || other.at == fault.at);
+               (!(is_cut(other.kind) || is_partial_cut(other.kind)) || other.kind == fault.kind ||
+                (other.kind == FaultKind::network_cut && is_cut(fault.kind)));
     });
 }
 
@@ -77,6 +78,8 @@ bool restrict_targets(Fault& fault, State const& state, Faults const& earlier,
 {
     bool const replicas_only = fault.kind == FaultKind::replication_cut;
     auto const is_exempt = [&](std::size_t i) {
+        if (fault.kind == FaultKind::response_cut)
+            return state.leader < 0 || space.servers[i].broker != state.leader;
         return replicas_only && !has_item(state.replicas, space.servers[i].broker);
     };
     std::erase_if(fault.targets, is_exempt);
@@ -143,8 +146,8 @@ Faults next_faults(State const& state, Faults const& earlier, FaultSpace const& 
     for (FaultTarget const& target : fault_targets(state, earlier, space))
         for (FaultKind const kind : space.kinds) {
             Fault fault{kind, target.servers, {}, {}, state.moment, state.at, space.duration};
-            if (kind == FaultKind::replication_cut)
-                fault.duration = space.replication_cut_duration;
+            if (is_partial_cut(kind))
+                fault.duration = space.partial_cut_duration;
             if (!restrict_targets(fault, state, earlier, space))
                 continue;
             fault.target_text = target_with_roles({fault.targets, target.rack}, state, space);

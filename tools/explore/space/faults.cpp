@@ -21,7 +21,7 @@ kafka::Selector select_servers(ServerSet const& servers, FaultSpace const& space
 kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
 {
     using kafka::Verb;
-    constexpr std::array verbs{Verb::crash,     Verb::partition,  Verb::pause,
+    constexpr std::array verbs{Verb::crash,     Verb::partition,  Verb::pause,    Verb::partition,
                                Verb::partition, Verb::power_loss, Verb::disk_wipe};
     static_assert(verbs.size() == fault_kind_names.size());
     kafka::Step step;
@@ -31,8 +31,12 @@ kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
     if (is_cut(fault.kind))
         step.action.between = {select_servers(fault.targets, space),
                                select_servers(fault.cut_from, space)};
+    else if (fault.kind == FaultKind::response_cut)
+        step.action.between = {select_servers(fault.targets, space),
+                               {{*kafka::parse_selector_term("clients").value}}};
     else
         step.action.target = select_servers(fault.targets, space);
+    step.action.symmetric = fault.kind != FaultKind::response_cut;
     if (fault.kind == FaultKind::power_loss)
         step.action.with = kafka::PowerLossDetails{};
     return step;
@@ -48,6 +52,11 @@ std::string_view name_of(FaultKind kind)
 bool is_cut(FaultKind kind)
 {
     return kind == FaultKind::network_cut || kind == FaultKind::replication_cut;
+}
+
+bool is_partial_cut(FaultKind kind)
+{
+    return kind == FaultKind::replication_cut || kind == FaultKind::response_cut;
 }
 
 bool destroys_data(FaultKind kind)
@@ -73,9 +82,13 @@ std::string_view moment_text(Moment moment)
 
 std::string fault_text(Fault const& fault)
 {
-    constexpr std::array effects{"crashes and is down", "is cut off from the other servers",
-                                 "is paused",           "is cut off from the other replicas",
-                                 "loses power",         "loses its stored data and is down"};
+    constexpr std::array effects{"crashes and is down",
+                                 "is cut off from the other servers",
+                                 "is paused",
+                                 "is cut off from the other replicas",
+                                 "cannot send responses to clients",
+                                 "loses power",
+                                 "loses its stored data and is down"};
     return fmt::format("{}, {} {} for {}", moment_text(fault.moment), fault.target_text,
                        effects[static_cast<std::size_t>(fault.kind)], to_string(fault.duration));
 }

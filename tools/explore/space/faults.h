@@ -21,14 +21,16 @@ enum class FaultKind : std::uint8_t {
     network_cut,  // From all other servers. Clients still reach the target.
     pause,
     replication_cut,  // Only from the other replicas, so the controller does not fence the target.
+    response_cut,     // From the leader to the clients: requests arrive, but responses do not.
     power_loss,
     lost_disk,
 };
-inline constexpr std::array<std::string_view, 6> fault_kind_names{
-    "crash", "network-cut", "pause", "replication-cut", "power-loss", "lost-disk"};
+inline constexpr std::array<std::string_view, 7> fault_kind_names{
+    "crash", "network-cut", "pause", "replication-cut", "response-cut", "power-loss", "lost-disk"};
 
 std::string_view name_of(FaultKind kind);
-bool is_cut(FaultKind kind);
+bool is_cut(FaultKind kind);          // Between servers.
+bool is_partial_cut(FaultKind kind);  // The controller does not notice it.
 bool destroys_data(FaultKind kind);
 
 struct Server {
@@ -44,7 +46,7 @@ struct FaultSpace {
     std::vector<Server> servers;
     std::vector<FaultKind> kinds;
     sim::Duration duration;
-    sim::Duration replication_cut_duration;
+    sim::Duration partial_cut_duration;
     bool prune{true};
 
     std::size_t quorum_majority() const;
