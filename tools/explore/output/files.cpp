@@ -11,7 +11,6 @@
 #include "tools/explore/output/formats.h"
 #include "tools/explore/output/text.h"
 #include "tools/report/written_reports.h"
-#include "tools/text/path_part.h"
 #include "tools/text/whole_file.h"
 
 namespace odradek::cli::explore {
@@ -35,12 +34,13 @@ std::string finding_file_text(kafka::Scenario const& scenario, Finding const& fi
 
 void save_findings(Exploration& all, std::string const& folder)
 {
+    constexpr std::size_t max_name_length = 200;
     std::map<Category, int> numbers;
     for (Finding& finding : all.findings) {
         Category const category = finding.symptom.category;
         int const number = ++numbers[category];
         auto const save = [&](kafka::Scenario scenario, char const* suffix, std::string note) {
-            scenario.name = fmt::format("{}-{}-{}{}", path_part(scenario.name),
+            scenario.name = fmt::format("{}-{}-{}{}", scenario.name.substr(0, max_name_length),
                                         name_of(category).key, number, suffix);
             scenario.description = fmt::format("{}, {}.", finding_title(finding), note);
             std::filesystem::create_directories(folder);
@@ -62,11 +62,12 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
                            std::string const& command)
 {
     constexpr std::size_t max_runs = 6;
+    std::string headline = verdict_line(all, Paint{});
     report::ReportData data{.kind = "explore",
                             .title = all.baseline.scenario.name,
                             .command = command,
                             .text = exploration_text(all, true, Paint{}),
-                            .summary = {verdict_line(all, Paint{}) + "."}};
+                            .summary = {headline.replace(headline.find(' '), 1, ":") + "."}};
     for (CategoryName const& name : categories)
         data.summary.push_back(
             fmt::format("{}: {}.", name.title, category_summary(all, name.category)));
@@ -76,15 +77,17 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
             table.columns.push_back({column, column, TableColumn::Is::text});
         return table;
     };
-    Table findings = text_table("Findings", {"finding", "faults", "result", "remedy"});
+    Table findings = text_table("Findings", {"finding", "faults", "prevented by", "result"});
     std::vector<report::RunToRecord> runs;
     for (Finding const& finding : all.findings) {
         std::vector<std::string> faults;
         for (Fault const& fault : finding.faults)
-            faults.push_back(fault_text(fault));
+            faults.push_back(fmt::format("{} {}", name_of(fault.kind), fault.target_text));
         findings.rows.push_back(
             {{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
-              finding.symptom.detail, finding.remedy ? remedy_sentence(finding) : ""}});
+              finding.remedy ? finding.remedy->change : "", finding.symptom.detail}});
+        if (finding.remedy)
+            data.summary.push_back(finding_title(finding) + ": " + remedy_sentence(finding));
         if (!finding.confirmed || runs.size() == max_runs)
             continue;
         findings.rows.back().run = runs.size();

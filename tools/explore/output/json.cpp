@@ -47,6 +47,7 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
     if (auto const& remedy = finding.remedy)
         json["remedy"] = {{"change", remedy->change},
                           {"file", path(remedy->file)},
+                          {"remainingFailures", remedy->remaining},
                           {"otherCombinations", others[static_cast<std::size_t>(remedy->others)]}};
     return json;
 }

@@ -36,6 +36,11 @@ std::string abridged_topics(std::set<std::string> const& topics)
                                              : "");
 }
 
+bool ignores_partial_cut_outages(Context const& context)
+{
+    return !context.outage.stated && std::ranges::any_of(context.space.kinds, is_partial_cut);
+}
+
 std::vector<std::string> class_lines(Exploration const& all)
 {
     std::vector<std::string> lines;
@@ -54,11 +59,15 @@ std::vector<std::string> class_lines(Exploration const& all)
 
 std::string category_summary(Exploration const& all, Category category)
 {
+    std::string const scope =
+        category == Category::unavailability && ignores_partial_cut_outages(all.context)
+            ? ", except partial cuts"
+            : "";
     std::string unconfirmed;
     for (Finding const& finding : all.findings) {  // In ascending order of faults.
         if (finding.symptom.category != category)
             continue;
-        std::string const count = counted(finding.faults.size(), "fault");
+        std::string const count = counted(finding.faults.size(), "fault") + scope;
         if (finding.confirmed)
             return unconfirmed.empty() ? count : count + "; " + unconfirmed;
         if (unconfirmed.empty())
@@ -68,8 +77,8 @@ std::string category_summary(Exploration const& all, Category category)
         return unconfirmed;
     if (all.faults_covered() == 0)
         return "not found, but the search is incomplete";
-    return "not found with up to " + counted(all.faults_covered(), "fault") +
-           (all.gaps.empty() ? "" : " (see the gaps below)");
+    return "not found with up to " + counted(all.faults_covered(), "fault") + scope +
+           (all.gaps.empty() ? "" : " (see gaps)");
 }
 
 std::string finding_title(Finding const& finding)
@@ -87,10 +96,14 @@ std::string remedy_sentence(Finding const& finding)
 {
     if (!finding.remedy)
         return finding.remedies_tried ? "none found" : "not tried before the search was stopped";
-    constexpr std::array others{"Other combinations were not searched with it.",
-                                "No other combination of as many faults was found.",
-                                "Another combination of as many faults still has this effect."};
-    return fmt::format("{} prevents it in these topics. {}", finding.remedy->change,
+    constexpr std::array others{
+        "Other combinations were not searched with it.",
+        "A search of the changed class with as many faults did not find it.",
+        "Another combination of as many faults still has this effect."};
+    std::set<std::string> const& remaining = finding.remedy->remaining;
+    return fmt::format("{} prevents it in these topics{}{}. {}", finding.remedy->change,
+                       remaining.empty() ? "" : ", but the run still fails with ",
+                       fmt::join(remaining, ", "),
                        others[static_cast<std::size_t>(finding.remedy->others)]);
 }
 
@@ -167,6 +180,9 @@ std::vector<std::string> not_covered(Exploration const& all)
                     counted(all.context.space.quorum_majority(), "server")));
     items.emplace_back("other seeds, timings and loads; faults of clients; "
                        "faults aimed at coordinators and internal topics");
+    if (ignores_partial_cut_outages(all.context))
+        items.emplace_back("unavailability during a partial cut (replication-cut, response-cut): "
+                           "one blocks writes in any cluster; --outage counts it");
     kafka::Scenario const& scenario = all.baseline.scenario;
     for (kafka::Workload const& workload : scenario.workloads)
         if (std::holds_alternative<kafka::TransformWorkload>(workload.is))

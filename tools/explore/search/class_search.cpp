@@ -11,6 +11,29 @@
 
 namespace odradek::cli::explore {
 
+namespace {
+
+std::string reduced_run_gap(RunRecord const& run, kafka::Expect const& expect)
+{
+    for (kafka::Allow const& allow : expect.allow)
+        if (allow.max.value_or(0) > 0 && std::ranges::count(run.result.violations, allow.violation,
+                                                            &kafka::check::Violation::name) != 0)
+            return fmt::format(
+                "{} occurs, and its allowed maximum cannot be verified with reduced traffic",
+                allow.violation);
+    return inconclusive_reason(run);
+}
+
+// A partial cut blocks writes with any settings, so that outage counts only against a stated limit.
+OutageLimit outage_limit_for(Faults const& faults, OutageLimit limit)
+{
+    if (!limit.stated && std::ranges::any_of(faults, is_partial_cut, &Fault::kind))
+        limit.longest = sim::Duration{INT64_MAX};
+    return limit;
+}
+
+}  // namespace
+
 ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverage& coverage)
     : subject_(reduced),
       context_(context),
@@ -59,8 +82,9 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
         Trial trial = prefixes.at(duration);
         trial.extend(std::move(scenario));
         RunRecord const result = trial.finish();
-        branch.symptoms = symptoms_of(result, {subject_.topic}, context_.outage);
-        branch.gap = inconclusive_reason(result);
+        branch.symptoms =
+            symptoms_of(result, {subject_.topic}, outage_limit_for(branch.faults, context_.outage));
+        branch.gap = reduced_run_gap(result, subject_.scenario.expect);
         branch.moments = trial.moments();
     }
 }
@@ -68,6 +92,8 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
 void ClassSearch::record(BranchPoint const& point, Branch const& branch)
 {
     ++coverage_.runs;
+    for (Symptom const& symptom : branch.symptoms)
+        coverage_.seen.insert(symptom.category);
     if (!branch.gap.empty() && coverage_.gap.empty()) {
         coverage_.gap = branch.gap;
         for (Fault const& fault : branch.faults)

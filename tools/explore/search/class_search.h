@@ -16,6 +16,7 @@ struct Coverage {
     unsigned faults{0};  // All combinations of up to this many were run or pruned.
     std::uint64_t runs{0};
     std::uint64_t pruned{0};
+    std::set<Category> seen;
     std::string gap;  // The first reason why a part of the search proves nothing.
 };
 

@@ -143,6 +143,7 @@ void collect_gaps(Exploration& all)
                 name_of(finding.symptom.category).key, counted(finding.faults.size(), "fault"),
                 reason.empty() ? "" : ": " + reason));
         }
+    all.gaps.erase(std::unique(all.gaps.begin(), all.gaps.end()), all.gaps.end());
 }
 
 // False if the budget or an interrupt ended the work.

@@ -18,7 +18,8 @@ struct Remedy {
     enum class Others : std::uint8_t { not_searched, none_found, found };
 
     std::string change;
-    kafka::Scenario scenario;  // The full scenario with the change and the same faults.
+    kafka::Scenario scenario;           // The full scenario with the change and the same faults.
+    std::set<std::string> remaining{};  // Other failures of that run.
     Others others{Others::not_searched};
     std::string file{};
 };

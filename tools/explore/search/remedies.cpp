@@ -110,9 +110,9 @@ Subject with_change(SettingsChange const& change, Finding const& finding, Explor
     return subject;
 }
 
-// The scenario in which the finding's faults no longer cause it, or nothing.
-std::optional<kafka::Scenario> run_if_prevented(Subject const& changed, Finding const& finding,
-                                                Exploration const& all)
+// Nothing if the faults still cause the finding, or cause a new violation.
+std::optional<Remedy> run_if_prevented(Subject const& changed, Finding const& finding,
+                                       Exploration const& all)
 {
     Context const& context = all.context;
     Faults faults = finding.faults;
@@ -128,20 +128,47 @@ std::optional<kafka::Scenario> run_if_prevented(Subject const& changed, Finding 
         return {};
     if (find_symptom(result.run, finding.symptom, all.topics_of(finding), context.outage))
         return {};
-    for (std::size_t i = 0; i < result.run.result.violations.size(); ++i)
-        if (!result.run.result.expected[i] &&
-            std::ranges::count(finding.full.run.result.violations,
-                               result.run.result.violations[i].name,
+    Remedy remedy{{}, std::move(result.scenario)};
+    kafka::RunResult const& after = result.run.result;
+    for (std::size_t i = 0; i < after.violations.size(); ++i)
+        if (!after.expected[i])
+            remedy.remaining.insert(after.violations[i].name);
+    for (std::string const& name : remedy.remaining)
+        if (std::ranges::count(finding.full.run.result.violations, name,
                                &kafka::check::Violation::name) == 0)
             return {};
-    return std::move(result.scenario);
+    for (kafka::ExpectationResult const& expectation : after.expectations)
+        if (!expectation.held)
+            remedy.remaining.insert(expectation.name);
+    return remedy;
+}
+
+// The change may move the partition into a class that has already been searched.
+bool matches_unaffected_class(Subject const& reduced, Finding const& finding,
+                              Exploration const& all)
+{
+    auto const key = [&](Subject const& subject) {
+        return settings_key(subject.scenario, subject.topic) +
+               placement_key(subject.replicas, all.context.space);
+    };
+    for (std::size_t i = 0; i < all.classes.size(); ++i) {
+        Coverage const& coverage = all.coverage[i];
+        if (coverage.faults >= finding.faults.size() && coverage.gap.empty() &&
+            !coverage.seen.contains(finding.symptom.category) &&
+            key(all.classes[i].reduced) == key(reduced))
+            return true;
+    }
+    return false;
 }
 
 Remedy::Others search_other_combinations(Subject const& reduced, Finding const& finding,
-                                         Context context)
+                                         Exploration const& all)
 {
+    if (matches_unaffected_class(reduced, finding, all))
+        return Remedy::Others::none_found;
     if (finding.faults.size() > max_faults_to_recheck)
         return Remedy::Others::not_searched;
+    Context context = all.context;
     context.max_faults = static_cast<unsigned>(finding.faults.size());
     Coverage coverage;
     ClassSearch search{reduced, context, coverage};
@@ -163,17 +190,15 @@ void find_remedy(Finding& finding, Exploration const& all)
         std::string const text = settings_change_text(change, original);
         all.context.progress("trying " + text);
         Subject const full = with_change(change, finding, all);
-        Subject const reduced = reduce(full);
-        if (!run_if_prevented(reduced, finding, all))
-            continue;
-        std::optional<kafka::Scenario> fixed = run_if_prevented(full, finding, all);
+        std::optional<Remedy> fixed = run_if_prevented(full, finding, all);
         if (!fixed)
             continue;
-        Remedy remedy{text, std::move(*fixed)};
+        Remedy& remedy = *fixed;
+        remedy.change = text;
         bool const is_first = !finding.remedy;
         if (is_first)
             finding.remedy = remedy;  // Remains valid if the budget ends in the next search.
-        remedy.others = search_other_combinations(reduced, finding, all.context);
+        remedy.others = search_other_combinations(reduce(full), finding, all);
         if (is_first || remedy.others == Remedy::Others::none_found)
             finding.remedy = remedy;
         if (remedy.others != Remedy::Others::found)

@@ -5,9 +5,8 @@
 
 namespace odradek::cli::explore {
 
-// Sets `finding.remedy` if a change prevents the finding in the reduced and the full scenario,
-// without causing a new violation. Prefers a change that no other combination of as many faults
-// defeats.
+// Sets `finding.remedy` if a change prevents the finding in the full scenario without causing a
+// new violation. Prefers a change that no other combination of as many faults defeats.
 void find_remedy(Finding& finding, Exploration const& all);
 
 }  // namespace odradek::cli::explore

@@ -93,12 +93,6 @@ void require_durability(Baseline& baseline)
         }
     if (waivers != 0)
         baseline.changes.emplace_back("lost records fail the search, although it allows them");
-    for (kafka::Allow const& allow : expect.allow)
-        if (allow.max.value_or(0) > 0)
-            baseline.gaps.push_back(
-                fmt::format("the allowed number of {} violations cannot be verified with reduced "
-                            "traffic; check it with `odradek sweep`",
-                            allow.violation));
 }
 
 // Only the longest outage of a partition means the same in a reduced scenario.

@@ -120,6 +120,12 @@ std::optional<std::size_t> active_controller(kafka::Cluster const& cluster)
     return static_cast<std::size_t>(std::ranges::find(servers, *active) - servers.begin());
 }
 
+std::string placement_key(Replicas const& replicas, FaultSpace const& space)
+{
+    return space.prune ? canonical_form({replicas, replicas[0]}, {}, space)
+                       : fmt::format("{}", fmt::join(replicas, ","));
+}
+
 std::vector<PartitionClass> classify(Baseline const& baseline, Placement const& placement,
                                      FaultSpace const& space)
 {
@@ -129,8 +135,7 @@ std::vector<PartitionClass> classify(Baseline const& baseline, Placement const& 
         auto& placements = known[settings_key(baseline.scenario, topic)];
         for (std::size_t i = 0; i < partitions.size(); ++i) {
             Replicas const& replicas = partitions[i].replicas;
-            std::string const key = space.prune ? canonical_form({replicas, replicas[0]}, {}, space)
-                                                : fmt::format("{}", fmt::join(replicas, ","));
+            std::string const key = placement_key(replicas, space);
             auto const [entry, is_new] = placements.emplace(key, classes.size());
             PartitionClass& group = is_new ? classes.emplace_back() : classes[entry->second];
             group.topics.insert(topic);

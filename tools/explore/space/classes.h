@@ -41,6 +41,9 @@ Replicas broker_numbers(std::vector<kafka::BrokerId> const& brokers);
 std::vector<Server> servers_of(kafka::Cluster const& cluster);
 std::optional<std::size_t> active_controller(kafka::Cluster const& cluster);
 
+// Equal for symmetric placements.
+std::string placement_key(Replicas const& replicas, FaultSpace const& space);
+
 std::vector<PartitionClass> classify(Baseline const& baseline, Placement const& placement,
                                      FaultSpace const& space);
 

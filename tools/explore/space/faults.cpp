@@ -88,7 +88,7 @@ std::string fault_text(Fault const& fault)
                                  "is cut off from the other replicas",
                                  "cannot send responses to clients",
                                  "loses power",
-                                 "loses its stored data and is down"};
+                                 "loses its disks and is down"};
     return fmt::format("{}, {} {} for {}", moment_text(fault.moment), fault.target_text,
                        effects[static_cast<std::size_t>(fault.kind)], to_string(fault.duration));
 }
