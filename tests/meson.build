@@ -967,7 +967,7 @@ test('course-translations', import('python').find_installation(),
 foreach name : [
   'check', 'cli', 'completions', 'course', 'explain', 'folder', 'kafka_tools', 'museum', 'new',
   'printed_commands', 'recipes', 'released', 'replay', 'report', 'risk', 'shrink', 'sweep', 'texts',
-  'tune', 'causes', 'inputs', 'verdicts', 'reference', 'summary', 'guided_sweep',
+  'tune', 'causes', 'inputs', 'verdicts', 'reference', 'summary', 'guided_sweep', 'explore',
 ]
   test('command-line-' + name, import('python').find_installation(),
     args: [files('tools' / name + '_test.py'), odradek],
