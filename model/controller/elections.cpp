@@ -32,29 +32,26 @@ void narrate(ControllerView const& cluster, PartitionChange const& change, Built
                                            after.leader_epoch});
 }
 
-// Partitions of a broker of which it is in the ISR, or in the ELR.
-template <class Wanted>
-std::vector<TopicPartition> partitions_where(MetadataImage const& image, BrokerId broker,
-                                             Wanted&& wanted)
+std::vector<TopicPartition> in_isr_of(MetadataImage const& image, BrokerId broker)
 {
     std::vector<TopicPartition> found;
     image.replicas_of(broker).for_each([&](TopicPartition partition) {
-        if (wanted(*image.partition(partition)))
+        if (image.partition(partition)->in_isr(broker))
             found.push_back(partition);
     });
     return found;
 }
 
-std::vector<TopicPartition> in_isr_of(MetadataImage const& image, BrokerId broker)
-{
-    return partitions_where(image, broker,
-                            [&](PartitionRegistration const& p) { return p.in_isr(broker); });
-}
-
+// Like Kafka's BrokersToElrs, this includes partitions that were reassigned away from the broker.
 std::vector<TopicPartition> in_elr_of(MetadataImage const& image, BrokerId broker)
 {
-    return partitions_where(image, broker,
-                            [&](PartitionRegistration const& p) { return p.in_elr(broker); });
+    std::vector<TopicPartition> found;
+    image.for_each_partition([&](TopicPartition partition, PartitionRegistration const& state) {
+        if (state.in_elr(broker))
+            found.push_back(partition);
+    });
+    std::sort(found.begin(), found.end());
+    return found;
 }
 
 BrokerRegistrationChangeRecord registration_change(ControllerView const& cluster, BrokerId broker)
