@@ -7,6 +7,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
+#include "model/explain/divergence_incidents.h"
 #include "model/explain/incidents.h"
 #include "model/explain/invariant_sets.h"
 #include "model/explain/suspects.h"
@@ -107,10 +108,12 @@ private:
     {
         Cluster cluster(run_.scenario, run_.seed);
         LogIncidents logs(cluster.names(), evidence_);
+        DivergenceIncidents divergence(cluster.names(), evidence_);
         ClientIncidents clients(cluster.names(), evidence_);
         ElectionIncidents elections;
         cluster.listen_to_facts([&](check::Fact const& fact) {
             logs.see(fact);
+            divergence.see(fact);
             clients.see(fact);
             if (run_.scenario->run.kafka < KafkaVersion{4, 0})
                 elections.see(fact, evidence_);
@@ -222,6 +225,20 @@ private:
         return text;
     }
 
+    // With the fix, a later fault can lose the same records. The election still identifies the bug.
+    std::optional<Cause> by_election(Incident const& loss)
+    {
+        for (Located const& election : violations_)
+            if (election.violation.name == "leader-has-committed" &&
+                election.violation.time == loss.time &&
+                election.violation.partition == loss.partition)
+                if (auto bug = by_rerun(election, [](Suspect const&) { return true; })) {
+                    bug->evidence = "it follows from leader-has-committed, where " + bug->evidence;
+                    return bug;
+                }
+        return std::nullopt;
+    }
+
     std::optional<Cause> cause_of(Located const& found)
     {
         if (auto bug = by_rerun(found, [](Suspect const& suspect) { return suspect.injected; }))
@@ -229,8 +246,10 @@ private:
         auto const incident =
             std::find_if(evidence_.incidents.begin(), evidence_.incidents.end(),
                          [&](Incident const& each) { return explains(each, found.violation); });
-        if (incident == evidence_.incidents.end() || !incident->cause)
-            return by_rerun(found, [](Suspect const&) { return true; });
+        if (incident == evidence_.incidents.end() || !incident->cause) {
+            auto bug = by_rerun(found, [](Suspect const&) { return true; });
+            return bug || incident == evidence_.incidents.end() ? bug : by_election(*incident);
+        }
         if (auto bug = by_rerun(found, [&](Suspect const& suspect) {
                 return lists_name(incident->suspects, suspect.cause.name);
             }))

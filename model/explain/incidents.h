@@ -61,6 +61,14 @@ private:
         std::map<std::uint32_t, Offset> led_to;  // By client: the end of its last append as leader.
         std::map<ProducerId, std::int64_t> batches;  // Since the producer state was loaded.
         std::set<ProducerId> reloaded;
+        sim::Instant loaded_at{};  // The last time that its log was found on the disk.
+    };
+    // The last known leader was elected without the records below `committed`.
+    struct LossyElection {
+        Epoch epoch;
+        Offset committed;
+        std::size_t incidents_begin{0};
+        std::size_t incidents_end{0};
     };
     struct Writer {
         std::int16_t acks{-1};
@@ -77,12 +85,18 @@ private:
         Epoch epoch{no_epoch};          // and its epoch.
         Offset committed{0};
         Epoch committed_epoch{no_epoch};
+        BrokerId last_elected{no_broker};  // By the controller; the broker may never have led.
+        bool last_known_elected{false};    // In the last unclean election.
+        std::optional<LossyElection> lossy_election;
     };
 
     void on_append(RecordsAppended const& append);
     void on_high_watermark(HighWatermarkAdvanced const& advance);
     void on_change(PartitionChanged const& change);
     void on_leader(BecameLeader const& leader);
+    void on_committed_lost(BecameLeader const& leader, bool unclean);
+    void on_truncation(LogTruncated const& truncation);
+    bool explain_replaced_disk(check::ClusterEnd const& end, check::PartitionEnd const& last);
     void on_refusal(BatchRefused const& refusal);
     void on_log_end(TopicPartition id, BrokerId broker, Offset end);
     void on_tail_dropped(TopicPartition id, BrokerId broker, Offset from);
@@ -95,6 +109,7 @@ private:
     Evidence& evidence_;
     sim::Instant now_;
     std::map<TopicPartition, Partition> partitions_;
+    std::map<BrokerId, sim::Instant> registered_at_;
 };
 
 // Groups that cannot rebalance, and transactions that end wrongly.

@@ -28,6 +28,23 @@ Cause disk_loss_cause()
         "failure has shortened it. By default, records are acknowledged before they are flushed."};
 }
 
+Cause last_known_leader_cause()
+{
+    return {Cause::Kind::design, "last-known-leader-lacks-records",
+            "When unclean restarts have emptied the ISR and the ELR, Kafka elects the last known "
+            "leader, even if unclean elections are disabled and another replica has the records "
+            "that it lost.",
+            "KIP-966"};
+}
+
+Cause replaced_disk_cause()
+{
+    return {Cause::Kind::design, "last-leader-disk-replaced",
+            "Only the last leader can be elected, and it returned with a new, empty log directory. "
+            "If it is unfenced before it reports that directory, the partition stays offline until "
+            "a later election chooses the empty replica."};
+}
+
 Cause weak_acks_cause(std::int16_t acks)
 {
     return {Cause::Kind::design, fmt::format("acks-{}", acks),
@@ -62,10 +79,11 @@ void LogIncidents::see(check::Fact const& fact)
     } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
         on_log_end(recovery->partition, recovery->broker, recovery->log_end);
         reload_producers(recovery->partition, recovery->broker);
+        partitions_[recovery->partition].replicas[recovery->broker].loaded_at = now_;
+    } else if (auto const* registration = get_if<BrokerRegistered>(&fact.is)) {
+        registered_at_[registration->broker] = now_;
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
-        on_tail_dropped(truncation->partition, truncation->broker, truncation->to);
-        partitions_[truncation->partition].replicas[truncation->broker].end = truncation->to;
-        reload_producers(truncation->partition, truncation->broker);
+        on_truncation(*truncation);
     } else if (auto const* deletion = get_if<ReplicaDeleted>(&fact.is)) {
         on_tail_dropped(deletion->partition, deletion->broker, Offset{0});
         partitions_[deletion->partition].replicas.erase(deletion->broker);
@@ -126,8 +144,33 @@ void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
 void LogIncidents::on_change(PartitionChanged const& change)
 {
     Partition& partition = partitions_[change.partition];
-    if (change.unclean)
+    if (change.unclean) {
         partition.unclean_epoch = change.leader_epoch;
+        // One registration can both empty the ELR and trigger the election.
+        auto const& elr = partition.state.elr;
+        partition.last_known_elected =
+            change.elr_enabled && change.leader == partition.last_elected &&
+            std::all_of(elr.begin(), elr.end(),
+                        [&](BrokerId broker) { return registered_at_[broker] == now_; });
+    }
+    if (change.leader != no_broker)
+        partition.last_elected = change.leader;
+    // The winner of an unclean election is trusted even if it is fenced before it can lead.
+    if (BrokerId const winner = partition.last_elected;
+        partition.unclean_epoch > partition.epoch &&
+        partition.replicas[winner].end < partition.committed)
+        evidence_.incidents.push_back(
+            {.cause = partition.last_known_elected ? last_known_leader_cause()
+                                                   : unclean_election_cause(),
+             .evidence =
+                 fmt::format("broker-{} won the unclean election of epoch {} with log end "
+                             "{}; the high watermark had reached {}",
+                             winner.value, partition.unclean_epoch.value,
+                             partition.replicas[winner].end.value, partition.committed.value),
+             .time = now_,
+             .invariants = "elr-holds-committed isr-has-committed",
+             .partition = change.partition,
+             .until = now_});
     partition.isr_at_election =
         std::max(partition.state.isr.size() + partition.state.elr.size(), change.isr.size());
     partition.state = change;
@@ -156,21 +199,7 @@ void LogIncidents::on_leader(BecameLeader const& leader)
     bool const unclean = partition.unclean_epoch > partition.epoch;
     if (leader.log_end < partition.committed ||
         (unclean && replica.last_epoch < partition.committed_epoch)) {
-        std::string const election =
-            fmt::format("became leader at {} with log end {}; the high watermark had reached {}",
-                        to_string(now_), leader.log_end.value, partition.committed.value);
-        // KIP-966 counts the election of the last known leader as unclean, too.
-        if (replica.loss && (!unclean || replica.loss->to >= partition.committed))
-            add_loss(id, disk_loss_cause(),
-                     fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
-                     partition.isr_at_election > 1 ? bugs_after_disk_loss : "");
-        else if (unclean)
-            add_loss(id, unclean_election_cause(),
-                     fmt::format("broker-{} was outside the ISR of {} and {}", leader.broker.value,
-                                 names_.partition(id), election),
-                     "unclean-leader-cuts-to-stable");
-        else
-            add_loss(id, std::nullopt, {});
+        on_committed_lost(leader, unclean);
     } else if (replica.loss && leader.leader_epoch == partition.epoch) {
         // Followers keep the uncommitted tail, and cannot tell it from the new records.
         Incident divergence = evidence_.incidents.back();
@@ -183,6 +212,54 @@ void LogIncidents::on_leader(BecameLeader const& leader)
     partition.committed_epoch = std::min(partition.committed_epoch, replica.last_epoch);
     partition.leader = leader.broker;
     partition.epoch = leader.leader_epoch;
+}
+
+void LogIncidents::on_committed_lost(BecameLeader const& leader, bool unclean)
+{
+    TopicPartition const id = leader.partition;
+    Partition& partition = partitions_[id];
+    Replica const& replica = partition.replicas[leader.broker];
+    std::string const election =
+        fmt::format("became leader at {} with log end {}; the high watermark had reached {}",
+                    to_string(now_), leader.log_end.value, partition.committed.value);
+    // KIP-966 counts the election of the last known leader as unclean, too.
+    if (replica.loss && (!unclean || replica.loss->to >= partition.committed)) {
+        std::size_t const begin = evidence_.incidents.size();
+        add_loss(id, disk_loss_cause(),
+                 fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
+                 partition.isr_at_election > 1 ? bugs_after_disk_loss : "");
+        if (unclean && partition.last_known_elected && !partition.lossy_election)
+            partition.lossy_election = LossyElection{leader.leader_epoch, partition.committed,
+                                                     begin, evidence_.incidents.size()};
+    } else if (unclean) {
+        add_loss(id, unclean_election_cause(),
+                 fmt::format("broker-{} was outside the ISR of {} and {}", leader.broker.value,
+                             names_.partition(id), election),
+                 "unclean-leader-cuts-to-stable");
+    } else {
+        add_loss(id, std::nullopt, {});
+    }
+}
+
+void LogIncidents::on_truncation(LogTruncated const& truncation)
+{
+    Partition& partition = partitions_[truncation.partition];
+    Replica& replica = partition.replicas[truncation.broker];
+    // Only now is it certain that another replica survived with all committed records.
+    if (auto& election = partition.lossy_election;
+        election && replica.last_epoch < election->epoch &&
+        truncation.from >= election->committed && truncation.to < election->committed) {
+        for (std::size_t i = election->incidents_begin; i < election->incidents_end; ++i) {
+            evidence_.incidents[i].cause = last_known_leader_cause();
+            evidence_.incidents[i].evidence +=
+                fmt::format("; broker-{} then truncated {}", truncation.broker.value,
+                            check::offsets_text(truncation.to.value, truncation.from.value));
+        }
+        election.reset();
+    }
+    on_tail_dropped(truncation.partition, truncation.broker, truncation.to);
+    replica.end = truncation.to;
+    reload_producers(truncation.partition, truncation.broker);
 }
 
 // A log that is shorter than its appends and truncations imply has lost data on the disk.
@@ -300,6 +377,42 @@ std::string LogIncidents::describe(TopicPartition id, BrokerId broker, DiskLoss 
                        names_.partition(id));
 }
 
+// The controller holds an election when it unfences the broker, but the replica is then still
+// assigned to the old directory (KIP-858).
+bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
+                                         check::PartitionEnd const& last)
+{
+    Partition& partition = partitions_[last.partition];
+    BrokerId const broker = partition.last_elected;
+    check::ReplicaEnd const* const replica = end.replica(last.partition, broker);
+    bool const only_candidate =
+        last.elr.empty() && (last.isr.empty() || last.isr == std::vector{broker});
+    if (end.znodes != nullptr || !only_candidate || replica == nullptr || !replica->running ||
+        replica->log_end != Offset{0} ||
+        partition.replicas[broker].loaded_at >= registered_at_[broker])
+        return false;
+    Incident incident{
+        .cause = replaced_disk_cause(),
+        .evidence = fmt::format("broker-{}, the last leader of {}, registered at {} without its "
+                                "log, and no other replica is in the ISR or ELR",
+                                broker.value, names_.partition(last.partition),
+                                to_string(registered_at_[broker])),
+        .time = registered_at_[broker],
+        .invariants = "lost-write unseen led-when-possible replicas-identical-after-settle",
+        .partition = last.partition};
+    evidence_.incidents.push_back(incident);
+    // An offline internal partition leaves its groups or transactions without a coordinator.
+    incident.partition.reset();
+    if (names_.topic(last.partition.topic) == consumer_offsets_topic_name)
+        incident.invariants = "group-owns-all group-rebalance-ends";
+    else if (names_.topic(last.partition.topic) == transaction_state_topic_name)
+        incident.invariants = "hanging-transaction unseen";
+    else
+        return true;
+    evidence_.incidents.push_back(std::move(incident));
+    return true;
+}
+
 void LogIncidents::finish(check::ClusterEnd const& end)
 {
     for (check::PartitionEnd const& last : end.partitions) {
@@ -316,7 +429,8 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                                 names_.client(client), writer.acknowledged, names_.partition(id),
                                 writer.appended),
                     "lost-write unseen lost-processing");
-        if (last.leader != no_broker || partition.leader == no_broker)
+        if (last.leader != no_broker || explain_replaced_disk(end, last) ||
+            partition.leader == no_broker)
             continue;
         check::ReplicaEnd const* const replica = end.replica(id, partition.leader);
         bool const runs =

@@ -45,9 +45,9 @@ constexpr BugDetails bug_details[] = {
                 "counts as in sync.",
      .also_breaks = broken_by_log_loss},
     {.name = "removed-replica-not-eligible",
-     .summary = "A replica that a reassignment removed stays in the ELR and can be elected with an "
-                "empty log.",
-     .also_breaks = broken_by_log_loss},
+     .summary = "A replica that a reassignment removed stays in the ELR. It blocks the election "
+                "of the last known leader, and can be elected with an empty log.",
+     .also_breaks = "leader-has-committed led-when-possible"},
     {.name = "last-in-sync-not-called-off",
      .summary = "With ZooKeeper, cancelling a reassignment deletes the only in-sync replica.",
      .also_breaks = "unseen led-when-possible isr-contains-leader"},

@@ -100,10 +100,31 @@ class Causes(Case):
         outage = [{"at": "10s", "do": "power-loss", "target": "broker:*", "for": "2s"}]
         self.assertEqual(self.names(*scenario({"timeline": outage})), {"data-lost-on-disk"})
 
+    def test_a_replaced_disk_explains_the_outage_and_the_next_election_explains_the_loss(self):
+        parts = {"run/kafka": "4.4", "timeline": [
+            {"at": "5s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "15s"},
+            {"at": "17s", "do": "disk-wipe", "target": "broker:1", "for": "5s"}]}
+        self.assertEqual(self.names(*scenario(parts)), {"last-leader-disk-replaced"})
+        rebalanced = {**parts, "topics/t/config": {"min.insync.replicas": 2},
+                      "cluster/config/leader.imbalance.check.interval.seconds": 20}
+        self.assertEqual(self.names(*scenario(rebalanced)), {"last-known-leader-lacks-records"})
+
+    def test_a_log_start_that_reverts_explains_divergent_replicas(self):
+        found = self.violations(*scenario({"run/duration": "50s", "timeline": [
+            {"at": "5s", "do": "partition", "for": "20s",
+             "between": ["broker:1", ["broker:2", "broker:3"]]},
+            {"at": "7s", "do": "crash", "target": "broker:1", "for": "40s"},
+            {"at": "28s", "do": "delete-records",
+             "with": {"topic": "t", "offset": "high-watermark"}},
+            {"at": "29s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "1s"}]}))
+        causes = {each["name"]: each["cause"]["name"] for each in found}
+        self.assertEqual(causes["committed-prefix-agree"], "log-start-written-at-once")
+
     def test_an_exhibit_is_attributed_to_its_own_bug(self):
         for name in (
             "commits-in-order", "forgotten-member-owns-nothing", "late-commit-is-fenced",
             "epoch-before-verification", "removed-replica-not-eligible", "leader-moved-away",
+            "last-known-leader-lacks-records", "compaction-hides-divergence",
         ):
             with self.subTest(name):
                 self.assertEqual(self.names("--exhibit", name), {name})
