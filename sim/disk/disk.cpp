@@ -348,9 +348,15 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
 {
     settle(now);
     CachedFile& file = existing(id);
-    ENSURE(!path.empty() && !find(path), "a file must be renamed to an unused path");
+    ENSURE(!path.empty(), "a file path must not be empty");
     Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
-    DiskError const error = error_of_write(chance, id, 0);
+    DiskError error = error_of_write(chance, id, 0);
+    if (std::optional<FileId> const occupant = find(path)) {
+        // The caller may not know yet that its attempt to free the path has failed.
+        Errors const errors = errors_of(*occupant);
+        ENSURE(errors.gone || !errors.write.is_never(), "a file must be renamed to an unused path");
+        error = errors.gone ? DiskError::gone : DiskError::io_error;
+    }
     if (error == DiskError::none) {
         by_path_.erase(files_.path(id), files_);
         file.rename(std::string(path));

@@ -162,4 +162,18 @@ TEST_CASE("a renaming costs what a write does, and an error of writing makes it 
     CHECK(disk.path(file) == "b");
 }
 
+TEST_CASE("a rename fails if a write error has kept its destination occupied")
+{
+    Disk disk(HostId{0}, {});
+    Chance chance{1};
+    FileId const old = flushed(disk, chance, "0.log", "old");
+    FileId const cleaned = flushed(disk, chance, "0.swap", "new");
+    DiskFault fault{.write_errors = {1, 1}};
+    fault.ending = ".log";
+    disk.add_fault(start + 1_s, fault);
+    CHECK(disk.remove(start + 1_s, chance, old).error == DiskError::io_error);
+    CHECK(disk.rename(start + 1_s, chance, cleaned, "0.log").error == DiskError::io_error);
+    CHECK(disk.find("0.log") == old);
+}
+
 }  // namespace odradek::tests::rename_test
