@@ -12,6 +12,12 @@ namespace odradek::kafka::check {
 
 void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
 {
+    // A replica on a replaced disk starts empty, and no recovery reports that.
+    auto const see_role = [&](auto const& role) {
+        if (auto const known = durable_.find({role.broker, role.partition});
+            known != durable_.end() && role.log_end == Offset{0})
+            known->second.end = Offset{0};
+    };
     if (auto const* flushed = get_if<LogFlushed>(&fact.is)) {
         Durable& durable = durable_[{flushed->broker, flushed->partition}];
         if (flushed->end > durable.end) {
@@ -42,6 +48,10 @@ void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
             check_fenced(fact, *appended, names, verdicts);
     } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
         deleted(fact, *segment, names, verdicts);
+    } else if (auto const* follower = get_if<BecameFollower>(&fact.is)) {
+        see_role(*follower);
+    } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
+        see_role(*leader);
     }
 }
 
