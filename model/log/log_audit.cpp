@@ -105,7 +105,9 @@ bool is_indexed_alike(LogSegment const& a, LogSegment const& b)
 
 // What is aborted and still there is in the index of the segment that has its marker, and what is
 // in it has its marker there.
-std::string aborted_disagree(std::vector<LogSegment> const& segments, std::uint64_t& compared)
+// Records below the log start offset cannot be fetched, and need no entry.
+std::string aborted_disagree(std::vector<LogSegment> const& segments, Offset start,
+                             std::uint64_t& compared)
 {
     std::map<ProducerId, Offset> open;  // Since the first record that is left of its transaction.
     for (LogSegment const& segment : segments) {
@@ -117,7 +119,7 @@ std::string aborted_disagree(std::vector<LogSegment> const& segments, std::uint6
                 continue;
             EndTransactionMarker const* const marker = end_marker_of(batch);
             if (marker == nullptr) {
-                if (!batch.control && batch.record_count != 0)
+                if (!batch.control && batch.record_count != 0 && batch.end_offset() > start)
                     open.try_emplace(batch.producer_id, batch.offset(0));
                 continue;
             }
@@ -161,7 +163,7 @@ std::string Log::disagreement(std::uint64_t& compared, Log const* sound) const
     bool const any_marker = std::any_of(known.begin(), known.end(), [](ProducerEntry const& entry) {
         return entry.coordinator_epoch != -1;
     });
-    return any_marker ? aborted_disagree(segments_, compared) : std::string{};
+    return any_marker ? aborted_disagree(segments_, start_, compared) : std::string{};
 }
 
 }  // namespace odradek::kafka

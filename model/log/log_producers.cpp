@@ -67,7 +67,7 @@ void Log::rebuild_producers(Env const& env, Offset end, Out& out)
     }
     for (std::size_t s = segment_of(from); s < segments_.size(); ++s)
         for (LogSegment::Stored const& stored : segments_[s].batches().one_by_one())
-            if (stored.base >= from && stored.base < end)
+            if (stored.base < end && stored.batch->end_offset() > from)
                 producers_.update(*stored.batch);
     producers_.on_high_watermark(high_watermark_);
 }
