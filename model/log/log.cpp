@@ -350,7 +350,11 @@ void Log::truncate_fully_and_start_at(Env const& env, Offset start, TopicConfig 
             segment.mark_deleted(env, topic.file_delete_delay, out);
         }
     }
-    if (segments_.empty())
+    // A failed directory keeps its old segments, so a new file would leave a gap after them. The
+    // new segment then borrows an old file until the disk error takes the log offline.
+    if (segments_.empty() && !writable(env))
+        segments_.emplace_back(env, path_, start, Duration{}, old.back().file());
+    else if (segments_.empty())
         add_segment(env, start, topic, out);
     start_ = end_ = start;
     // KAFKA-9491: it may lie before the start of the log else.
