@@ -254,6 +254,7 @@ model_sources = [
   'explain/chronicle.cpp',
   'explain/client_incidents.cpp',
   'explain/deed_words.cpp',
+  'explain/deletion_incidents.cpp',
   'explain/divergence_incidents.cpp',
   'explain/explanation.cpp',
   'explain/likelihood.cpp',
