@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/log/log.h"
+#include "model/log/producer_snapshot.h"
 #include "model/words/log.h"
 #include "sim/disk/damage.h"
 
@@ -201,8 +202,12 @@ void Log::recover_segment(Env const& env, LogSegment& segment, TopicConfig const
                           bool epoch_zero, Recovery& result, Out& out)
 {
     using Broken = words::TailDropped::Found;
+    // The previous segment's snapshot was written in this step, so its file cannot be read yet.
+    if (result.segments_recovered > 0 && snapshots_.back() > start_)
+        producers_.load(ProducerSnapshot(producers_.producers()).entries);
+    else
+        rebuild_producers(env, segment.base(), out);
     ++result.segments_recovered;
-    rebuild_producers(env, segment.base(), out);
     segment.reset_aborted(out);
     std::uint64_t dropped = 0;
     for (sim::Extent const& extent : env.read(segment.file()).one_by_one()) {

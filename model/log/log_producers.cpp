@@ -120,7 +120,11 @@ void Log::load_producers(Env const& env, bool clean, Out& out)
         producers_.clear();
         return;
     }
-    rebuild_producers(env, end_, out);
+    // Recovery wrote the snapshot at the log end in this step, so its file cannot be read yet.
+    if (!clean && end_ > start_)
+        producers_.load(ProducerSnapshot(producers_.producers()).entries);
+    else
+        rebuild_producers(env, end_, out);
 }
 
 // Kafka looks every ten minutes; so do we, at the first append after the moment it would have.
