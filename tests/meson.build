@@ -494,6 +494,7 @@ foreach row : [
   ['groups/eager-or-cooperative.json', 240],
   ['groups/fenced-and-refused.json', 60],
   ['groups/few-partitions-move.json', 60],
+  ['groups/former-member-commits.json', 60],
   ['groups/given-back-before-it-moves.json', 60],
   ['groups/given-back-behind-its-commit.json', 60],
   ['groups/group-sleeps-over-a-failover.json', 60],

@@ -36,6 +36,14 @@ void ConsumerMembershipManager::sign(OffsetFetchRequest& request) const
         request.member.value = {is_.member_id(), is_.epoch()};
 }
 
+// AsyncKafkaConsumer.updateGroupMetadata: a former member keeps its epoch in groupMetadata(), so
+// even an empty group rejects its transactional commits.
+GroupMetadata ConsumerMembershipManager::committer(GroupMetadata now) const
+{
+    now.generation = last_epoch_;
+    return now;
+}
+
 // -- The application ----------------------------------------------------------------------------
 void ConsumerMembershipManager::set_polling(Instant now, bool polling)
 {
@@ -225,6 +233,8 @@ void ConsumerMembershipManager::on_beat(GroupTurn const& at, NextOf& next)
         say(at, MembershipStep::Kind::leaves, Why::not_polled);
         is_.begin_leaving();
         is_.leave(!at.config.group_instance_id.empty(), true);
+        // CommitRequestManager.onMemberEpochUpdated: later commits carry no epoch.
+        identity_.generation = no_generation;
     }
     bool const due = at.env.now >= heartbeat_at_ || is_.speaks_now();
     if (is_.is(MembershipState::leaving) || (due && !heartbeat_under_way_ && !is_.silent()))
@@ -307,6 +317,8 @@ void ConsumerMembershipManager::on_heartbeat(GroupTurn const& at,
         at.out.note(words::TargetGiven{at.plan.client_id, is_.target().partitions.size(),
                                        assigned_.size()});
     identity_.generation = is_.in_group() ? is_.epoch() : no_generation;
+    if (is_.in_group())
+        last_epoch_ = is_.epoch();
     if (is_.epoch() != before)
         at.out.detail(words::InGeneration{.client = at.plan.client_id,
                                           .group = at.plan.group,

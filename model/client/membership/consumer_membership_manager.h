@@ -34,6 +34,7 @@ public:
 
     bool in_group() const override { return is_.in_group(); }
     void sign(OffsetFetchRequest& request) const override;
+    GroupMetadata committer(GroupMetadata now) const override;
 
     // -- Answers
     // Not if it was sent before the member left, and is answered when it has joined again.
@@ -81,6 +82,8 @@ private:
     MembershipState told_{MembershipState::unsubscribed};
     Duration heartbeat_interval_;
     int times_left_{0};
+    // The last epoch that the coordinator assigned. It outlives the membership.
+    std::int32_t last_epoch_{no_generation};
     Instant polled_at_;         // The application called poll() then, and waits in it.
     Instant round_at_;          // It calls poll() again then, and has something to do there.
     bool resubscribed_{false};  // It has found its topics by itself (before 4.0).
