@@ -146,8 +146,7 @@ std::int64_t FetchRequestManager::give_out(ReaderTurn const& at, AssignedPartiti
     while (room > records && !fetched.batches.empty() && !fetched.batches.front()->damaged) {
         RecordBatch const& batch = *fetched.batches.front();
         epoch = batch.leader_epoch;
-        if (batch.producer_id != no_producer && fetched.next <= batch.base_offset &&
-            skips(isolation, fetched, batch)) {
+        if (batch.producer_id != no_producer && skips(isolation, fetched, batch)) {
             // The position goes on all the same.
             fetched.next = batch.end_offset();
             fetched.batches.pop();
