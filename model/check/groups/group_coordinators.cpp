@@ -1,6 +1,7 @@
 #include "model/check/groups/group_coordinators.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 
 #include "model/coordinator/internal_topic.h"
@@ -12,6 +13,15 @@ namespace odradek::kafka::check {
 namespace {
 
 constexpr std::int32_t any_epoch = std::numeric_limits<std::int32_t>::max();
+
+bool changes_membership(RecordBatch const& batch)
+{
+    CoordinatorRecords const* const written = coordinator_records_of(batch);
+    return written != nullptr &&
+           std::any_of(written->records.begin(), written->records.end(), [](auto const& record) {
+               return member_of(record) || group_epoch_of(record) || ends_consumer_group(record);
+           });
+}
 
 }  // namespace
 
@@ -26,32 +36,71 @@ void GroupCoordinators::see(Observation const& fact)
         if (leader->partition.topic == topic_)
             on_leader(*leader);
     } else if (auto const* appended = get_if<RecordsAppended>(&fact)) {
-        if (appended->as_leader && appended->partition.topic == topic_)
-            read(appended->partition.partition, *appended->batch);
+        if (appended->partition.topic == topic_)
+            on_append(*appended);
     }
 }
 
-// What it does not have was never decided.
+Epoch GroupCoordinators::LogTree::epoch_before(BrokerId replica, Offset offset) const
+{
+    auto const starts = epoch_starts.find(replica);
+    if (starts == epoch_starts.end())
+        return no_epoch;
+    auto const next = starts->second.lower_bound(offset);
+    return next == starts->second.begin() ? no_epoch : std::prev(next)->second;
+}
+
+// Rebuilds the membership from the new leader's log, as its coordinator does.
 void GroupCoordinators::on_leader(BecameLeader const& leader)
 {
     Leader& known_leader = leaders_[leader.partition.partition];
     if (leader.leader_epoch < known_leader.epoch)
         return;  // It hears late of an epoch that is over.
     known_leader = {leader.leader_epoch, leader.broker};
-    std::erase_if(forgotten_, [&](auto const& known) {
-        return known.second.partition == leader.partition.partition &&
-               known.second.at >= leader.log_end;
-    });
+    std::int32_t const index = leader.partition.partition;
+    std::erase_if(forgotten_,
+                  [&](auto const& entry) { return partition_of(entry.first.first) == index; });
+    std::erase_if(epochs_, [&](auto const& entry) { return partition_of(entry.first) == index; });
+    LogTree const& log = logs_[index];
+    std::map<Offset, BatchRef> changes;
+    Offset end = leader.log_end;
+    Epoch epoch = log.epoch_before(leader.broker, end);
+    for (auto branch = log.branches.rbegin(); branch != log.branches.rend(); ++branch) {
+        if (branch->first != epoch)
+            continue;
+        for (BatchRef const& batch : branch->second.membership_changes)
+            if (batch->base_offset < end)
+                changes.insert_or_assign(batch->base_offset, batch);
+        end = branch->second.start;
+        epoch = branch->second.parent;
+    }
+    for (auto const& [offset, batch] : changes)
+        read(*batch);
 }
 
-void GroupCoordinators::read(std::int32_t partition, RecordBatch const& batch)
+void GroupCoordinators::on_append(RecordsAppended const& append)
 {
-    auto const leader = leaders_.find(partition);
-    CoordinatorRecords const* const written = coordinator_records_of(batch);
-    if (written == nullptr ||
-        (leader != leaders_.end() && batch.leader_epoch < leader->second.epoch))
+    RecordBatch const& batch = *append.batch;
+    LogTree& log = logs_[append.partition.partition];
+    std::map<Offset, Epoch>& starts = log.epoch_starts[append.broker];
+    starts.erase(starts.lower_bound(batch.base_offset), starts.end());  // After a truncation.
+    Epoch const previous = log.epoch_before(append.broker, batch.base_offset);
+    if (previous != batch.leader_epoch) {
+        starts[batch.base_offset] = batch.leader_epoch;
+        if (append.as_leader)
+            log.branches[batch.leader_epoch] = {previous, batch.base_offset, {}};
+    }
+    if (!append.as_leader || !changes_membership(batch))
         return;
-    std::vector<CoordinatorRecord> const& records = written->records;
+    log.branches[batch.leader_epoch].membership_changes.push_back(append.batch);
+    auto const leader = leaders_.find(append.partition.partition);
+    if (leader == leaders_.end() || batch.leader_epoch >= leader->second.epoch)
+        read(batch);
+}
+
+void GroupCoordinators::read(RecordBatch const& batch)
+{
+    std::vector<CoordinatorRecord> const& records = coordinator_records_of(batch)->records;
     for (auto record = records.begin(); record != records.end(); ++record) {
         if (std::optional<std::int32_t> const now = group_epoch_of(*record))
             epochs_[record->name] = *now;
@@ -62,7 +111,7 @@ void GroupCoordinators::read(std::int32_t partition, RecordBatch const& batch)
             continue;
         if (record->value) {
             auto const known = forgotten_.find({record->name, *member});
-            if (known != forgotten_.end() && known->second.epoch == any_epoch)
+            if (known != forgotten_.end() && known->second == any_epoch)
                 forgotten_.erase(known);
             continue;
         }
@@ -85,7 +134,7 @@ void GroupCoordinators::read(std::int32_t partition, RecordBatch const& batch)
             }
         }
         if (!stays)
-            forgotten_[{record->name, *member}] = {partition, batch.base_offset, epoch};
+            forgotten_[{record->name, *member}] = epoch;
     }
 }
 
@@ -104,7 +153,7 @@ void GroupCoordinators::read_end_of(std::string const& group,
         return;
     for (auto& [who, known] : forgotten_)
         if (who.first == group)
-            known.epoch = any_epoch;
+            known = any_epoch;
 }
 
 std::optional<std::int32_t> GroupCoordinators::partition_of(std::string const& group) const
@@ -127,7 +176,7 @@ bool GroupCoordinators::has_forgotten(std::string const& group, std::string cons
     if (auto const now = epochs_.find(group); now != epochs_.end() && epoch > now->second)
         return true;
     auto const known = forgotten_.find({group, member});
-    return known != forgotten_.end() && epoch <= known->second.epoch;
+    return known != forgotten_.end() && epoch <= known->second;
 }
 
 }  // namespace odradek::kafka::check

@@ -32,21 +32,33 @@ private:
         Epoch epoch;
         BrokerId broker;
     };
-    struct Forgotten {
-        std::int32_t partition{0};
-        Offset at;
-        std::int32_t epoch{0};  // The last that it can have been in.
+    // The part of a log that one leader wrote. It continues the log of `parent` at `start`.
+    struct Branch {
+        Epoch parent{no_epoch};
+        Offset start;
+        std::vector<BatchRef> membership_changes;
+    };
+    // All versions of one partition's log. An uncommitted branch can be abandoned by one leader
+    // and continued by a later one.
+    struct LogTree {
+        std::map<Epoch, Branch> branches;
+        std::map<BrokerId, std::map<Offset, Epoch>> epoch_starts;  // By replica.
+
+        Epoch epoch_before(BrokerId replica, Offset offset) const;
     };
 
     void on_leader(BecameLeader const& leader);
-    void read(std::int32_t partition, RecordBatch const& batch);
+    void on_append(RecordsAppended const& append);
+    void read(RecordBatch const& batch);
     void read_end_of(std::string const& group, std::vector<CoordinatorRecord> const& records);
 
     std::optional<TopicId> topic_;  // __consumer_offsets
     std::int32_t partitions_{0};
-    std::map<std::int32_t, Leader> leaders_;                              // By partition.
-    std::map<std::pair<std::string, std::string>, Forgotten> forgotten_;  // By group and member.
-    std::map<std::string, std::int32_t> epochs_;                          // Of groups.
+    std::map<std::int32_t, Leader> leaders_;  // By partition.
+    std::map<std::int32_t, LogTree> logs_;    // By partition.
+    // By group and member: the last epoch that a removed member can have been in.
+    std::map<std::pair<std::string, std::string>, std::int32_t> forgotten_;
+    std::map<std::string, std::int32_t> epochs_;  // Of groups.
 };
 
 }  // namespace odradek::kafka::check

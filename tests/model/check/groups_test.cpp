@@ -372,6 +372,21 @@ TEST_CASE("group-single-owner: under KIP-848 a partition has one owner at any ti
         court.see(PartitionsAssigned{1, "billing", 3, "other", {}, {orders}, false});
         CHECK(court.said() == "group-single-owner 1");
     }
+    SUBCASE("a removal by a deposed coordinator counts if the next leader's log contains it")
+    {
+        coordinates(court, 2, 1, 5);
+        forgets(court, "member", 5);
+        std::string expected = "group-single-owner 1";
+        SUBCASE("the deposed coordinator is re-elected")
+        {
+            coordinates(court, 1, 2, 20);
+            expected.clear();
+        }
+        SUBCASE("it is re-elected after a truncation") { coordinates(court, 1, 2, 5); }
+        SUBCASE("another replica has other records there") { coordinates(court, 2, 2, 20); }
+        court.see(PartitionsAssigned{1, "billing", 3, "other", {}, {orders}, false});
+        CHECK(court.said() == expected);
+    }
     SUBCASE("until the group speaks the classic protocol again")
     {
         is_now(court, GroupState::preparing_rebalance, 3);
