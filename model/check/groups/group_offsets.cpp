@@ -40,18 +40,37 @@ std::vector<Proof> GroupLaws::against_what_it_knew(Fact const& fact, Progress co
             {{fact.time, fact.event}, std::move(told)}};
 }
 
+// A former owner can receive a delayed response that was correct when the coordinator sent it.
+bool GroupLaws::is_former_owner(std::string const& group, Progress const& progress,
+                                std::uint32_t client) const
+{
+    auto const mine = progress.owners.find(client);
+    return mine == progress.owners.end() || is_gone(group, mine->second) ||
+           std::any_of(progress.owners.begin(), progress.owners.end(), [&](auto const& owner) {
+               return owner.second.generation > mine->second.generation;
+           });
+}
+
+void GroupLaws::on_reset(Fact const& fact, OffsetReset const& reset, Names const& names,
+                         Verdicts& verdicts)
+{
+    auto const group = groups_.find(reset.client);
+    if (group == groups_.end())
+        return;
+    Progress const& progress = progress_[group->second][reset.partition];
+    if (reset.reason == words::ResetReason::nothing_committed && progress.acknowledged >= 0 &&
+        is_former_owner(group->second, progress, reset.client))
+        return;
+    forgotten(fact, reset, names, verdicts);
+    begins_at(group->second, reset.partition, reset.to.value, true);
+}
+
 void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Names const& names,
                         Verdicts& verdicts)
 {
     Progress const& progress = progress_[now.group][now.partition];
     verdicts.exercised(law("committed-offset-monotonic"));
-    // Who has stood still hears late what was right when it asked: others have gone on since.
-    auto const mine = progress.owners.find(now.client);
-    bool const outdated =
-        mine == progress.owners.end() || is_gone(now.group, mine->second) ||
-        std::any_of(progress.owners.begin(), progress.owners.end(), [&](auto const& owner) {
-            return owner.second.generation > mine->second.generation;
-        });
+    bool const outdated = is_former_owner(now.group, progress, now.client);
     if (now.offset.value < progress.acknowledged && !offsets_given_up_ && !outdated) {
         std::string const who = names.client(now.client);
         std::string const where = names.partition(now.partition);

@@ -37,11 +37,7 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* goes_on = get_if<PositionFromCommitted>(&fact.is)) {
         went_on(fact, *goes_on, names, verdicts);
     } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
-        auto const group = groups_.find(reset->client);
-        if (group != groups_.end()) {
-            forgotten(fact, *reset, names, verdicts);
-            begins_at(group->second, reset->partition, reset->to.value, true);
-        }
+        on_reset(fact, *reset, names, verdicts);
     } else if (auto const* moved_to = get_if<PositionMoved>(&fact.is)) {
         // What it had read is not in the log any more (KIP-320), which may be that of another topic
         // of the same name: from there it reads and commits anew.

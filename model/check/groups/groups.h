@@ -85,6 +85,10 @@ private:
     void committed(Fact const& fact, OffsetCommitted const& now, Names const& names,
                    Verdicts& verdicts);
     void acknowledged(Fact const& fact, OffsetsAcknowledged const& now);
+    bool is_former_owner(std::string const& group, Progress const& progress,
+                         std::uint32_t client) const;
+    void on_reset(Fact const& fact, OffsetReset const& reset, Names const& names,
+                  Verdicts& verdicts);
     void went_on(Fact const& fact, PositionFromCommitted const& now, Names const& names,
                  Verdicts& verdicts);
     void begins_at(std::string const& group, TopicPartition partition, std::int64_t at, bool reset);
