@@ -498,6 +498,7 @@ foreach row : [
   ['groups/given-back-before-it-moves.json', 60],
   ['groups/given-back-behind-its-commit.json', 60],
   ['groups/group-sleeps-over-a-failover.json', 60],
+  ['groups/join-response-lost.json', 60],
   ['groups/kip-848-chaos.json', 240],
   ['groups/killed-at-its-work.json', 60],
   ['groups/last-of-its-kind-is-replaced.json', 60],

@@ -29,6 +29,8 @@ public:
     bool stable() const override { return state_ == State::stable && !rejoin_needed_; }
     bool holds_poll(GroupTurn const& at, bool lacks_positions) const override;
     void consider(NextOf& next) const override;
+    // The timeout of the JoinGroup request in flight; nothing if there is none.
+    std::optional<Duration> pending_join_timeout(ConsumerConfig const& config) const;
     // Topics that were deleted and created again are others of the same name.
     void follow_topics(GroupTurn const& at);
 

@@ -19,7 +19,11 @@ using words::MembershipStep;
 namespace {
 
 // JoinGroup waits longer than any other request.
-constexpr Duration join_timeout_lapse{5'000'000'000};
+Duration join_request_timeout(ConsumerConfig const& config)
+{
+    constexpr Duration lapse{5'000'000'000};
+    return std::max(config.request_timeout, config.max_poll_interval + lapse);
+}
 
 // The assignor of the group decides; before there is one, what all that it knows support.
 bool all_cooperative(ConsumerConfig const& config)
@@ -126,9 +130,16 @@ void AbstractCoordinator::send_join(GroupTurn const& at)
     metadata_asked_ = false;
     say(at, MembershipStep::Kind::joins, rejoin_why_);
     state_ = State::preparing_rebalance;
-    at.coordinator.send(
-        at, std::move(request), asked::JoinGroup{identity_},
-        std::max(at.config.request_timeout, at.config.max_poll_interval + join_timeout_lapse));
+    at.coordinator.send(at, std::move(request), asked::JoinGroup{identity_},
+                        join_request_timeout(at.config));
+}
+
+std::optional<Duration>
+AbstractCoordinator::pending_join_timeout(ConsumerConfig const& config) const
+{
+    if (state_ != State::preparing_rebalance)
+        return std::nullopt;
+    return join_request_timeout(config);
 }
 
 void AbstractCoordinator::on_join(GroupTurn const& at, MemberIdentity const& sent,

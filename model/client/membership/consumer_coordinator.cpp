@@ -70,6 +70,12 @@ GroupMetadata ConsumerCoordinator::group_metadata() const
     return member().committer({plan_.group, generation(), member_id(), config_.group_instance_id});
 }
 
+std::optional<Duration> ConsumerCoordinator::pending_join_timeout() const
+{
+    auto const* const classic = std::get_if<AbstractCoordinator>(&member_);
+    return classic != nullptr ? classic->pending_join_timeout(config_) : std::nullopt;
+}
+
 // -- The end ------------------------------------------------------------------------------------
 void ConsumerCoordinator::close_connections(Out& out)
 {

@@ -76,6 +76,8 @@ public:
     std::string const& member_id() const { return member().identity().member; }
     std::vector<TopicPartition> const& assigned() const { return member().assigned(); }
     bool stable() const { return member().stable(); }
+    // The timeout of the JoinGroup request in flight; nothing if there is none.
+    std::optional<Duration> pending_join_timeout() const;
     GroupStatistics const& statistics() const { return statistics_; }
 
 private:

@@ -99,24 +99,49 @@ Lack lag(Situation const& cluster)
             partition};
 }
 
+Lack unstable_member(Reader const& reader)
+{
+    ConsumerCoordinator const& member = *reader.group();
+    std::string what =
+        fmt::format("{} is not a stable member of group {}", reader.name(), member.group());
+    if (member.failed())
+        what += fmt::format(": it failed with {}, and no other member is running",
+                            to_string(*member.failed()));
+    else if (std::optional<Duration> const timeout = member.pending_join_timeout())
+        what += fmt::format(": it is waiting for a JoinGroup response, for up to {} (see "
+                            "max.poll.interval.ms)",
+                            to_string(*timeout));
+    return {what};
+}
+
 // A member that is not settled, or a partition without its one owner; nothing: all is well.
-std::optional<Lack> unstable_group(Situation const& cluster)
+// `only` restricts the check to one group.
+std::optional<Lack> unstable_group(Situation const& cluster, std::string const& only = {})
 {
     std::map<std::string, std::pair<std::vector<std::string>, std::vector<TopicPartition>>> groups;
+    std::vector<Reader const*> failed;  // Members that were meant to run until the end.
     for (Roster::Client const& client : cluster.roster.plans()) {
         std::vector<std::string> const* const reads = topics_of_group(cluster.workload(client));
         Reader const* const reader = cluster.engine.process(client.node).as<Reader>();
         if (reads == nullptr || reader == nullptr || reader->group() == nullptr ||
-            reader->finished() || !cluster.engine.running(client.node))
+            !cluster.engine.running(client.node))
             continue;
         ConsumerCoordinator const& member = *reader->group();
+        if (!only.empty() && member.group() != only)
+            continue;
+        if (member.failed() && !cluster.workload(client).stop)
+            failed.push_back(reader);
+        if (member.failed() || reader->finished())
+            continue;
         if (!member.stable())
-            return Lack{fmt::format("{} is not a stable member of group {}", reader->name(),
-                                    member.group())};
+            return unstable_member(*reader);
         auto& [topics, owned] = groups[member.group()];
         topics.insert(topics.end(), reads->begin(), reads->end());
         owned.insert(owned.end(), member.assigned().begin(), member.assigned().end());
     }
+    for (Reader const* const reader : failed)
+        if (!groups.contains(reader->group()->group()))
+            return unstable_member(*reader);
     for (auto& [group, members] : groups) {
         auto& [topics, owned] = members;
         std::sort(topics.begin(), topics.end());
@@ -220,7 +245,20 @@ std::optional<Lack> missing(std::string const& final_state, check::ClusterEnd co
 
 class SimulatedState final : public FinalState {
 public:
-    explicit SimulatedState(Situation const& cluster) : cluster_(cluster) {}
+    SimulatedState(Situation const& cluster, std::vector<ReceiptResult> const& receipts)
+        : cluster_(cluster)
+    {
+        for (ReceiptResult const& receipt : receipts) {
+            auto const unread = receipt.missed.find(ReceiptResult::Why::not_yet);
+            if (!receipt.group || unread == receipt.missed.end())
+                continue;
+            if (std::optional<Lack> const reason = kafka::unstable_group(cluster, receipt.name))
+                stalled_ =
+                    Stalled{static_cast<std::int64_t>(unread->second),
+                            {fmt::format("group {} has not read {} of {} records; {}", receipt.name,
+                                         unread->second, receipt.acknowledged, reason->what)}};
+        }
+    }
     MetadataImage const& image() const override { return cluster_.image(); }
     bool has_topic(std::string const& name) const override
     {
@@ -229,12 +267,26 @@ public:
                (cluster_.scenario.external && cluster_.names.topic_id(name) != metadata_topic);
     }
     bool has_controller() const override { return cluster_.controllers().active().has_value(); }
-    std::optional<std::int64_t> lag() const override { return consumer_lag({}, cluster_); }
-    Lack furthest_behind() const override { return kafka::lag(cluster_); }
+    std::optional<std::int64_t> lag() const override
+    {
+        return stalled_ ? std::optional(stalled_->unread) : consumer_lag({}, cluster_);
+    }
+    Lack furthest_behind() const override
+    {
+        return stalled_ ? stalled_->lack : kafka::lag(cluster_);
+    }
     std::optional<Lack> unstable_group() const override { return kafka::unstable_group(cluster_); }
 
 private:
+    // An unstable group with unread records. Its unowned partitions have no consumer position, so
+    // consumer_lag() does not count them.
+    struct Stalled {
+        std::int64_t unread;
+        Lack lack;
+    };
+
     Situation const& cluster_;
+    std::optional<Stalled> stalled_;
 };
 
 }  // namespace
@@ -261,7 +313,7 @@ void judge_expectations(Watches const& watches, std::vector<ExpectationResult> m
     for (std::size_t i = 0; i < cluster.scenario.expect.sometimes.size(); ++i)
         seen.push_back(watches.seen(i));
     judge_expectations(cluster.scenario, cluster.names, seen, std::move(metrics), end,
-                       SimulatedState(cluster), result);
+                       SimulatedState(cluster, result.receipts), result);
 }
 
 void judge_expectations(Scenario const& scenario, Names const& names,
