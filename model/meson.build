@@ -257,6 +257,7 @@ model_sources = [
   'explain/deletion_incidents.cpp',
   'explain/divergence_incidents.cpp',
   'explain/explanation.cpp',
+  'explain/group_incidents.cpp',
   'explain/likelihood.cpp',
   'explain/log_incidents.cpp',
   'explain/origins.cpp',
