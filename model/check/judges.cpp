@@ -131,7 +131,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         groups.see(fact, names, verdicts);
         isr.see(fact, ledger, names, verdicts);
         storage.see(fact, names, verdicts);
-        open_transactions.see(fact, names, verdicts);
+        open_transactions.see(fact, ledger, names, verdicts);
         fencing.see(fact, names, verdicts);
     } else if (holds_alternative<RecordsSent>(fact.is)) {
         clients.see(fact, ledger, names, verdicts);
@@ -191,7 +191,7 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->clients.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->storage.see(fact, names, bench_->verdicts);
     bench_->transactions.see(fact, names, bench_->verdicts);
-    bench_->open_transactions.see(fact, names, bench_->verdicts);
+    bench_->open_transactions.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->fencing.see(fact, names, bench_->verdicts);
     bench_->key_order.see(fact);
     bench_->resets.see(fact, names, bench_->verdicts);

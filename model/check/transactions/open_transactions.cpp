@@ -61,13 +61,27 @@ std::string difference(TransactionSnapshot const& known, TransactionSnapshot con
     return text.empty() ? "a different state in memory than in its log" : text;
 }
 
+// Whether the log has a marker of the batch's producer between `from` and the batch.
+bool has_marker_before(Mirror const& log, Offset from, RecordBatch const& batch)
+{
+    while (from < batch.base_offset) {
+        Entry const* const entry = PartitionLedger::find(log, from);
+        if (entry != nullptr && entry->batch->control &&
+            entry->batch->producer_id == batch.producer_id)
+            return true;
+        from = entry != nullptr ? entry->end : from + 1;
+    }
+    return false;
+}
+
 }  // namespace
 
-void OpenTransactionLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
+void OpenTransactionLaws::see(Fact const& fact, Ledger& ledger, Names const& names,
+                              Verdicts& verdicts)
 {
     if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
         if (appended->as_leader && appended->batch->transactional)
-            on_appended(fact, *appended, names, verdicts);
+            on_appended(fact, *appended, ledger, names, verdicts);
     } else if (auto const* change = get_if<TransactionStateChanged>(&fact.is)) {
         states_.insert_or_assign(change->transactional_id,
                                  std::pair(*change, Moment{fact.time, fact.event}));
@@ -79,7 +93,7 @@ void OpenTransactionLaws::see(Fact const& fact, Names const& names, Verdicts& ve
 }
 
 void OpenTransactionLaws::on_appended(Fact const& fact, RecordsAppended const& appended,
-                                      Names const& names, Verdicts& verdicts)
+                                      Ledger& ledger, Names const& names, Verdicts& verdicts)
 {
     RecordBatch const& batch = *appended.batch;
     // A leader that does not know yet that it is deposed writes what nobody will keep.
@@ -93,7 +107,12 @@ void OpenTransactionLaws::on_appended(Fact const& fact, RecordsAppended const& a
     } else if (known != open_.end() &&
                (batch.control ? batch.producer_epoch < known->second.epoch
                               : batch.producer_epoch != known->second.epoch)) {
-        tell_two_open(fact, appended, known->second, names, verdicts);
+        // A deposed leader's marker, ignored above, survives if that broker is re-elected.
+        if (has_marker_before(ledger.of(appended.partition).mirror(appended.broker),
+                              known->second.first, batch))
+            open_.erase(known);
+        else
+            tell_two_open(fact, appended, known->second, names, verdicts);
     }
     if (batch.control)
         open_.erase(place);

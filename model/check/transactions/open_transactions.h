@@ -19,7 +19,7 @@ namespace odradek::kafka::check {
 
 class OpenTransactionLaws {
 public:
-    void see(Fact const& fact, Names const& names, Verdicts& verdicts);
+    void see(Fact const& fact, Ledger& ledger, Names const& names, Verdicts& verdicts);
     void finish(ClusterEnd const& end, Ledger& ledger, Names const& names,
                 Verdicts& verdicts) const;
 
@@ -30,8 +30,8 @@ private:
         Offset first;
     };
 
-    void on_appended(Fact const& fact, RecordsAppended const& appended, Names const& names,
-                     Verdicts& verdicts);
+    void on_appended(Fact const& fact, RecordsAppended const& appended, Ledger& ledger,
+                     Names const& names, Verdicts& verdicts);
     void tell_two_open(Fact const& fact, RecordsAppended const& appended, Open const& open,
                        Names const& names, Verdicts& verdicts) const;
     void on_leader(BecameLeader const& leader);
