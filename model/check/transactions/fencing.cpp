@@ -4,6 +4,7 @@
 
 #include "model/coordinator/internal_topic.h"
 #include "model/record_bytes/control_record.h"
+#include "model/transaction/transaction_log.h"
 
 namespace odradek::kafka::check {
 
@@ -15,9 +16,27 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
         if (names.is_external(ready->client))
             return;  // It can provoke any error, so only its epochs and markers are checked.
-        held_[ready->transactional_id] = {ready->client, false, {}, 0, false};
+        // Another InitProducerId request can be processed while the response is in flight.
+        auto const last = initialized_.find(ready->transactional_id);
+        bool const superseded = last != initialized_.end() &&
+                                last->second.first == ready->producer_id &&
+                                last->second.second > ready->producer_epoch;
+        held_[ready->transactional_id] = {ready->client, false, {}, 0, superseded};
         ids_[ready->client] = ready->transactional_id;
         producers_[ready->producer_id] = ready->client;
+    } else if (auto const* written = get_if<RecordsAppended>(&fact.is);
+               written != nullptr && !written->batch->transactional) {
+        if (!written->as_leader || !written->batch->contents)
+            return;
+        if (written->batch->leader_epoch >= leader_epochs_[written->partition])
+            on_state_records(*written->batch);
+        else if (coordinator_records_of(*written->batch) != nullptr)
+            deposed_appends_.push_back(*written);
+    } else if (auto const* cut = get_if<LogTruncated>(&fact.is)) {
+        std::erase_if(deposed_appends_, [&](RecordsAppended const& append) {
+            return append.broker == cut->broker && append.partition == cut->partition &&
+                   append.batch->end_offset() > cut->to;
+        });
     } else if (held_.empty() && !names.has_external_clients()) {
         return;
     } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
@@ -57,18 +76,50 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* refused = get_if<BatchRefused>(&fact.is)) {
         on_refused(fact, *refused, names, verdicts);
     } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
-        Epoch& latest = leader_epochs_[leader->partition];
-        if (leader->leader_epoch < latest)
-            return;  // It hears late of an epoch that is over.
-        latest = leader->leader_epoch;
-        // Of what it does not have nothing is remembered.
-        std::erase_if(markers_, [&](auto const& known) {
-            return known.first.first == leader->partition && known.second.offset >= leader->log_end;
-        });
+        on_leader(*leader);
     } else if (auto const* appended = get_if<RecordsAppended>(&fact.is)) {
         if (appended->as_leader && appended->batch->control && appended->batch->transactional)
             on_marker(fact, *appended, names, verdicts);
     }
+}
+
+void FencingLaws::on_leader(BecameLeader const& leader)
+{
+    Epoch& latest = leader_epochs_[leader.partition];
+    if (leader.leader_epoch < latest)
+        return;  // It hears late of an epoch that is over.
+    latest = leader.leader_epoch;
+    // Of what it does not have nothing is remembered.
+    std::erase_if(markers_, [&](auto const& known) {
+        return known.first.first == leader.partition && known.second.offset >= leader.log_end;
+    });
+    for (RecordsAppended& append : std::exchange(deposed_appends_, {})) {
+        if (append.broker != leader.broker || append.partition != leader.partition)
+            deposed_appends_.push_back(std::move(append));
+        else if (append.batch->end_offset() <= leader.log_end)
+            on_state_records(*append.batch);
+    }
+}
+
+// A coordinator that fails before a record is replicated reports no state change, but its successor
+// loads the record and fences the producer.
+void FencingLaws::on_state_records(RecordBatch const& batch)
+{
+    for_each_coordinator_record(batch, [&](CoordinatorRecord const& record) {
+        TransactionLogValue const* const value = transaction_of(record);
+        if (value == nullptr)
+            return;
+        bool const initializes = value->is.state == TransactionState::empty;
+        if (initializes)
+            initialized_[record.name] = {value->is.producer_id, value->is.producer_epoch};
+        auto const held = held_.find(record.name);
+        if (held == held_.end())
+            return;
+        if (initializes)
+            held->second.given_away = true;
+        else if (value->is.state == TransactionState::prepare_abort && !held->second.aborts)
+            held->second.fencing = true;
+    });
 }
 
 // A coordinator is at most one epoch ahead of what it has written: of the step that is under way,

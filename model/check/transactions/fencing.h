@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "model/check/by_partition.h"
 #include "model/check/replication/ledger.h"
@@ -50,6 +51,8 @@ private:
         std::int16_t producer_epoch{-1};
         Moment at;
     };
+    void on_leader(BecameLeader const& leader);
+    void on_state_records(RecordBatch const& batch);
     void on_change(Fact const& fact, TransactionStateChanged const& change, Verdicts& verdicts);
     void on_ended(Fact const& fact, TransactionEnded const& ended, Names const& names,
                   Verdicts& verdicts);
@@ -63,6 +66,10 @@ private:
     std::map<std::string, Held> held_;
     std::map<std::uint32_t, std::string> ids_;  // By client.
     std::map<ProducerId, std::uint32_t> producers_;
+    // The producer id and epoch that the last InitProducerId request wrote, by transactional id.
+    std::map<std::string, std::pair<ProducerId, std::int16_t>> initialized_;
+    // Records of deposed coordinators. They take effect only if that broker is re-elected.
+    std::vector<RecordsAppended> deposed_appends_;
     std::set<std::string> aborting_;  // Since a coordinator has said so.
     std::map<std::pair<TopicPartition, ProducerId>, LastMarker> markers_;
     ByPartition<Epoch> leader_epochs_;
