@@ -265,6 +265,7 @@ model_sources = [
   'explain/record_life.cpp',
   'explain/repeated_work.cpp',
   'explain/saying.cpp',
+  'explain/stale_coordinator.cpp',
   'explain/suspects.cpp',
   'explain/waits.cpp',
   'group/classic_group.cpp',

@@ -480,6 +480,7 @@ foreach row : [
   ['found/removed-replica-not-eligible.json', 120],
   ['found/retried-commit-is-worked-on.json', 120],
   ['found/revoked-is-committed.json', 120],
+  ['found/stale-coordinator-rejects-commit.json', 60],
   ['found/static-rejoin-heeds-subscription.json', 120],
   ['found/unclean-leader-cuts-to-stable.json', 120],
   ['groups/answer-to-who-has-left.json', 60],
