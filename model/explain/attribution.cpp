@@ -7,9 +7,12 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
+#include "model/explain/deletion_incidents.h"
 #include "model/explain/divergence_incidents.h"
+#include "model/explain/group_incidents.h"
 #include "model/explain/incidents.h"
 #include "model/explain/invariant_sets.h"
+#include "model/explain/stale_coordinator.h"
 #include "model/explain/suspects.h"
 #include "model/external/setup.h"
 #include "model/observations/quorum.h"
@@ -54,7 +57,7 @@ public:
     std::vector<Attribution> attribute(std::vector<std::string> const& invariants)
     {
         replay(std::any_of(invariants.begin(), invariants.end(), [&](std::string const& name) {
-            return name.starts_with("group-") ||
+            return name.starts_with("group-") || lists_name("G1a fenced-for-a-reason", name) ||
                    (run_.scenario->cluster.zookeeper && lists_name(broken_by_wrong_marker, name));
         }));
         // These fixes shift the timing of every run, which can hide an unrelated violation. They
@@ -103,30 +106,39 @@ private:
         return found;
     }
 
-    // Notes slow a replay down, and only stuck groups and skipped markers need them.
+    // Notes slow a replay down, and only a few detectors need them.
     void replay(bool with_notes)
     {
         Cluster cluster(run_.scenario, run_.seed);
         LogIncidents logs(cluster.names(), evidence_);
         DivergenceIncidents divergence(cluster.names(), evidence_);
         ClientIncidents clients(cluster.names(), evidence_);
+        GroupIncidents groups(cluster.names(), evidence_);
+        DeletionIncidents deletions(cluster.names(), evidence_);
+        StaleCoordinatorIncidents coordinators(cluster.names(), evidence_);
         ElectionIncidents elections;
         cluster.listen_to_facts([&](check::Fact const& fact) {
+            coordinators.see(fact);
             logs.see(fact);
             divergence.see(fact);
             clients.see(fact);
+            deletions.see(fact);
+            groups.see(fact);
             if (run_.scenario->run.kafka < KafkaVersion{4, 0})
                 elections.see(fact, evidence_);
         });
         if (with_notes)
             cluster.listen([&](sim::StoryEvent const& event) {
                 if (!event.node.empty())
-                    for (sim::Note const& note : cluster.engine().notes())
+                    for (sim::Note const& note : cluster.engine().notes()) {
                         clients.see(event.time, event.node, note);
+                        coordinators.see(event.time, event.node, note);
+                    }
             });
         violations_ = complete(cluster).value_or(Violations{});
         check::ClusterEnd const end = cluster.state();
         logs.finish(end);
+        groups.finish();
         clients.finish(end, *run_.scenario);
         // An incident in the violation's own partition is the closer explanation.
         std::stable_partition(
