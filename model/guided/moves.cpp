@@ -145,6 +145,7 @@ public:
         Partition const* const leader =
             cluster_.replica(cluster_.image().partition(*id)->leader, *id);
         if (!is_declared(topic) || topic.starts_with("__") || leader == nullptr ||
+            !leader->topic().cleanup_policy.deletes ||
             leader->log().high_watermark() <= leader->log().start())
             return std::nullopt;
         DeleteRecordsDetails details{.topic = topic, .partitions = {id->partition}};

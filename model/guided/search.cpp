@@ -170,6 +170,12 @@ Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<S
     for (Require const& required : std::exchange(scenario.expect.require, {}))
         scenario.expect.allow.push_back(
             {required.violation, {}, required.topic, "the searched scenario requires it"});
+    // Otherwise a finding could stay inconclusive after its bug is fixed.
+    if (std::any_of(steps.begin(), steps.end(), [](Step const& step) {
+            return step.action.target.empty() && step.action.between.empty();
+        }))
+        scenario.expect.allow.push_back(
+            {"step-refused", {}, {}, "an operator action can fail during a fault"});
     return scenario;
 }
 

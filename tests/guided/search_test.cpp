@@ -67,7 +67,9 @@ TEST_CASE("every trial repeats from its scenario file, and the moves include ope
         RunResult const fresh = Cluster(std::make_shared<Scenario>(read.variants[0]), seed).run();
         CHECK(fresh.events == trial.result.events);
         CHECK(fresh.bytes_on_the_wire == trial.result.bytes_on_the_wire);
-        CHECK(fresh.verdict == trial.result.verdict);
+        CHECK((fresh.verdict == RunResult::Verdict::violated) == !trial.failures.empty());
+        for (Notice const& notice : fresh.notices)
+            CHECK((notice.name != "step-refused" || notice.expected));
         for (Step const& step : trial.steps)
             verbs.insert(step.action.verb);
     }
