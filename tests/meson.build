@@ -767,6 +767,12 @@ foreach row : [
   )
 endforeach
 
+# Scenarios that once showed a bug in the simulator.
+test('regressions', odradek,
+  args: ['sweep', meson.current_source_dir() / 'regressions', '--seeds', '1', '--keep-going'],
+  suite: 'scenario',
+)
+
 # The README's first failure holds when its reader has changed a number; how it fails, the README's
 # own test compares.
 test('first-failure.json', odradek,
@@ -975,6 +981,7 @@ foreach name : [
   'check', 'cli', 'completions', 'course', 'explain', 'folder', 'kafka_tools', 'museum', 'new',
   'printed_commands', 'recipes', 'released', 'replay', 'report', 'risk', 'shrink', 'sweep', 'texts',
   'tune', 'causes', 'inputs', 'verdicts', 'reference', 'summary', 'guided_sweep', 'explore',
+  'stalled_groups',
 ]
   test('command-line-' + name, import('python').find_installation(),
     args: [files('tools' / name + '_test.py'), odradek],

@@ -125,6 +125,8 @@ class Causes(Case):
             "commits-in-order", "forgotten-member-owns-nothing", "late-commit-is-fenced",
             "epoch-before-verification", "removed-replica-not-eligible", "leader-moved-away",
             "last-known-leader-lacks-records", "compaction-hides-divergence",
+            "fenced-replica-misses-deletion", "deleted-batch-written-again",
+            "stale-coordinator-rejects-commit",
         ):
             with self.subTest(name):
                 self.assertEqual(self.names("--exhibit", name), {name})
