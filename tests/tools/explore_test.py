@@ -86,6 +86,7 @@ class Explore(cli_test.Case):
         self.assertEqual(loss["remedy"]["change"], "replicas spread evenly over the racks")
 
     def test_safe_settings_need_three_faults_with_any_number_of_jobs(self):
+        self.cluster["controllers"] = {"count": 3}
         self.assertEqual(self.explore(0, "--faults", "2")["faultsCovered"], 2)
         one, three = (self.explore(1, "--kinds", "power-loss", "--jobs", jobs) for jobs in "13")
         self.assertEqual(one, three)
@@ -100,6 +101,50 @@ class Explore(cli_test.Case):
     def test_a_second_producer_with_weaker_settings_is_searched(self):
         self.scenario["workloads"]["tracker"] = {**self.producer, "config": {"acks": 1}}
         self.assertTrue(findings(self.explore(1, *ONE_CUT), "loss"))
+
+    def test_a_late_and_slow_weak_producer_is_confirmed(self):
+        self.producer["rate"] = "100/s"
+        late = {"rate": "5/s", "start": "50s", "config": {"acks": 1}}
+        self.scenario["workloads"] = {"p": self.producer, "l": {**self.producer, **late}}
+        self.assertTrue(findings(self.explore(1, *ONE_CUT), "loss")[0]["confirmed"])
+
+    def test_a_weak_topic_does_not_hide_a_less_weak_one(self):
+        self.topics.update(one={"replicationFactor": 1}, two={"replicationFactor": 2})
+        expected = [(["one"], 1), (["two"], 2), (["orders"], 3)]
+        for options, count in (((), 2), (("--keep-going",), 3)):
+            result = self.explore(1, "--kinds", "power-loss", *options)
+            losses = [(loss["topics"], len(loss["faults"])) for loss in findings(result, "loss")]
+            self.assertEqual(losses, expected[:count])
+            self.assertEqual(any("orders" in line for line in result["notCovered"]), count == 2)
+
+    def test_combined_nodes_can_lose_every_replica(self):
+        self.cluster["controllers"] = {"count": 3, "combined": True}
+        options = ("--faults", "2", "--kinds", "lost-disk")
+        self.explore(0, *options)
+        self.topics["orders"]["replicationFactor"] = 2
+        self.assertTrue(findings(self.explore(1, *options), "loss"))
+
+    def test_a_quorum_that_one_fault_destroys_does_not_pass(self):
+        self.cluster["controllers"] = {"count": 1}
+        self.assertIn("quorum", self.explore(2, "--faults", "1")["gaps"][0])
+        self.explore(0, *ONE_CRASH)
+
+    def test_a_weak_internal_topic_does_not_pass(self):
+        self.producer["config"] = {"transactional.id": "shop"}
+        self.cluster["config"]["transaction.state.log.min.isr"] = 1
+        self.assertIn("min.isr", self.explore(2, "--faults", "2", "--kinds", "crash")["gaps"][0])
+        self.cluster["config"]["transaction.state.log.replication.factor"] = 1
+        self.assertIn("1 replica", self.explore(2, *ONE_CRASH)["gaps"][0])
+
+    def test_acks_1_does_not_pass_because_the_followers_kept_up(self):
+        self.producer["config"] = {"acks": 1, "retries": 0}
+        self.assertIn("acks=all", self.explore(2, *ONE_CRASH)["gaps"][0])
+
+    def test_an_outage_close_to_its_limit_does_not_pass(self):
+        self.assertIn("margin", self.explore(2, *ONE_CRASH, "--outage", "10s")["gaps"][0])
+        self.scenario["expect"] = {"metrics": [{"metric": OUTAGE, "max": {"max": "10s"}}]}
+        self.explore(2, *ONE_CRASH)
+        self.explore(0, *ONE_CRASH, "--set", "/expect/metrics=[]")
 
     def test_a_topic_without_a_producer_is_searched(self):
         self.topics["audit"] = {"partitions": 2, "replicationFactor": 1}
@@ -185,6 +230,7 @@ class Explore(cli_test.Case):
     def test_bad_input_is_refused(self):
         for option, value in (("--faults", "0"), ("--kinds", "fire"), ("--fault-duration", "0s")):
             self.assertIn(option, self.command(64, option, value).stderr)
+        self.command(64, "--report", "json=./shop.json")
         self.command(74, "--out", "shop.json/findings")
         self.scenario["sweep"] = {"/run/kafka": ["4.3", "4.4"]}
         self.assertIn("--variant", self.command(64).stderr)

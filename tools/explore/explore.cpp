@@ -31,6 +31,7 @@ struct ExploreArguments : ScenarioArguments {
     std::string budget{"10m"};
     std::string out{"odradek-findings"};
     std::vector<std::string> reports;
+    bool keep_going{false};
     bool no_pruning{false};
     std::string line;
 };
@@ -93,6 +94,9 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     context.max_faults = read_count("--faults", arguments.faults);
     if (context.max_faults > 9)
         throw usage_error("--faults: the limit is 9", "three lost disks destroy three replicas");
+    context.keep_going = arguments.keep_going;
+    // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
+    context.outage_margin = detection.session * 3 / 8;
     context.jobs = read_jobs(arguments.jobs);
     context.budget_ms = duration("--budget", arguments.budget, 10_min).ms();
     context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty()};
@@ -130,6 +134,11 @@ ExitCode explore_command(ExploreArguments const& arguments)
     std::optional<kafka::Scenario> scenario = load_explored_scenario(arguments);
     if (!scenario)
         return ExitCode::invalid;
+    for (ReportFile const& file : reports)
+        if (std::error_code missing;
+            std::filesystem::equivalent(file.path, arguments.files[0], missing))
+            throw usage_error(fmt::format("--report: \"{}\" is the scenario file", file.path),
+                              "choose another name");
     Exploration all;
     all.baseline = make_baseline(std::move(*scenario));
     all.context = read_search_options(arguments, all.baseline.scenario);
@@ -176,6 +185,8 @@ void explore_options(Options& options, ExploreArguments& a)
     options.value("--budget", a.budget, "TIME",
                   "Stop after this much wall-clock time (default: 10m). An incomplete search "
                   "without a failure is inconclusive.");
+    options.flag("--keep-going", a.keep_going,
+                 "Continue after a data loss, and search every topic with up to --faults faults.");
     options.flag("--no-pruning", a.no_pruning,
                  "Also search placements and states that appear equivalent. This is much slower.");
     options.value("--out", a.out, "DIR",

@@ -1,6 +1,7 @@
 #include "tools/explore/output/text.h"
 
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -39,6 +40,33 @@ std::string abridged_topics(std::set<std::string> const& topics)
 bool ignores_partial_cut_outages(Context const& context)
 {
     return !context.outage.stated && std::ranges::any_of(context.space.kinds, is_partial_cut);
+}
+
+// Unreported topics must not look safe.
+std::vector<std::string> unfinished_topics(Exploration const& all)
+{
+    std::map<unsigned, std::set<std::string>> topics;
+    for (std::size_t i = 0; i < all.classes.size(); ++i)
+        if (all.coverage[i].faults < all.context.max_faults)
+            topics[all.coverage[i].faults].insert(all.classes[i].topics.begin(),
+                                                  all.classes[i].topics.end());
+    std::vector<std::string> lines;
+    for (auto const& [faults, names] : topics)
+        lines.push_back(fmt::format("{}: may have further failures with {} or more faults",
+                                    abridged_topics(names), faults + 1));
+    return lines;
+}
+
+std::string advice_without_remedy(Finding const& finding)
+{
+    Category const category = finding.symptom.category;
+    if (category == Category::invariant)
+        return fmt::format("; to accept it, add {} to expect.allow", finding.symptom.name);
+    if ((category == Category::unavailability || category == Category::bound) &&
+        std::ranges::any_of(finding.faults, is_partial_cut, &Fault::kind))
+        return "; a partial cut blocks writes in any cluster. To exclude partial cuts, use --kinds "
+               "crash,network-cut,pause,power-loss,lost-disk";
+    return {};
 }
 
 std::vector<std::string> class_lines(Exploration const& all)
@@ -95,7 +123,8 @@ std::string finding_title(Finding const& finding)
 std::string remedy_sentence(Finding const& finding)
 {
     if (!finding.remedy)
-        return finding.remedies_tried ? "none found" : "not tried before the search was stopped";
+        return finding.remedies_tried ? "none found" + advice_without_remedy(finding)
+                                      : "not tried before the search was stopped";
     constexpr std::array others{
         "Other combinations were not searched with it.",
         "A search of the changed class with as many faults did not find it.",
@@ -132,8 +161,11 @@ std::string finding_text(Exploration const& all, Finding const& finding)
     PartitionClass const& origin = all.classes[finding.origin];
     text += wrapped_item("  aimed at: ", fmt::format("{}-{} ({})", origin.full.topic,
                                                      origin.full.partition, origin.settings));
-    text += wrapped_item("  at risk:  ", counted(all.partitions_of(finding), "partition") + " of " +
-                                             abridged_topics(all.topics_of(finding)));
+    bool const is_complete = all.faults_covered() >= finding.faults.size() ||
+                             finding.classes.size() == all.classes.size();
+    text += wrapped_item("  at risk:  ", (is_complete ? "" : "at least ") +
+                                             counted(all.partitions_of(finding), "partition") +
+                                             " of " + abridged_topics(all.topics_of(finding)));
     text += command("  repeat:   ", finding.file) + command("  reduced:  ", finding.reduced_file);
     if (finding.confirmed)
         text += wrapped_item("  remedy:   ", remedy_sentence(finding));
@@ -168,12 +200,7 @@ std::vector<std::string> covered(Exploration const& all)
 
 std::vector<std::string> not_covered(Exploration const& all)
 {
-    std::vector<std::string> items;
-    if (all.faults_covered() < all.context.max_faults)
-        items.push_back(
-            fmt::format("the remaining combinations of {} or more faults: the search ends at the "
-                        "first data loss, or with the budget",
-                        all.faults_covered() + 1));
+    std::vector<std::string> items = unfinished_topics(all);
     items.push_back(
         fmt::format("lost disks on a majority of the metadata quorum ({}), which can lose data "
                     "whatever the topic settings are",
@@ -221,8 +248,12 @@ std::string verdict_line(Exploration const& all, Paint const& paint)
         return paint.bad("FAIL") + "  the smallest failure found has " + counted(fewest, "fault");
     if (all.exit_code() != ExitCode::held)
         return paint.warning("INCONCLUSIVE") + "  no confirmed failure, but the search has gaps";
-    return fmt::format("{}  no failure found with up to {}; this is not a proof",
-                       paint.good("PASS"), counted(all.faults_covered(), "fault"));
+    bool const spares_quorum =
+        all.context.max_faults > 1 &&
+        std::ranges::count(all.context.space.kinds, FaultKind::lost_disk) != 0;
+    return fmt::format("{}  no failure found with up to {}{}; this is not a proof",
+                       paint.good("PASS"), counted(all.faults_covered(), "fault"),
+                       spares_quorum ? " that leave a majority of the metadata disks" : "");
 }
 
 std::string exploration_text(Exploration const& all, bool verbose, Paint const& paint)
@@ -233,6 +264,14 @@ std::string exploration_text(Exploration const& all, bool verbose, Paint const& 
                                    *scenario.run.seed, counted(all.context.max_faults, "fault"));
     for (CategoryName const& name : categories)
         text += fmt::format("  {:<17}{}\n", name.title, category_summary(all, name.category));
+    if (all.faults_covered() < all.context.max_faults)
+        text += "\n" +
+                wrapped_item("  ", fmt::format("The search ended early, so any topic may have "
+                                               "unreported failures with {} or more faults.{}",
+                                               all.faults_covered() + 1,
+                                               all.context.keep_going
+                                                   ? ""
+                                                   : " --keep-going continues after a data loss."));
     for (Finding const& finding : all.findings)
         text += "\n" + paint.strong(finding_title(finding)) + "\n" + finding_text(all, finding);
     if (verbose)

@@ -6,12 +6,38 @@
 
 #include <fmt/format.h>
 
+#include "model/cluster/figures/metrics.h"
 #include "tools/run/jobs.h"
 #include "tools/text/counted.h"
 
 namespace odradek::cli::explore {
 
 namespace {
+
+// Empty unless another timing of the same faults could exceed a stated limit.
+std::string narrow_margin_gap(RunRecord const& run, Subject const& subject, Context const& context)
+{
+    std::string gap;
+    auto const compare = [&](sim::Duration measured, sim::Duration limit) {
+        if (measured > context.outage_margin && measured <= limit &&
+            measured + context.outage_margin > limit)
+            gap = fmt::format("{} was measured, so another timing may exceed the limit of {} "
+                              "(leave a margin of {})",
+                              to_string(1_ms * measured.ms()), to_string(limit),
+                              to_string(context.outage_margin));
+    };
+    for (auto const& partition : run.result.availability.partitions)
+        if (context.outage.stated && partition.name == subject.topic + "-0")
+            compare(partition.outages.unwritable.longest, context.outage.longest);
+    for (kafka::ExpectationResult const& each : run.result.expectations)
+        if (each.measured && each.bound) {
+            kafka::MetricBound const& bound = subject.scenario.expect.metrics[*each.bound];
+            for (kafka::Bound const& limit : bound.bounds)
+                if (kafka::is_outage(bound) && limit.max)
+                    compare(sim::Duration{each.measured->value}, sim::Duration{limit.max->value});
+        }
+    return gap;
+}
 
 std::string reduced_run_gap(RunRecord const& run, kafka::Expect const& expect)
 {
@@ -85,6 +111,8 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
         branch.symptoms =
             symptoms_of(result, {subject_.topic}, outage_limit_for(branch.faults, context_.outage));
         branch.gap = reduced_run_gap(result, subject_.scenario.expect);
+        if (branch.gap.empty())
+            branch.gap = narrow_margin_gap(result, subject_, context_);
         branch.moments = trial.moments();
     }
 }

@@ -7,6 +7,7 @@
 
 #include <fmt/core.h>
 
+#include "model/config/server_config.h"
 #include "model/observations/any.h"
 #include "tools/explore/search/portable.h"
 #include "tools/explore/search/remedies.h"
@@ -19,6 +20,38 @@ namespace {
 
 constexpr unsigned max_confirmation_attempts = 8;
 
+// No fault is aimed at an internal topic, so a weak one must not pass.
+void check_internal_topic(Exploration& all, std::string const& topic, Replicas const& replicas)
+{
+    kafka::Scenario const& scenario = all.baseline.scenario;
+    auto const config = kafka::resolve_broker_config(
+        scenario.run.kafka, scenario.cluster.config_of_broker(replicas.front()));
+    bool const combines = all.context.max_faults > 1;
+    if (replicas.size() == 1 || (combines && replicas.size() == 2))
+        all.gaps.push_back(fmt::format("{} has only {}, and is not searched; give it three", topic,
+                                       counted(replicas.size(), "replica")));
+    else if (combines && topic == "__transaction_state" && config.transaction_state_log_min_isr < 2)
+        all.gaps.push_back(topic +
+                           " is not searched, and is weak; set transaction.state.log.min.isr=2");
+}
+
+// Nor must a quorum that a single fault destroys.
+void check_quorum_placement(Exploration& all)
+{
+    FaultSpace const& space = all.context.space;
+    if (std::ranges::count(space.kinds, FaultKind::lost_disk) == 0)
+        return;
+    std::map<std::string, std::size_t> voters;
+    for (Server const& server : space.servers) {
+        std::string const place = server.rack.empty() ? server.selector : "rack " + server.rack;
+        if (server.voter && ++voters[place] == space.quorum_majority())
+            all.gaps.push_back(fmt::format(
+                "one fault that is not searched can lose data: {} has a majority of the metadata "
+                "quorum's disks; spread the quorum, or omit lost-disk from --kinds",
+                place));
+    }
+}
+
 // Runs the full scenario without faults, to learn its servers and its placement.
 RunRecord survey_cluster(Exploration& all)
 {
@@ -27,10 +60,13 @@ RunRecord survey_cluster(Exploration& all)
     kafka::Cluster cluster{std::make_shared<kafka::Scenario const>(all.baseline.scenario),
                            record.seed};
     all.context.space.servers = servers_of(cluster);
-    std::map<kafka::TopicPartition, std::uint64_t> acknowledgements;
+    std::map<kafka::TopicPartition, Placement::Partition> observed;
     cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
-        if (auto const* const ack = get_if<kafka::RecordsAcknowledged>(&fact.is))
-            ++acknowledgements[ack->partition];
+        if (auto const* const ack = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
+            ++observed[ack->partition].acknowledgements;
+            if (ack->acks >= 0 && cluster.now() >= all.baseline.start)
+                ++observed[ack->partition].weak_acknowledgements;
+        }
     });
     for (unsigned events = 0; cluster.step(); ++events)
         if (events % 4096 == 0) {
@@ -39,9 +75,11 @@ RunRecord survey_cluster(Exploration& all)
         }
     cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
         std::string const topic = cluster.names().topic(id.topic);
+        observed[id].replicas = broker_numbers(partition.replicas);
         if (topic != "__consumer_offsets" && topic != "__transaction_state")
-            all.placement.topics[topic].push_back(
-                {broker_numbers(partition.replicas), acknowledgements[id]});
+            all.placement.topics[topic].push_back(observed[id]);
+        else if (id.partition == 0)
+            check_internal_topic(all, topic, observed[id].replicas);
     });
     all.placement.controller = active_controller(cluster);
     conclude(cluster, {}, record);
@@ -95,7 +133,8 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
         return finding.symptom.same_as(symptom) &&
                (finding.faults.empty() || symptom.category >= Category::invariant ||
                 all.classes[finding.origin].settings == all.classes[origin].settings) &&
-               (finding.confirmed || finding.faults.size() == faults.size());
+               (finding.faults.empty() || finding.faults.size() == faults.size() ||
+                (finding.confirmed && finding.classes.contains(origin)));
     });
     if (known != all.findings.end() && known->faults.size() < faults.size())
         return true;
@@ -108,35 +147,44 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
     return finding.confirmed;
 }
 
-// The search ends with the number of faults that first loses data. Single faults are cheap, and
-// are always all run.
+// A class's search ends at its first loss, but single faults are cheap and are all run. The other
+// classes continue up to two faults, which distinguishes weak settings from safe ones.
 void search_classes(Exploration& all)
 {
     std::vector<ClassSearch> searches;
     for (std::size_t i = 0; i < all.classes.size(); ++i)
         searches.emplace_back(all.classes[i].reduced, all.context, all.coverage[i]);
-    bool any_loss = false;
-    for (unsigned count = 1; count <= all.context.max_faults && !any_loss; ++count)
-        for (std::size_t i = 0; i < searches.size(); ++i)
+    std::set<std::size_t> ended;
+    for (unsigned count = 1; count <= all.context.max_faults && (count <= 2 || ended.empty());
+         ++count)
+        for (std::size_t i = 0; i < searches.size(); ++i) {
+            if (ended.contains(i))
+                continue;
             searches[i].deepen([&](Faults const& faults, std::vector<Symptom> const& symptoms) {
-                bool loss = false;
                 for (Symptom const& symptom : symptoms)
                     if (add_candidate(all, i, faults, symptom) &&
-                        symptom.category == Category::loss)
-                        loss = any_loss = true;
-                return !loss || count == 1;
+                        symptom.category == Category::loss && !all.context.keep_going)
+                        ended.insert(i);
+                return !ended.contains(i) || count == 1;
             });
+        }
 }
 
 void collect_gaps(Exploration& all)
 {
-    for (std::size_t i = 0; i < all.classes.size(); ++i)
-        if (!all.coverage[i].gap.empty())
-            all.gaps.push_back(fmt::format("the search of {}-{} is incomplete: {}",
-                                           all.classes[i].full.topic, all.classes[i].full.partition,
-                                           all.coverage[i].gap));
+    for (std::size_t i = 0; i < all.classes.size(); ++i) {
+        Subject const& full = all.classes[i].full;
+        Coverage const& coverage = all.coverage[i];
+        if (!coverage.gap.empty())
+            all.gaps.push_back(fmt::format("the search of {}-{} is incomplete: {}", full.topic,
+                                           full.partition, coverage.gap));
+        if (coverage.faults != 0 && !coverage.seen.contains(Category::loss) &&
+            full.replicas.size() > 1 && durability_of(full).acks != "all")
+            all.gaps.push_back(full.topic + " lost nothing with little traffic, but any failover "
+                                            "can lose its records under load; use acks=all");
+    }
     for (Finding const& finding : all.findings)
-        if (!finding.confirmed) {
+        if (!finding.confirmed && finding.symptom.fails) {
             std::string const reason = inconclusive_reason(finding.full.run);
             all.gaps.push_back(fmt::format(
                 "a finding ({}, {}) was not confirmed on the full scenario{}",
@@ -199,6 +247,7 @@ void run_exploration(Exploration& all)
         all.classes = classify(all.baseline, all.placement, all.context.space);
         all.coverage.resize(all.classes.size());
         check_without_faults(all, run);
+        check_quorum_placement(all);
         search_classes(all);
     });
     if (!finished)

@@ -53,7 +53,8 @@ std::vector<SettingsChange> candidate_changes(Finding const& finding, Subject co
     Durability const now = durability_of(reduced);
     Category const category = finding.symptom.category;
     bool const is_outage = category == Category::unavailability || category == Category::bound;
-    if (category == Category::duplicates && !now.idempotent)
+    if ((category == Category::duplicates || finding.symptom.name == "nonmonotonic-send") &&
+        !now.idempotent)
         return {{.producer = {{"acks", "all"}, {"enable.idempotence", "true"}}}};
     Replicas const spread =
         spread_replicas(reduced.replicas, std::max<std::size_t>(reduced.replicas.size(), 3),

@@ -22,7 +22,8 @@ Trial::Trial(Subject const& subject, kafka::Scenario scenario, Context const& co
       context_(context),
       cluster_(std::make_shared<kafka::Scenario const>(std::move(scenario)),
                *subject.scenario.run.seed),
-      state_{subject.replicas, subject.replicas.front(), subject.replicas}
+      state_{subject.replicas, subject.replicas.front(), subject.replicas},
+      has_weak_acks_(durability_of(subject).acks != "all")
 {
 }
 
@@ -73,6 +74,8 @@ void Trial::observe(kafka::check::Fact const& fact)
                cluster_.names().topic(event->partition.topic) == subject_.topic;
     };
     if (auto const* ack = get_if<kafka::RecordsAcknowledged>(&fact.is); is_subject(ack)) {
+        if (has_weak_acks_ && ack->acks < 0)
+            return;
         // A batch that has waited for an ISR change may already have been flushed.
         if (ack->acks != 0 && (!first_new_offset_ || ack->base_offset < *first_new_offset_))
             return;

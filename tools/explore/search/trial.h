@@ -20,7 +20,9 @@ struct SearchStopped {};
 struct Context {
     FaultSpace space;
     OutageLimit outage;
+    sim::Duration outage_margin;
     unsigned max_faults{0};
+    bool keep_going{false};
     unsigned jobs{1};
     std::int64_t budget_ms{0};
     Stopwatch clock;
@@ -53,6 +55,7 @@ private:
     Context const& context_;
     kafka::Cluster cluster_;
     State state_;
+    bool has_weak_acks_;  // Then only acknowledgements without acks=all are moments.
     std::vector<State> moments_;
     std::optional<kafka::Offset> first_new_offset_;  // Since the last fault or partition change.
     std::optional<std::uint32_t> committing_client_;

@@ -35,7 +35,7 @@ void remove_own_faults(Baseline& baseline)
     if (!verbs.empty())
         baseline.gaps.push_back(
             fmt::format("the timeline changes the cluster ({}), but only the initial cluster was "
-                        "searched; to accept that, remove those steps",
+                        "searched; to accept that, add --set '/timeline=[]'",
                         fmt::join(verbs, ", ")));
     if (!scenario.timeline.empty())
         baseline.changes.push_back(
@@ -115,7 +115,8 @@ void select_bounds(Baseline& baseline)
     for (kafka::MetricBound const& bound : std::exchange(expect.metrics, {})) {
         auto const gap = [&](char const* reason) {
             baseline.gaps.push_back(
-                fmt::format("the bound on {} {}; check it with `odradek sweep`, and remove it here",
+                fmt::format("the bound on {} {}; check it with `odradek sweep`, and run explore "
+                            "with --set '/expect/metrics=[]'",
                             bound.metric, reason));
         };
         if (bound.window) {

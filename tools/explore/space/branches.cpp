@@ -61,9 +61,8 @@ bool accepts_fault(std::size_t server, Fault const& fault, Faults const& earlier
     });
 }
 
-bool destroys_metadata(Fault const& fault, Faults faults, FaultSpace const& space)
+bool destroys_metadata(Faults const& faults, FaultSpace const& space)
 {
-    faults.push_back(fault);
     std::set<std::size_t> voters;
     for (Fault const& each : faults)
         for (std::size_t const server : each.targets)
@@ -90,8 +89,17 @@ bool restrict_targets(Fault& fault, State const& state, Faults const& earlier,
         if (fault.cut_from.empty())
             return false;
     }
-    if (fault.kind == FaultKind::lost_disk && destroys_metadata(fault, earlier, space))
-        std::erase_if(fault.targets, [&](std::size_t i) { return space.servers[i].voter; });
+    if (fault.kind == FaultKind::lost_disk) {
+        Faults faults = earlier;
+        faults.push_back(fault);
+        // The quorum is spared, except for combined nodes with the partition's last copies.
+        if (destroys_metadata(faults, space))
+            std::erase_if(fault.targets, [&](std::size_t i) {
+                return space.servers[i].voter &&
+                       (!has_item(state.replicas, space.servers[i].broker) ||
+                        intact_copies(state, faults, space) != 0);
+            });
+    }
     return std::ranges::any_of(fault.targets,
                                [&](std::size_t i) { return accepts_fault(i, fault, earlier); });
 }

@@ -53,15 +53,17 @@ std::string durability_text(Subject const& reduced)
         settings.unclean_elections ? ", unclean elections" : "");
 }
 
-// The best representative has traffic, and a leader that fails together with the controller.
-std::array<std::uint64_t, 4> representative_rank(Placement::Partition const& partition,
+// The best representative has traffic from the weakest producer, and a leader that fails together
+// with the controller.
+std::array<std::uint64_t, 5> representative_rank(Placement::Partition const& partition,
                                                  Placement const& placement,
                                                  FaultSpace const& space)
 {
     auto const leader = std::ranges::find(space.servers, partition.replicas[0], &Server::broker);
     Server const& controller = space.servers[placement.controller.value_or(0)];
-    return {partition.acknowledgements != 0, leader->broker == controller.broker,
-            leader->rack == controller.rack, partition.acknowledgements};
+    return {partition.weak_acknowledgements != 0, partition.acknowledgements != 0,
+            leader->broker == controller.broker, leader->rack == controller.rack,
+            partition.acknowledgements};
 }
 
 }  // namespace

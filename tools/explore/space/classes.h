@@ -24,6 +24,7 @@ struct Placement {
     struct Partition {
         Replicas replicas;
         std::uint64_t acknowledgements{0};
+        std::uint64_t weak_acknowledgements{0};  // Without acks=all.
     };
     std::map<std::string, std::vector<Partition>> topics;  // Without internal topics.
     std::optional<std::size_t> controller;                 // The active one.

@@ -184,18 +184,18 @@ void add_default_producer(Subject& subject)
     std::ranges::sort(workloads, {}, &kafka::Workload::name);
 }
 
-Durability durability_of(Subject const& reduced)
+Durability durability_of(Subject const& subject)
 {
-    kafka::Scenario const& scenario = reduced.scenario;
+    kafka::Scenario const& scenario = subject.scenario;
     kafka::KafkaVersion const version = scenario.run.kafka;
     auto const topic = kafka::resolve_topic_config(
-        version, scenario.topics.front().config,
+        version, declared_config(scenario, subject.topic),
         kafka::resolve_broker_config(version,
-                                     scenario.cluster.config_of_broker(reduced.replicas.front())));
+                                     scenario.cluster.config_of_broker(subject.replicas.front())));
     Durability result{topic->min_insync_replicas, topic->unclean_leader_election_enable};
-    for (kafka::Workload const& workload : scenario.workloads)
-        if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is)) {
-            auto const config = kafka::resolve_producer_config(version, producer->config);
+    for (kafka::Workload workload : scenario.workloads)
+        if (kafka::ConfigMap const* const settings = producer_config(workload, subject.topic)) {
+            auto const config = kafka::resolve_producer_config(version, *settings);
             if (config.acks != kafka::Acks::all && result.acks != "0")
                 result.acks = config.acks == kafka::Acks::none ? "0" : "1";
             result.idempotent = result.idempotent && config.enable_idempotence;

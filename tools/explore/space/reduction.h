@@ -37,6 +37,6 @@ struct Durability {
     std::string acks{"all"};
     bool idempotent{true};
 };
-Durability durability_of(Subject const& reduced);
+Durability durability_of(Subject const& subject);
 
 }  // namespace odradek::cli::explore
