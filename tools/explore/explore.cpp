@@ -21,6 +21,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 struct ExploreArguments : ScenarioArguments {

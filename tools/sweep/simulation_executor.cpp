@@ -3,6 +3,7 @@
 #include <ctime>
 
 #include <fmt/core.h>
+#include <sys/resource.h>
 
 #include "tools/run/determinism.h"
 #include "tools/run/folder.h"
@@ -12,21 +13,26 @@
 
 namespace odradek::cli {
 
-WorkerCpuLimit::WorkerCpuLimit(std::optional<std::int64_t> seconds)
+// Returns the previous limit.
+static std::uint64_t exchange_cpu_limit(std::uint64_t seconds)
 {
-    if (!seconds)
-        return;
     rlimit limit{};
     getrlimit(RLIMIT_CPU, &limit);
-    previous_ = limit;
-    limit.rlim_cur = static_cast<rlim_t>(std::clock() / CLOCKS_PER_SEC + 1 + *seconds);
+    std::uint64_t const previous = std::exchange(limit.rlim_cur, seconds);
     setrlimit(RLIMIT_CPU, &limit);
+    return previous;
+}
+
+WorkerCpuLimit::WorkerCpuLimit(std::optional<std::int64_t> seconds)
+{
+    if (seconds)
+        previous_ = exchange_cpu_limit(std::clock() / CLOCKS_PER_SEC + 1 + *seconds);
 }
 
 WorkerCpuLimit::~WorkerCpuLimit()
 {
     if (previous_)
-        setrlimit(RLIMIT_CPU, &*previous_);
+        exchange_cpu_limit(*previous_);
 }
 
 RunRecord SimulationExecutor::execute(std::size_t run) const

@@ -4,8 +4,6 @@
 #include <string>
 #include <utility>
 
-#include <sys/resource.h>
-
 #include "tools/run/folder.h"
 #include "tools/sweep/run_executor.h"
 
@@ -20,7 +18,7 @@ public:
     ~WorkerCpuLimit();
 
 private:
-    std::optional<rlimit> previous_;
+    std::optional<std::uint64_t> previous_;
 };
 
 class SimulationExecutor final : public RunExecutor {

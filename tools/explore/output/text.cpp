@@ -12,6 +12,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 std::string wrapped_item(std::string const& lead, std::string const& text)

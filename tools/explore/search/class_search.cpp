@@ -12,6 +12,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 // Empty unless another timing of the same faults could exceed a stated limit.

@@ -5,6 +5,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 // Real brokers change their ISR at other times, so a fault waits for the same ISR size instead.

@@ -11,6 +11,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 bool belongs_to_topics(std::string const& partition, std::set<std::string> const& topics)

@@ -13,6 +13,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 bool reconfigures_cluster(kafka::Action const& action)

@@ -8,6 +8,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 kafka::Selector select_servers(ServerSet const& servers, FaultSpace const& space)

@@ -13,8 +13,6 @@
 
 namespace odradek::cli::explore {
 
-using namespace sim::literals;
-
 // In search order: a finding uses the milder fault if either suffices.
 enum class FaultKind : std::uint8_t {
     crash,

@@ -13,6 +13,8 @@
 
 namespace odradek::cli::explore {
 
+using namespace sim::literals;
+
 namespace {
 
 constexpr kafka::Rate reduced_rate{1, 500_ms};
