@@ -59,6 +59,8 @@ def case_describe_broker(probe):
         "share.coordinator.state.topic.min.isr"])
     describe(probe, BROKER, "", ["min.insync.replicas", "message.max.bytes"])
     configs = fetch_configs(probe, BROKER, "3", None)["results"][0]["configs"]
+    # case_broker_precedence runs at the same time, and adds this key for a moment.
+    configs = [one for one in configs if one["name"] != "plugin.key"]
     probe.record("number of writable keys", sum(not one["read_only"] for one in configs))
 
 
