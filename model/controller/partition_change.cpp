@@ -117,7 +117,11 @@ struct Targets {
             now.last_known_elr.size() == 1 && now.last_known_elr.front() == now.leader;
         bool const resigns = record.leader && *record.leader == no_broker;
         bool const elected = record.leader && *record.leader != no_broker;
-        if (record.isr && record.isr->empty() && !known)
+        // Kafka 4.0 records the leader when the ISR becomes empty, even if there is no leader by
+        // then. 4.1.2 has corrected that as well as the election, so one switch covers both.
+        if (rules.last_known_leader_must_be_acceptable
+                ? resigns && now.last_known_elr.empty()
+                : record.isr && record.isr->empty() && !known)
             record.last_known_elr = Brokers{now.leader};
         else if ((elected || (now.has_leader() && !resigns)) && !now.last_known_elr.empty())
             record.last_known_elr.emplace();

@@ -233,6 +233,15 @@ TEST_CASE("ELR: with ISR and ELR empty the last known leader leads uncleanly, on
     CHECK(partition.now.last_known_elr.empty());
 }
 
+TEST_CASE("ELR: the last leader is remembered if it loses the leadership before it leaves the ISR")
+{
+    Eligibility partition;
+    partition.go({1});
+    partition.alive = {};
+    CHECK(partition.go({1}).leader == no_broker);
+    CHECK(partition.go({}).last_known_elr == brokers({1}));
+}
+
 TEST_CASE("ELR: an unclean election forgets who was eligible")
 {
     Eligibility partition;
