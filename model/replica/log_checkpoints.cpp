@@ -15,6 +15,14 @@ LogCheckpoints::LogCheckpoints(std::size_t directories)
         kind->contents.resize(directories);
 }
 
+void LogCheckpoints::read_inherited(Env const& env, LogDirs const& dirs, std::uint32_t directory)
+{
+    for (Written* const kind : {&recovery_points_, &log_starts_, &cleaned_})
+        if (!kind->contents[directory])
+            kind->contents[directory] = sim::Ref<OffsetCheckpoint>(
+                whole_file<OffsetCheckpoint>(env.read(dirs[directory].*kind->file)));
+}
+
 void LogCheckpoints::write(Written& before, LogDirs const& dirs, PartitionTable const& partitions,
                            OffsetOf offset_of, Out& out)
 {

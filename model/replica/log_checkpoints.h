@@ -20,6 +20,9 @@ public:
     // Some high watermark may have moved, or a replica came or went.
     void watermarks_moved() { watermarks_moved_ = true; }
 
+    // Reads the files that an earlier process wrote, so that a write can remove their last entry.
+    void read_inherited(Env const& env, LogDirs const& dirs, std::uint32_t directory);
+
     // Unlike Kafka: a file that would say the same again is not written.
     void write_high_watermarks(LogDirs const& dirs, PartitionTable const& partitions,
                                ProtocolSwitches const& switches, Out& out);

@@ -89,8 +89,10 @@ void LogManager::leave(Log log, Duration delay, Out& out)
 void LogManager::delete_leaving(ReplicaContext const& at, PartitionTable const& partitions)
 {
     for (Leaving const& leaving : std::exchange(leaving_, {}))
-        if (dirs_[leaving.log.files().directory].online)
+        if (dirs_[leaving.log.files().directory].online) {
             leaving.log.mark_deleted(at.env, leaving.delay, at.out);
+            checkpoints_.read_inherited(at.env, dirs_, leaving.log.files().directory);
+        }
     // What the checkpoints say of a log must not outlive it: a new one in its place would be
     // recovered by it (LogManager.asyncDelete).
     checkpoints_.write_cleaned(dirs_, partitions, at.out);
