@@ -27,6 +27,8 @@ std::string records_text(RecordBatch const& batch, std::int32_t first, std::int3
 
 std::string records_text(RecordBatch const& batch, Names const& names)
 {
+    if (batch.control && batch.transactional)
+        return "a transaction marker";
     return records_text(batch, 0, batch.record_count - 1, names);
 }
 

@@ -6,9 +6,40 @@
 
 #include <fmt/format.h>
 
+#include "model/check/transactions/fates.h"
 #include "model/observations/clients.h"
 
 namespace odradek::kafka::check {
+
+namespace {
+
+// A transaction can stay open after its records were deleted. Only the last stable offset shows it.
+void check_deleted_transactions(ReplicaEnd const& leader, ClusterEnd const& end, Names const& names,
+                                Verdicts& verdicts)
+{
+    if (!leader.running || leader.last_stable_offset > leader.log_start ||
+        leader.last_stable_offset >= leader.high_watermark ||
+        leader.high_watermark < leader.log_end)
+        return;
+    for (auto const& [batch, fate] : fates_of(leader))
+        if (batch->transactional && fate == Fate::open)
+            return;  // OpenTransactionLaws checks the transactions that are still in the log.
+    verdicts.exercised(law("hanging-transaction"));
+    for (TransactionEnd const& transaction : end.transactions)
+        if (std::binary_search(transaction.is.partitions.begin(), transaction.is.partitions.end(),
+                               leader.partition))
+            return;
+    verdicts.violated(
+        law("hanging-transaction"),
+        violation_of(leader.partition, {end.time, 0}, 1,
+                     fmt::format("{}: a transaction whose records were deleted is still open on "
+                                 "broker-{} and blocks read_committed consumers at last stable "
+                                 "offset {} (high watermark {}): no coordinator tracks it",
+                                 names.partition(leader.partition), leader.broker.value,
+                                 leader.last_stable_offset.value, leader.high_watermark.value)));
+}
+
+}  // namespace
 
 void DeletionLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
 {
@@ -58,6 +89,8 @@ void DeletionLaws::finish(ClusterEnd const& end, Names const& names, Verdicts& v
     for (PartitionEnd const& partition : end.partitions) {
         Partition const& known = partitions_[partition.partition];
         ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
+        if (leader != nullptr && leader->log_start > Offset{0})
+            check_deleted_transactions(*leader, end, names, verdicts);
         if (known.deleted_to == Offset{0} || leader == nullptr)
             continue;
         verdicts.exercised(law("deleted-stays-deleted"));
