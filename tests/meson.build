@@ -597,6 +597,7 @@ foreach row : [
   ['replication/broker-returns-without-its-log.json', 60],
   ['replication/clean-restart-forgets-sequences.json', 60],
   ['replication/compaction-hides-divergence.json', 60],
+  ['replication/deletion-hides-divergence.json', 60],
   ['replication/epoch-without-a-record.json', 60],
   ['replication/epoch-zero-after-a-crash.json', 60],
   ['replication/epochs-that-were-missed.json', 60],

@@ -58,6 +58,9 @@ void DeletionIncidents::on_deletion(sim::Instant time, RecordsDeleted const& del
         if (Replica& replica = partitions_[deletion.partition].replicas[broker];
             replica.highest_start < deletion.low_watermark)
             replica.missed = MissedDeletion{fenced, time, deletion.low_watermark};
+    // A deposed leader can acknowledge the deletion after its successor was elected.
+    if (auto const& leader = partitions_[deletion.partition].leader)
+        check_leader(time, *leader);
 }
 
 void DeletionIncidents::on_leader(sim::Instant time, BecameLeader const& leader)
@@ -68,7 +71,13 @@ void DeletionIncidents::on_leader(sim::Instant time, BecameLeader const& leader)
     partition.epoch = leader.leader_epoch;
     std::erase_if(partition.written,
                   [&](auto const& batch) { return batch.second.end > leader.log_end; });
-    Replica const& replica = partition.replicas[leader.broker];
+    partition.leader = leader;
+    check_leader(time, leader);
+}
+
+void DeletionIncidents::check_leader(sim::Instant time, BecameLeader const& leader)
+{
+    Replica const& replica = partitions_[leader.partition].replicas[leader.broker];
     if (!replica.missed || replica.highest_start >= replica.missed->low_watermark ||
         leader.log_start == leader.log_end)
         return;
@@ -78,7 +87,7 @@ void DeletionIncidents::on_leader(sim::Instant time, BecameLeader const& leader)
                         "fenced can become leader with its old log start offset.",
                         "KIP-107"},
          .evidence = fmt::format(
-             "broker-{} was fenced at {}, missed the deletion below offset {} at {}, and became "
+             "broker-{} was fenced at {}, missed the deletion below offset {} at {}, and was the "
              "leader of {} at {} with log start offset {}",
              leader.broker.value, to_string(replica.missed->fenced),
              replica.missed->low_watermark.value, to_string(replica.missed->acknowledged),

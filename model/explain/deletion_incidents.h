@@ -39,11 +39,13 @@ private:
         std::map<BrokerId, Replica> replicas;
         std::map<check::BatchIdentity, Written> written;  // Without truncated batches.
         Epoch epoch{no_epoch};
+        std::optional<BecameLeader> leader;
     };
 
     void track_log_start(check::Fact const& fact);
     void on_deletion(sim::Instant time, RecordsDeleted const& deletion);
     void on_leader(sim::Instant time, BecameLeader const& leader);
+    void check_leader(sim::Instant time, BecameLeader const& leader);
     void on_append(sim::Instant time, RecordsAppended const& append);
 
     Names const& names_;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "model/explain/incidents.h"
 
@@ -34,7 +35,9 @@ private:
     };
 
     void on_leader(BecameLeader const& leader);
-    void check_tail(sim::Instant time, RecordsAppended const& append);
+    void on_change(sim::Instant time, PartitionChanged const& change);
+    std::optional<Incident> divergent_tail(sim::Instant time, TopicPartition id, BrokerId follower,
+                                           Epoch up_to);
 
     Names const& names_;
     Evidence& evidence_;

@@ -79,7 +79,11 @@ void LogIncidents::see(check::Fact const& fact)
     } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
         on_log_end(recovery->partition, recovery->broker, recovery->log_end);
         reload_producers(recovery->partition, recovery->broker);
-        partitions_[recovery->partition].replicas[recovery->broker].loaded_at = now_;
+        Replica& replica = partitions_[recovery->partition].replicas[recovery->broker];
+        // An empty log that an earlier process created on a new disk is not the original log.
+        if (recovery->log_end > Offset{0} || !replica.loss || replica.loss->time == now_ ||
+            replica.loss->time <= replica.loaded_at)
+            replica.loaded_at = now_;
     } else if (auto const* registration = get_if<BrokerRegistered>(&fact.is)) {
         registered_at_[registration->broker] = now_;
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
@@ -398,7 +402,8 @@ bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
                                 broker.value, names_.partition(last.partition),
                                 to_string(registered_at_[broker])),
         .time = registered_at_[broker],
-        .invariants = "lost-write unseen led-when-possible replicas-identical-after-settle",
+        .invariants = "lost-write unseen led-when-possible replicas-identical-after-settle "
+                      "hanging-transaction",
         .partition = last.partition};
     evidence_.incidents.push_back(incident);
     // An offline internal partition leaves its groups or transactions without a coordinator.

@@ -43,7 +43,7 @@ constexpr BugDetails bug_details[] = {
     {.name = "recovery-stops-at-a-gap",
      .summary = "Log recovery accepts a gap between two segments, so a replica that lacks records "
                 "counts as in sync.",
-     .also_breaks = broken_by_log_loss},
+     .also_breaks = "isr-has-committed offsets-contiguous"},
     {.name = "removed-replica-not-eligible",
      .summary = "A replica that a reassignment removed stays in the ELR. It blocks the election "
                 "of the last known leader, and can be elected with an empty log.",
@@ -81,7 +81,7 @@ constexpr BugDetails bug_details[] = {
     {.name = "producer-begins-at-zero",
      .summary = "A partition accepts any first sequence number from an unknown producer, so the "
                 "second batch can overtake the first.",
-     .also_breaks = "key-order",
+     .also_breaks = "key-order duplicate",
      .ticket = "KAFKA-15591"},
     {.name = "first-sequence-in-transaction",
      .summary = "A partition accepts any first sequence number in a transaction."},

@@ -120,6 +120,11 @@ class Causes(Case):
         causes = {each["name"]: each["cause"]["name"] for each in found}
         self.assertEqual(causes["committed-prefix-agree"], "log-start-written-at-once")
 
+    def test_a_transaction_hangs_although_its_records_were_deleted(self):
+        found = self.violations("--exhibit", "deletion-hides-divergence")
+        self.assertEqual({each["name"]: each["cause"]["name"] for each in found}, dict.fromkeys(
+            ("isr-has-committed", "hanging-transaction"), "deletion-hides-divergence"))
+
     def test_an_exhibit_is_attributed_to_its_own_bug(self):
         for name in (
             "commits-in-order", "forgotten-member-owns-nothing", "late-commit-is-fenced",
