@@ -83,12 +83,11 @@ struct Told {
         journal.metadata_until(now);
         journal.look(now);
     }
-    Evaluation judged(Journal& journal) const
+    Evaluation judged(Journal& journal, EndOfRun end = {}) const
     {
         std::vector<ServerFolder> servers = brokers;
         servers.insert(servers.end(), controllers.begin(), controllers.end());
         ClusterOnDisk disks(servers);
-        EndOfRun end;
         end.at = cluster.now();
         end.settled_for = scenario->run.settle;
         for (ServerFolder const& server : servers)
@@ -338,6 +337,61 @@ TEST_CASE("each judge of real runs speaks when its fact is broken, and is silent
             std::filesystem::rename(kept, data);
         }
     }
+}
+
+namespace {
+
+// The group is deleted while its only member is disconnected. A classic member then rejoins and
+// starts from the beginning; a KIP-848 member fails. The broker flushes every record, because the
+// journal cannot read the simulated page cache.
+kafka::RunResult evaluate_deleted_group(char const* protocol, EndOfRun const& end)
+{
+    auto scenario = nlohmann::json::parse(R"({
+      "version": 1, "name": "deleted-group",
+      "run": { "kafka": "4.4", "duration": "80s", "settle": "20s" },
+      "cluster": { "brokers": { "count": 1 }, "config": { "log.flush.interval.messages": 1,
+        "offsets.topic.num.partitions": 1, "offsets.topic.replication.factor": 1 } },
+      "topics": { "orders": { "partitions": 1, "replicationFactor": 1 } },
+      "workloads": {
+        "shop": { "type": "producer", "topic": "orders", "rate": "1/s" },
+        "billing": { "type": "consumer-group", "group": "billing", "topics": ["orders"],
+          "commit": "sync", "config": { "auto.offset.reset": "earliest", "max.poll.records": 1 } }
+      },
+      "timeline": [
+        { "at": "15s", "do": "isolate", "target": "client:billing[0]", "for": "55s" },
+        { "at": "65s", "do": "delete-group", "with": { "group": "billing" } }],
+      "expect": { "final": ["lag-zero"] } })");
+    scenario["workloads"]["billing"]["config"]["group.protocol"] = protocol;
+    Told told(scenario_in(scenario.dump()));
+    Journal journal(told.scenario, told.brokers);
+    MetadataTail tail = told.tail();
+    told.run([&](Facts const& facts) {
+        Told::read_new(journal, tail, told.cluster.now());
+        for (nlohmann::json const& fact : facts)
+            if (fact["is"] != "ClientError")  // Only simulated clients report these.
+                journal.add(fact);
+    });
+    return told.judged(journal, end).record.result;
+}
+
+}  // namespace
+
+TEST_CASE("a deleted group may commit lower offsets")
+{
+    kafka::RunResult const result = evaluate_deleted_group("classic", {});
+    CHECK_FALSE(speaks_of(result, "committed-offset-monotonic"));
+    CHECK(result.expectations.at(0).held);
+}
+
+TEST_CASE("lag-zero fails if a group's last member has failed, but not if it was stopped")
+{
+    EndOfRun end;
+    CHECK(evaluate_deleted_group("consumer", end).expectations.at(0).held);
+    end.failed_clients = {"billing[0]"};
+    auto const lag = evaluate_deleted_group("consumer", end).expectations.at(0);
+    INFO(lag.detail);
+    CHECK_FALSE(lag.held);
+    CHECK(lag.detail.ends_with("orders-0 has 0 owners in group billing"));
 }
 
 }  // namespace odradek::tests::journal_test

@@ -337,6 +337,9 @@ private:
         if (interrupted_flag())
             end.interrupted = "after " + moment_text(end.at);
         end.sometimes = stage_->sometimes();
+        for (kafka::Notice const& notice : notices_)
+            if (notice.name == "client-gave-up")
+                end.failed_clients.insert(notice.about);
         clients_.reset();
         servers_.stop();
         run_.migration = processes_->migration(tail_.zero_ms());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -73,6 +74,7 @@ private:
     void raise_log_starts();
     void see(OrderedFact const& fact);
     std::vector<kafka::StartedClient> started_clients() const;
+    std::vector<kafka::ReceiptResult> active_group_receipts() const;
 
     Journal::Facts& facts_;
     kafka::Scenario const& scenario_;
@@ -178,6 +180,21 @@ std::vector<kafka::StartedClient> RunEvaluator::started_clients() const
     return started;
 }
 
+// A group is active unless the scenario has stopped or killed all of its members.
+std::vector<kafka::ReceiptResult> RunEvaluator::active_group_receipts() const
+{
+    std::set<std::string> active;
+    for (kafka::StartedClient const& client : started_clients())
+        if (readers_.owned().contains(client.number) ||
+            (how_.failed_clients.contains(client.name) && !client.workload->stop))
+            active.insert(kafka::group_of(*client.workload));
+    std::vector<kafka::ReceiptResult> receipts = result_.receipts;
+    std::erase_if(receipts, [&](kafka::ReceiptResult const& receipt) {
+        return !receipt.group || !active.contains(receipt.name);
+    });
+    return receipts;
+}
+
 Evaluation RunEvaluator::evaluate()
 {
     judges_.keep_history();
@@ -226,8 +243,9 @@ Evaluation RunEvaluator::evaluate()
     result_.process_halts = facts_.halts;
     std::vector<std::uint64_t> seen = how_.sometimes;
     seen.resize(scenario_.expect.sometimes.size());
-    kafka::judge_expectations(scenario_, names_, seen, metrics_.judge(how_.at), end_,
-                              RealState(scenario_, names_, disks_, readers_, end_), result_);
+    RealState const state(scenario_, names_, disks_, readers_, end_, active_group_receipts());
+    kafka::judge_expectations(scenario_, names_, seen, metrics_.judge(how_.at), end_, state,
+                              result_);
     // What a real cluster does not show may well have been reached.
     std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& one) {
         return one.kind == kafka::ExpectationResult::Kind::sometimes &&

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@ struct EndOfRun {
     std::vector<std::string> running;        // Servers that served until the end.
     std::string interrupted{};               // Why it ended before its time; empty: it did not.
     std::vector<std::uint64_t> sometimes{};  // How often each of the scenario was the case.
+    std::set<std::string> failed_clients{};  // Clients that stopped with an error.
 };
 
 struct Evaluation {

@@ -124,6 +124,9 @@ std::vector<kafka::Observation> GroupFacts::committed(kafka::BrokerId coordinato
             continue;
         if (!is->committed) {
             offsets_.forget(is->group, *is->partition);
+            if (auto const topic = clients.topic(is->partition->topic))
+                facts.emplace_back(kafka::OffsetDeleted{
+                    coordinator, is->group, {*topic, is->partition->partition}});
             continue;
         }
         offsets_.apply(is->group, *is->partition, *is->committed, ++position_,

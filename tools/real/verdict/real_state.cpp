@@ -65,6 +65,24 @@ void ConsumerTracker::revoke(std::uint32_t client, std::vector<TopicPartition> c
     }
 }
 
+RealState::RealState(kafka::Scenario const& scenario, kafka::Names const& names,
+                     ClusterOnDisk const& disks, ConsumerTracker const& readers,
+                     kafka::check::ClusterEnd const& end,
+                     std::vector<kafka::ReceiptResult> const& active_groups)
+    : scenario_(scenario), names_(names), disks_(disks), readers_(readers), end_(end)
+{
+    for (kafka::ReceiptResult const& group : active_groups) {
+        auto const unread = group.missed.find(kafka::ReceiptResult::Why::not_yet);
+        if (unread == group.missed.end())
+            continue;
+        if (std::optional<Lack> lack = ownership_problem(group.name)) {
+            lack->what = fmt::format("group {} has not read {} of {} records; {}", group.name,
+                                     unread->second, group.acknowledged, lack->what);
+            stalled_ = Stalled{static_cast<std::int64_t>(unread->second), *std::move(lack)};
+        }
+    }
+}
+
 bool RealState::has_topic(std::string const& name) const
 {
     return names_.topic_id(name) != kafka::metadata_topic;
@@ -72,6 +90,8 @@ bool RealState::has_topic(std::string const& name) const
 
 std::optional<std::int64_t> RealState::lag() const
 {
+    if (stalled_)
+        return stalled_->unread;
     std::optional<std::int64_t> sum;
     for (ConsumerTracker::PartitionLag const& one : readers_.behind(end_))
         sum = sum.value_or(0) + one.records;
@@ -80,6 +100,8 @@ std::optional<std::int64_t> RealState::lag() const
 
 RealState::Lack RealState::furthest_behind() const
 {
+    if (stalled_)
+        return stalled_->lack;
     std::vector<ConsumerTracker::PartitionLag> const all = readers_.behind(end_);
     auto const most = std::max_element(
         all.begin(), all.end(), [](auto const& a, auto const& b) { return a.records < b.records; });
@@ -89,7 +111,7 @@ RealState::Lack RealState::furthest_behind() const
             partition};
 }
 
-std::optional<kafka::FinalState::Lack> RealState::unstable_group() const
+std::optional<kafka::FinalState::Lack> RealState::ownership_problem(std::string const& only) const
 {
     std::map<std::string, std::vector<std::string>> topics;
     for (kafka::Workload const& workload : scenario_.workloads)
@@ -98,6 +120,8 @@ std::optional<kafka::FinalState::Lack> RealState::unstable_group() const
             all.insert(all.end(), read->begin(), read->end());
         }
     for (auto& [group, names] : topics) {
+        if (!only.empty() && group != only)
+            continue;
         std::vector<TopicPartition> owned;
         for (auto const& [client, has] : readers_.owned())
             if (has.group == group)

@@ -44,23 +44,31 @@ class RealState final : public kafka::FinalState {
 public:
     RealState(kafka::Scenario const& scenario, kafka::Names const& names,
               ClusterOnDisk const& disks, ConsumerTracker const& readers,
-              kafka::check::ClusterEnd const& end)
-        : scenario_(scenario), names_(names), disks_(disks), readers_(readers), end_(end)
-    {
-    }
+              kafka::check::ClusterEnd const& end,
+              std::vector<kafka::ReceiptResult> const& active_groups);
     kafka::MetadataImage const& image() const override { return disks_.image(); }
     bool has_topic(std::string const& name) const override;
     bool has_controller() const override { return !end_.controller.empty(); }
     std::optional<std::int64_t> lag() const override;
     Lack furthest_behind() const override;
-    std::optional<Lack> unstable_group() const override;
+    std::optional<Lack> unstable_group() const override { return ownership_problem({}); }
 
 private:
+    // An unstable group with unread records. Its unowned partitions have no consumer position.
+    struct Stalled {
+        std::int64_t unread;
+        Lack lack;
+    };
+
+    // A partition without exactly one owner in the group `only`, or in any group if that is empty.
+    std::optional<Lack> ownership_problem(std::string const& only) const;
+
     kafka::Scenario const& scenario_;
     kafka::Names const& names_;
     ClusterOnDisk const& disks_;
     ConsumerTracker const& readers_;
     kafka::check::ClusterEnd const& end_;
+    std::optional<Stalled> stalled_;
 };
 
 }  // namespace odradek::cli
