@@ -28,10 +28,10 @@ class Explore(cli_test.Case):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = pathlib.Path(folder.name)
-        self.producer = {"type": "producer", "topic": "orders", "rate": "10/s"}
-        self.topics = {"orders": {"partitions": 3, "replicationFactor": 3}}
-        self.cluster = {"brokers": {"count": 3}, "config": {"min.insync.replicas": 2}}
-        self.scenario = {
+        self.producer: dict = {"type": "producer", "topic": "orders", "rate": "10/s"}
+        self.topics: dict = {"orders": {"partitions": 3, "replicationFactor": 3}}
+        self.cluster: dict = {"brokers": {"count": 3}, "config": {"min.insync.replicas": 2}}
+        self.scenario: dict = {
             "version": 1,
             "name": "shop",
             "run": {"kafka": "4.4"},
@@ -161,7 +161,7 @@ class Explore(cli_test.Case):
         (finding,) = findings(self.explore(1, *options), "duplicates")
         self.assertGreater(self.records(1, finding["file"])["duplicated"], 0)
         self.assertEqual(self.records(0, finding["remedy"]["file"])["duplicated"], 0)
-        allow = {"violation": "duplicate", "because": "retries"}
+        allow: dict = {"violation": "duplicate", "because": "retries"}
         self.scenario["expect"] = {"allow": [allow]}
         self.assertTrue(findings(self.explore(0, *options), "duplicates"))
         allow["max"] = 1000

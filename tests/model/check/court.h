@@ -178,6 +178,7 @@ public:
         replica.leads = end.partitions.front().leader == replica.broker;
         replica.log_end = log.empty() ? Offset{0} : log.back()->end_offset();
         replica.high_watermark = Offset{high_watermark};
+        replica.last_stable_offset = replica.high_watermark;
         replica.batches = log;
         end.replicas.push_back(replica);
     }
