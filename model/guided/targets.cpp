@@ -107,8 +107,10 @@ std::optional<TopicPartition> Targets::partition() const
     TopicView const topic = random.pick(topics);
     if (topic.partition_count() == 0)
         return std::nullopt;
-    return TopicPartition{topic.id(),
-                          static_cast<std::int32_t>(random.below(topic.partition_count()))};
+    TopicPartition const id{topic.id(),
+                            static_cast<std::int32_t>(random.below(topic.partition_count()))};
+    // In ZooKeeper mode, the metadata can lack some partitions of a topic.
+    return image.partition(id) != nullptr ? std::optional{id} : std::nullopt;
 }
 
 }  // namespace odradek::kafka::guided
