@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/config/check_storage.h"
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
 #include "model/config/values.h"
@@ -231,6 +232,10 @@ std::vector<ConfigProblem> check_config(std::vector<Scope> const& scopes, KafkaV
                                         std::string_view name, std::string_view written)
 {
     ConfigKey const* key = find_in(scopes, name);
+    if (key == nullptr && scopes.front() <= Scope::controller && is_remote_plugin_key(name))
+        return {{.severity = Severity::warning,
+                 .key = std::string{name},
+                 .message = fmt::format("{} has no effect in a simulation", name)}};
     if (key == nullptr)
         return {unknown_key(scopes, name)};
     std::string const value = as_kafka_reads(*key, written);

@@ -57,5 +57,7 @@ std::vector<ConfigProblem> check_client_limits(KafkaVersion version, ConfigMap c
                                                ConfigMap const& server);
 // What a consumer is told that contradicts its group.protocol.
 std::vector<ConfigProblem> check_consumer_rules(KafkaVersion version, ConfigMap const& overrides);
+// The consumer keys that KafkaShareConsumer rejects (ShareConsumerConfig).
+std::vector<ConfigProblem> check_share_consumer_rules(ConfigMap const& overrides);
 
 }  // namespace odradek::kafka

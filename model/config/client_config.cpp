@@ -91,6 +91,8 @@ ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& ov
     // 4.1 checks the key in AbstractCoordinator.maybeLeaveGroup, so it suppresses every LeaveGroup.
     if (version == KafkaVersion{4, 1})
         config.leave_group_on_poll_timeout = config.leave_group_on_close;
+    config.share_explicit_acknowledgement = v["share.acknowledgement.mode"].is("explicit");
+    config.share_record_limit = v["share.acquire.mode"].is("record_limit");
     config.broker_matches_topics = version >= KafkaVersion{4, 0};
     config.poll_waits_for_positions = version < KafkaVersion{4, 2} || !config.consumer_protocol;
     config.patience = client_patience(v, version);

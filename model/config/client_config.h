@@ -126,6 +126,8 @@ struct ConsumerConfig : ClientKeys, ConsumerKeys {
     // poll() gives nothing out before it is known where to read each partition; under KIP-848 until
     // poll() does nothing itself any more (AsyncPollEvent, since 4.2).
     bool poll_waits_for_positions{true};
+    bool share_explicit_acknowledgement{false};  // share.acknowledgement.mode=explicit
+    bool share_record_limit{false};              // share.acquire.mode=record_limit
     ClientPatience patience;
     TopicsByAsking creates;
 };

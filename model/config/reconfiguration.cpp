@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/config/check_storage.h"
 #include "model/config/values.h"
 
 namespace odradek::kafka {
@@ -92,6 +93,17 @@ std::string objection_to_change(KafkaVersion version, ConfigMap const& now, Conf
     }
     if (std::int64_t const most = after.number("max.connections"); most <= 0)
         return refuses(fmt::format("Invalid max.connections {}", most));
+    if (std::string const why = check_storage_update(version, then); !why.empty())
+        return refuses(why);
+    if (!after.truth(tiered_storage_key))
+        return {};
+    for (std::string_view const key :
+         {"remote.log.reader.threads", "remote.log.manager.copier.thread.pool.size",
+          "remote.log.manager.expiration.thread.pool.size"}) {
+        Change const change{key, before.number(key), after.number(key)};
+        if (change.now != change.then && !bound_of_pool(change).empty())
+            return refuses(objection_of_pool(change));
+    }
     return {};
 }
 

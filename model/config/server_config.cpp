@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
+#include "model/config/check_storage.h"
 #include "model/config/fill.h"
 
 namespace odradek::kafka {
 
-namespace {
-
-// " /data/a/" as a path on the broker's own disk: "data/a".
 std::string on_own_disk(std::string_view path)
 {
     while (path.starts_with(' ') || path.starts_with('/'))
@@ -17,6 +15,8 @@ std::string on_own_disk(std::string_view path)
         path.remove_suffix(1);
     return std::string(path);
 }
+
+namespace {
 
 std::vector<std::string> directories_of(ConfigValues const& v)
 {
@@ -74,11 +74,77 @@ template <Scope scope, class Keyed>
 void fill_defaults(Keyed& config, ConfigValues const& server)
 {
     for_each_key<scope>(config, [&](ConfigKey const& key, auto& field) {
+        if (key.broker_synonym.empty())
+            return;
         for (std::string_view const name : server_synonyms(key.broker_synonym))
             if (ConfigValue const said = server[name]; said.text())
                 return read(said, field);
         read(server[key.broker_synonym], field);
     });
+}
+
+template <Scope scope, class Keyed>
+void fill_overrides(Keyed& config, ConfigValues const& own)
+{
+    for_each_key<scope>(config, [&](ConfigKey const& key, auto& field) {
+        if (own.is_set(key.name))
+            read(own[key], field);
+    });
+}
+
+void fill_tiered_storage(BrokerConfig& config, ConfigValues const& v)
+{
+    fill<Scope::broker, TieredKeys>(config, v);
+    if (!config.remote_log_storage_system_enable)
+        return;
+    for (std::int32_t* const size : {&config.remote_log_manager_copier_thread_pool_size,
+                                     &config.remote_log_manager_expiration_thread_pool_size})
+        if (*size < 1)  // The default of Kafka 3.9.
+            read(v["remote.log.manager.thread.pool.size"], *size);
+    if (!v.is_set("remote.log.manager.follower.thread.pool.size"))
+        read(v["remote.log.manager.thread.pool.size"],
+             config.remote_log_manager_follower_thread_pool_size);
+    if (!v.exists("remote.log.index.file.cache.ttl.ms"))
+        config.remote_log_index_file_cache_ttl = sim::Duration::forever();
+    std::string const prefix = "rlmm.config.remote.log.metadata.";
+    RemoteLogMetadataConfig& metadata = config.remote_log_metadata;
+    read(v[prefix + "topic.num.partitions"], metadata.topic_num_partitions);
+    read(v[prefix + "topic.replication.factor"], metadata.topic_replication_factor);
+    metadata.consume_wait = v.time(prefix + "consume.wait.ms");
+    metadata.initialization_retry_max_timeout =
+        v.time(prefix + "initialization.retry.max.timeout.ms");
+    metadata.initialization_retry_interval = v.time(prefix + "initialization.retry.interval.ms");
+    metadata.topic_config = {{"cleanup.policy", "delete"}, {"remote.storage.enable", "false"}};
+    read(v[prefix + "topic.retention.ms"], metadata.topic_config["retention.ms"]);
+    if (v.exists(prefix + "topic.min.isr"))
+        read(v[prefix + "topic.min.isr"], metadata.topic_config["min.insync.replicas"]);
+}
+
+void fill_share_groups(BrokerConfig& config, ConfigValues const& v)
+{
+    fill<Scope::broker, ShareKeys>(config, v);
+    fill_defaults<Scope::group, ShareGroupKeys>(config.share_group, v);
+    if (!v.exists("group.share.assignment.interval.ms"))
+        config.share_group.share_assignment_interval = {};
+    if (v.number("share.coordinator.append.linger.ms") < 0)
+        config.share_coordinator_append_linger = {};
+}
+
+void fill_log_directories(BrokerConfig& config, ConfigValues const& v)
+{
+    config.log_dirs = directories_of(v);
+    config.metadata_log_dir = metadata_directory(v);
+    if (config.num_replica_alter_log_dirs_threads < 1)
+        config.num_replica_alter_log_dirs_threads =
+            static_cast<std::int32_t>(config.log_dirs.size());
+    ConfigValue const cordoned = v["cordoned.log.dirs"];
+    if (cordoned.is(""))
+        return;
+    if (cordoned.is("*") || !v.is_set("log.dirs"))
+        config.cordoned_log_dirs = config.log_dirs;
+    else
+        for (std::string const& path : cordoned.words())
+            config.cordoned_log_dirs.push_back(on_own_disk(path));
 }
 
 }  // namespace
@@ -96,6 +162,7 @@ BrokerConfig resolve_broker_config(KafkaVersion version, ConfigMap const& overri
         fill<Scope::broker, ZooKeeperKeys>(config, v);
     auto& topic = sim::own(config.topic);
     fill_defaults<Scope::topic, TopicKeys>(topic, v);
+    fill_defaults<Scope::topic, TieredTopicKeys>(topic, v);
     if (version < KafkaVersion{4, 0})
         limit_timestamps(topic, v, "log.");
     fill_defaults<Scope::group>(config.group, v);
@@ -109,8 +176,9 @@ BrokerConfig resolve_broker_config(KafkaVersion version, ConfigMap const& overri
     config.asked_topic_partitions = sends("num.partitions") ? config.num_partitions : -1;
     config.asked_topic_replicas = static_cast<std::int16_t>(
         sends("default.replication.factor") ? config.default_replication_factor : -1);
-    config.log_dirs = directories_of(v);
-    config.metadata_log_dir = metadata_directory(v);
+    fill_log_directories(config, v);
+    fill_tiered_storage(config, v);
+    fill_share_groups(config, v);
     config.rack_aware_replica_selector =
         v.text("replica.selector.class").value_or("").ends_with("RackAwareReplicaSelector");
     config.log_cleaner_io_max_bytes_per_second = cleaner_rate(v);
@@ -158,25 +226,58 @@ sim::Ref<TopicConfig> resolve_topic_config(KafkaVersion version, ConfigMap const
     auto resolved = sim::share<TopicConfig>(*server.topic);
     TopicConfig& config = sim::own(resolved);
     ConfigValues const own{version, Scope::topic, overrides};
-    for_each_key<Scope::topic, TopicKeys>(config, [&](ConfigKey const& key, auto& field) {
-        if (own.is_set(key.name))
-            read(own[key], field);
-    });
+    fill_overrides<Scope::topic, TopicKeys>(config, own);
+    fill_overrides<Scope::topic, TieredTopicKeys>(config, own);
     if (version < KafkaVersion{4, 0})
         limit_timestamps(config, own, "");
     return resolved;
+}
+
+sim::Duration TopicConfig::local_retention() const
+{
+    if (local_retention_ms == -2)
+        return retention;
+    return ConfigValue{"local.retention.ms", std::to_string(local_retention_ms)}.time();
+}
+
+std::int64_t TopicConfig::local_retention_size() const
+{
+    return local_retention_bytes == -2 ? retention_bytes : local_retention_bytes;
 }
 
 // GroupConfigManager.updateGroupConfig
 GroupConfig resolve_group_config(ConfigMap const& overrides, BrokerConfig const& server)
 {
     GroupConfig config = server.group;
-    ConfigValues const own{{}, Scope::group, overrides};
-    for_each_key<Scope::group>(config, [&](ConfigKey const& key, auto& field) {
-        if (own.is_set(key.name))
-            read(own[key], field);
-    });
+    fill_overrides<Scope::group>(config, {{}, Scope::group, overrides});
     return config;
+}
+
+ShareGroupConfig resolve_share_group_config(ConfigMap const& overrides, BrokerConfig const& server)
+{
+    ShareGroupConfig config = server.share_group;
+    if (overrides.empty())
+        return config;
+    ConfigValues const own{default_version, Scope::group, overrides};
+    fill_overrides<Scope::group, ShareGroupKeys>(config, own);
+    config.read_committed = own["share.isolation.level"].is("read_committed");
+    std::string const reset = own.text("share.auto.offset.reset").value_or("");
+    if (reset == "earliest") {
+        config.auto_offset_reset = ShareOffsetReset::earliest;
+    } else if (auto const duration = to_iso_duration(reset.substr(reset.find(':') + 1))) {
+        config.auto_offset_reset = ShareOffsetReset::by_duration;
+        config.auto_offset_reset_duration = *duration;
+    }
+    return config;
+}
+
+ConfigMap share_state_topic_config(ShareKeys const& broker)
+{
+    return {{"cleanup.policy", "delete"},
+            {"compression.type", "producer"},
+            {"min.insync.replicas", std::to_string(broker.share_coordinator_state_topic_min_isr)},
+            {"retention.ms", "-1"},
+            {"segment.bytes", std::to_string(broker.share_coordinator_state_topic_segment_bytes)}};
 }
 
 ControllerConfig resolve_controller_config(KafkaVersion version, ConfigMap const& overrides)
@@ -184,6 +285,8 @@ ControllerConfig resolve_controller_config(KafkaVersion version, ConfigMap const
     ControllerConfig config{};
     fill<Scope::controller, ControllerKeys>(config, {version, Scope::controller, overrides});
     config.group_bounds = resolve_group_bounds(version, overrides);
+    if (overrides.contains(tiered_storage_key))
+        config.properties = overrides;
     if (version < KafkaVersion{4, 0})
         config.leader_imbalance_per_broker_percentage =
             static_cast<std::int32_t>(ConfigValues{version, Scope::controller, overrides}.number(
@@ -193,15 +296,10 @@ ControllerConfig resolve_controller_config(KafkaVersion version, ConfigMap const
 
 GroupBounds resolve_group_bounds(KafkaVersion version, ConfigMap const& server)
 {
-    ConfigValues const v{version, Scope::broker, server};
-    auto const range = [&](std::string const& of) -> GroupBounds::Range {
-        return {.by_default = v.number("group.consumer." + of),
-                .min = v.number("group.consumer.min." + of),
-                .max = v.number("group.consumer.max." + of)};
-    };
-    GroupBounds bounds{range("session.timeout.ms"), range("heartbeat.interval.ms"), {}};
-    if (version >= KafkaVersion{4, 3})
-        bounds.assignment_interval = range("assignment.interval.ms");
+    GroupBounds bounds{version, {}};
+    for (auto const& entry : server)
+        if (entry.first.starts_with("group.consumer.") || entry.first.starts_with("group.share."))
+            bounds.server.insert(entry);
     return bounds;
 }
 

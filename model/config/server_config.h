@@ -7,10 +7,13 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/config/config_map.h"
 #include "model/config/keyed.h"
+#include "model/config/share_config.h"
+#include "model/config/tiered_config.h"
 #include "model/protocol/codec.h"
 #include "model/versions/version.h"
 #include "sim/containers/ref.h"
@@ -51,6 +54,7 @@ struct TopicKeys {
     // How far a record's time may be from the broker's.
     sim::Duration message_timestamp_before_max{sim::Duration::forever()};
     sim::Duration message_timestamp_after_max{sim::Duration::forever()};
+    bool errors_deadletterqueue_group_enable{false};
 
     bool operator==(TopicKeys const&) const = default;
 };
@@ -59,10 +63,14 @@ KEYED(TopicKeys, min_insync_replicas, unclean_leader_election_enable, max_messag
       message_timestamp_type, segment, segment_jitter, segment_index_bytes, index_interval_bytes,
       retention, retention_bytes, cleanup_policy, delete_retention, min_compaction_lag,
       max_compaction_lag, min_cleanable_dirty_ratio, message_timestamp_before_max,
-      message_timestamp_after_max)
+      message_timestamp_after_max, errors_deadletterqueue_group_enable)
 
 // Shared by all who say the same: partitions, and topics that leave all to their broker.
-struct TopicConfig : sim::Shared, TopicKeys {};
+struct TopicConfig : sim::Shared, TopicKeys, TieredTopicKeys {
+    // local.retention.*, with -2 replaced by the total retention.
+    sim::Duration local_retention() const;      // For ever: no limit.
+    std::int64_t local_retention_size() const;  // Negative: no limit.
+};
 
 // Of a single group of KIP-848.
 struct GroupConfig {
@@ -105,13 +113,19 @@ struct ReplicationKeys {
     sim::Duration replication_quota_window_size;
     std::int32_t quota_window_num;
     sim::Duration quota_window_size;
+    std::int64_t replica_alter_log_dirs_io_max_bytes_per_second;
+    std::int32_t alter_log_dirs_replication_quota_window_num;
+    sim::Duration alter_log_dirs_replication_quota_window_size;
+    std::int32_t num_replica_alter_log_dirs_threads;  // By default, the number of log directories.
 };
 KEYED(ReplicationKeys, replica_lag_time_max, replica_fetch_wait_max, replica_fetch_backoff,
       replica_fetch_min_bytes, replica_fetch_max_bytes, replica_fetch_response_max_bytes,
       replica_socket_timeout, fetch_max_bytes, max_incremental_fetch_session_cache_slots,
       leader_replication_throttled_rate, follower_replication_throttled_rate,
       replication_quota_window_num, replication_quota_window_size, quota_window_num,
-      quota_window_size)
+      quota_window_size, replica_alter_log_dirs_io_max_bytes_per_second,
+      alter_log_dirs_replication_quota_window_num, alter_log_dirs_replication_quota_window_size,
+      num_replica_alter_log_dirs_threads)
 
 struct LogKeys {
     sim::Duration replica_high_watermark_checkpoint_interval;
@@ -192,10 +206,14 @@ struct BrokerConfig : sim::Shared,
                       LogKeys,
                       TransactionKeys,
                       GroupKeys,
+                      TieredKeys,
+                      ShareKeys,
                       ZooKeeperKeys {
     // Of topics and groups that say nothing themselves.
     sim::Ref<TopicConfig> topic;
     GroupConfig group;
+    ShareGroupConfig share_group;
+    RemoteLogMetadataConfig remote_log_metadata;  // Only with tiered storage.
     SegmentLimits segment_limits;
 
     // -- What is not said by one key, or not in every version.
@@ -206,6 +224,7 @@ struct BrokerConfig : sim::Shared,
     // log.dirs, relative to the broker's disk, without a '/' at either end; "" is the disk itself:
     // the only directory of a broker that names none.
     std::vector<std::string> log_dirs;
+    std::vector<std::string> cordoned_log_dirs;  // A subset of `log_dirs` (KIP-1066).
     std::string metadata_log_dir;
     bool rack_aware_replica_selector;                  // replica.selector.class (KIP-392)
     std::int64_t log_cleaner_io_max_bytes_per_second;  // 0: no limit.
@@ -227,18 +246,21 @@ struct BrokerConfig : sim::Shared,
     sim::Duration group_append_linger;  // group.coordinator.append.linger.ms
 };
 
-// What holds for groups that say nothing themselves, and how far the others may go. In
-// milliseconds.
+// What holds for groups that say nothing themselves, and how far the others may go.
 struct GroupBounds {
     struct Range {
         std::int64_t by_default{0};
         std::int64_t min{0};
         std::int64_t max{0};
     };
-    Range session_timeout;      // group.consumer[.min|.max].session.timeout.ms
-    Range heartbeat_interval;   // group.consumer[.min|.max].heartbeat.interval.ms
-    Range assignment_interval;  // group.consumer[.min|.max].assignment.interval.ms
+    KafkaVersion version{default_version};
+    ConfigMap server;  // The controller's group.* keys.
+
+    Range of(std::string_view key) const;  // A group's key, such as "share.session.timeout.ms".
 };
+
+// For "share.session.timeout.ms" and "min.", returns "group.share.min.session.timeout.ms".
+std::string broker_key_of(std::string_view group_key, std::string_view bound = {});
 
 struct ControllerKeys {
     std::int32_t min_insync_replicas;
@@ -259,6 +281,7 @@ KEYED(ControllerKeys, min_insync_replicas, default_replication_factor, num_parti
 
 struct ControllerConfig : ControllerKeys {
     GroupBounds group_bounds;
+    ConfigMap properties;  // The static configuration, if it enables tiered storage.
     // Leaders elsewhere that a controller with ZooKeeper bears.
     std::int32_t leader_imbalance_per_broker_percentage{10};
 };
@@ -277,13 +300,14 @@ struct QuorumKeys {
     sim::Duration metadata_log_segment;
     std::int64_t metadata_max_retention_bytes;  // Negative: no limit.
     sim::Duration metadata_max_retention;
+    bool controller_quorum_auto_join_enable;  // KIP-1186
 };
 KEYED(QuorumKeys, controller_quorum_election_timeout, controller_quorum_fetch_timeout,
       controller_quorum_election_backoff_max, controller_quorum_append_linger,
       controller_quorum_request_timeout, controller_quorum_retry_backoff,
       metadata_log_max_record_bytes_between_snapshots, metadata_log_max_snapshot_interval,
       metadata_log_segment_bytes, metadata_log_segment, metadata_max_retention_bytes,
-      metadata_max_retention)
+      metadata_max_retention, controller_quorum_auto_join_enable)
 
 struct QuorumConfig : QuorumKeys {
     std::string metadata_log_dir;  // As BrokerConfig has it.
@@ -311,5 +335,12 @@ private:
 sim::Ref<TopicConfig> resolve_topic_config(KafkaVersion version, ConfigMap const& overrides,
                                            BrokerConfig const& server);
 GroupConfig resolve_group_config(ConfigMap const& overrides, BrokerConfig const& server);
+ShareGroupConfig resolve_share_group_config(ConfigMap const& overrides, BrokerConfig const& server);
+
+// The configuration with which __share_group_state is created.
+ConfigMap share_state_topic_config(ShareKeys const& broker);
+
+// Converts an entry of log.dirs to its form in BrokerConfig: " /data/a/" becomes "data/a".
+std::string on_own_disk(std::string_view path);
 
 }  // namespace odradek::kafka

@@ -175,9 +175,9 @@ allow.auto.create.topics R bool true sim
     Whether requesting an unknown topic creates it, if the broker also allows that.
 client.rack R string "" sim
     The client's rack, used to fetch from the closest replica (KIP-392).
-share.acknowledgement.mode R enum implicit {implicit,explicit} refuse +4.1
+share.acknowledgement.mode R enum implicit {implicit,explicit} sim +4.1
     How a share group's consumer acknowledges records (KIP-932).
-share.acquire.mode R enum BATCH_OPTIMIZED ~{batch_optimized,record_limit} refuse +4.2
+share.acquire.mode R enum BATCH_OPTIMIZED ~{batch_optimized,record_limit} sim +4.2
     How a share consumer limits the number of records that it acquires per fetch.
 )table";
 }

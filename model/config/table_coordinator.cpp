@@ -58,93 +58,93 @@ group.consumer.max.assignment.interval.ms B int 15000 >=0 sim +4.3
     The maximum value of consumer.assignment.interval.ms that a group can configure.
 group.consumer.assignor.offload.enable B bool true none +4.4 internal dynamic
     Whether assignments are computed on a background thread.
-group.share.enable B bool false refuse x4.3 internal
+group.share.enable B bool false sim x4.3 internal
     Whether share groups are served (KIP-932).
-group.share.session.timeout.ms B int 45000 >=1 refuse
+group.share.session.timeout.ms B int 45000 >=1 sim
     Session timeout of share group members.
-group.share.min.session.timeout.ms B int 45000 >=1 refuse
+group.share.min.session.timeout.ms B int 45000 >=1 sim
     The minimum value of share.session.timeout.ms that a group can configure.
-group.share.max.session.timeout.ms B int 60000 >=1 refuse
+group.share.max.session.timeout.ms B int 60000 >=1 sim
     The maximum value of share.session.timeout.ms that a group can configure.
-group.share.heartbeat.interval.ms B int 5000 >=1 refuse
+group.share.heartbeat.interval.ms B int 5000 >=1 sim
     Heartbeat interval of share group members.
-group.share.min.heartbeat.interval.ms B int 5000 >=1 refuse
+group.share.min.heartbeat.interval.ms B int 5000 >=1 sim
     The minimum value of share.heartbeat.interval.ms that a group can configure.
-group.share.max.heartbeat.interval.ms B int 15000 >=1 refuse
+group.share.max.heartbeat.interval.ms B int 15000 >=1 sim
     The maximum value of share.heartbeat.interval.ms that a group can configure.
-group.share.max.size B short,4.0:int 200 10..1000,4.0:1..1000 refuse
+group.share.max.size B short,4.0:int 200 10..1000,4.0:1..1000 sim
     How many members a share group may have.
-group.share.assignment.interval.ms B int 1000 >=0 refuse +4.3 dynamic
+group.share.assignment.interval.ms B int 1000 >=0 sim +4.3 dynamic
     The minimum interval between assignments for a share group.
-group.share.min.assignment.interval.ms B int 0 >=0 refuse +4.3
+group.share.min.assignment.interval.ms B int 0 >=0 sim +4.3
     The minimum value of share.assignment.interval.ms that a group can configure.
-group.share.max.assignment.interval.ms B int 15000 >=0 refuse +4.3
+group.share.max.assignment.interval.ms B int 15000 >=0 sim +4.3
     The maximum value of share.assignment.interval.ms that a group can configure.
 group.share.assignor.offload.enable B bool true none +4.4 internal dynamic
     Whether assignments are computed on a background thread.
-group.share.initialize.retry.interval.ms B int 30000 >=1 refuse +4.2 internal
+group.share.initialize.retry.interval.ms B int 30000 >=1 sim +4.2 internal
     How long the coordinator waits before it retries initializing a share group's state.
-errors.deadletterqueue.auto.create.topics.enable B bool false refuse +4.4 dynamic
+errors.deadletterqueue.auto.create.topics.enable B bool false sim +4.4 dynamic
     Whether dead-letter topics are created automatically.
-errors.deadletterqueue.topic.name.prefix B string dlq. refuse +4.4 dynamic
+errors.deadletterqueue.topic.name.prefix B string dlq. sim +4.4 dynamic
     The required name prefix for the dead-letter topics of share groups (KIP-1191).
 group.share.dlq.manager.class.name B string org.apache.kafka.server.share.dlq.DefaultShareGroupDLQManager refuse +4.4 internal
     The class that writes undeliverable records to a dead-letter topic.
 group.share.max.groups B short 10 1..100 refuse x4.1
     How many share groups a cluster may have.
-group.share.max.share.sessions B int 2000 >=1 refuse +4.1
+group.share.max.share.sessions B int 2000 >=1 sim +4.1
     How many share sessions a broker caches.
-group.share.assignors B list simple refuse +4.1
+group.share.assignors B list simple sim only{simple,org.apache.kafka.coordinator.group.assignor.SimpleAssignor} +4.1
     Assignors of share groups.
-group.share.delivery.count.limit B int 5 2..10 refuse
+group.share.delivery.count.limit B int 5 2..10 sim
     The maximum number of delivery attempts for a record in a share group.
-group.share.min.delivery.count.limit B int 2 2..5 refuse +4.3
+group.share.min.delivery.count.limit B int 2 2..5 sim +4.3
     The minimum value of share.delivery.count.limit that a group can configure.
-group.share.max.delivery.count.limit B int 10 5..25 refuse +4.3
+group.share.max.delivery.count.limit B int 10 5..25 sim +4.3
     The maximum value of share.delivery.count.limit that a group can configure.
-group.share.partition.max.record.locks B int 200,4.1:2000 100..10000 refuse
+group.share.partition.max.record.locks B int 200,4.1:2000 100..10000 sim
     The maximum number of in-flight records per share partition.
-group.share.min.partition.max.record.locks B int 100 100..2000 refuse +4.3
+group.share.min.partition.max.record.locks B int 100 100..2000 sim +4.3
     The minimum value of share.partition.max.record.locks that a group can configure.
-group.share.max.partition.max.record.locks B int 4000 2000..10000 refuse +4.3
+group.share.max.partition.max.record.locks B int 4000 2000..10000 sim +4.3
     The maximum value of share.partition.max.record.locks that a group can configure.
-group.share.record.lock.duration.ms B int 30000 1000..60000,4.0:1000..3600000 refuse
+group.share.record.lock.duration.ms B int 30000 1000..60000,4.0:1000..3600000 sim
     How long a delivered record is locked.
-group.share.min.record.lock.duration.ms B int 15000 1000..30000 refuse
+group.share.min.record.lock.duration.ms B int 15000 1000..30000 sim
     The minimum value of share.record.lock.duration.ms that a group can configure.
-group.share.max.record.lock.duration.ms B int 60000 30000..3600000 refuse
+group.share.max.record.lock.duration.ms B int 60000 30000..3600000 sim
     The maximum value of share.record.lock.duration.ms that a group can configure.
 group.share.persister.class.name B string org.apache.kafka.server.share.persister.DefaultStatePersister refuse +4.0 internal
     The class that stores share groups' state.
 share.fetch.purgatory.purge.interval.requests B int 1000 none +4.0
     The interval, in requests, for purging completed share fetches from the purgatory.
-share.coordinator.state.topic.num.partitions B int 50 >=1 refuse +4.0
+share.coordinator.state.topic.num.partitions B int 50 >=1 sim +4.0
     The number of partitions of __share_group_state.
-share.coordinator.state.topic.replication.factor B short 3 >=1 refuse +4.0
+share.coordinator.state.topic.replication.factor B short 3 >=1 sim +4.0
     Replication factor of __share_group_state.
-share.coordinator.state.topic.min.isr B short 2 >=1 refuse +4.0
+share.coordinator.state.topic.min.isr B short 2 >=1 sim +4.0
     min.insync.replicas of __share_group_state.
-share.coordinator.state.topic.segment.bytes B int 104857600 >=1 refuse +4.0
+share.coordinator.state.topic.segment.bytes B int 104857600 >=1 sim +4.0
     Segment size of __share_group_state.
 share.coordinator.state.topic.compression.codec B int 0 refuse +4.0
     The compression codec of __share_group_state.
 share.coordinator.threads B int 1 >=1 none +4.0
     The number of share coordinator threads.
-share.coordinator.snapshot.update.records.per.snapshot B int 500 >=0,4.3:0..500 refuse +4.0
+share.coordinator.snapshot.update.records.per.snapshot B int 500 >=0,4.3:0..500 sim +4.0
     The number of updates between snapshots of a share group's state.
-share.coordinator.write.timeout.ms B int 5000 >=1 refuse +4.0
+share.coordinator.write.timeout.ms B int 5000 >=1 sim +4.0
     How long a write of the share coordinator may take.
 share.coordinator.load.buffer.size B int 5242880 >=1 none +4.0
     The buffer size for loading share groups' state.
-share.coordinator.append.linger.ms B int 10,4.1:5,4.2:-1 >=0,4.2:>=-1 refuse +4.0
+share.coordinator.append.linger.ms B int 10,4.1:5,4.2:-1 >=0,4.2:>=-1 sim +4.0
     How long the share coordinator accumulates records.
 share.fetch.max.fetch.records B int 2147483647 refuse +4.0 x4.1 internal
     The maximum number of records per share fetch.
-share.coordinator.state.topic.prune.interval.ms B int 300000 >=1 refuse +4.0 internal
+share.coordinator.state.topic.prune.interval.ms B int 300000 >=1 sim +4.0 internal
     How often obsolete records are deleted from __share_group_state.
 share.coordinator.cached.buffer.max.bytes B int 1048588 >=524288 none +4.3 dynamic
     The largest buffer that the share coordinator keeps for the next write.
-share.coordinator.cold.partition.snapshot.interval.ms B int 300000 >=1 refuse +4.1 internal
+share.coordinator.cold.partition.snapshot.interval.ms B int 300000 >=1 sim +4.1 internal
     How often the coordinator takes snapshots of idle share partitions.
 group.streams.session.timeout.ms B int 45000 >=1 refuse +4.1
     Session timeout of streams group members (KIP-1071).
@@ -260,9 +260,9 @@ replication.quota.window.num B int 11 >=1 sim
     The number of samples retained for replication quotas.
 replication.quota.window.size.seconds B int 1 >=1 sim
     The duration of each sample for replication quotas.
-alter.log.dirs.replication.quota.window.num B int 11 >=1 none
+alter.log.dirs.replication.quota.window.num B int 11 >=1 sim
     The number of samples retained for the quota on moves between log directories.
-alter.log.dirs.replication.quota.window.size.seconds B int 1 >=1 none
+alter.log.dirs.replication.quota.window.size.seconds B int 1 >=1 sim
     The duration of each sample for the quota on moves between log directories.
 leader.replication.throttled.rate B long 9223372036854775807 >=0 sim dynamic
     Bytes per second that throttled leaders send.
@@ -270,10 +270,11 @@ follower.replication.throttled.rate B long 9223372036854775807 >=0 sim dynamic
     Bytes per second that throttled followers fetch.
 client.quota.callback.class BC class - refuse
     The class that determines client quotas.
-remote.log.storage.system.enable B bool false refuse
+remote.log.storage.system.enable B bool false sim
     Whether tiered storage is enabled.
-remote.log.storage.manager.class.name B string - refuse
+remote.log.storage.manager.class.name B string - sim
     The class that stores remote segments.
+    ! every class, or none, stands for the store that cluster.remoteStore describes
 remote.log.storage.manager.class.path B string - none
     The class path of the RemoteStorageManager.
 remote.log.storage.manager.impl.prefix B string rsm.config. none
@@ -288,19 +289,19 @@ remote.log.metadata.manager.listener.name B string - none
     The listener that the RemoteLogMetadataManager connects to.
 remote.log.metadata.custom.metadata.max.bytes B int 128 >=0 none
     The maximum size of the custom metadata of a remote segment.
-remote.log.index.file.cache.total.size.bytes B long 1073741824 >=1 none dynamic
+remote.log.index.file.cache.total.size.bytes B long 1073741824 >=1 sim dynamic
     The size of the local cache for remote index files.
-remote.log.manager.thread.pool.size B int 10,4.0:2 >=1 none
+remote.log.manager.thread.pool.size B int 10,4.0:2 >=1 sim
     The size of the thread pool for tiered storage tasks.
-remote.log.manager.copier.thread.pool.size B int -1,4.0:10 4.0:>=1 none dynamic+4.0
+remote.log.manager.copier.thread.pool.size B int -1,4.0:10 4.0:>=1 sim dynamic+4.0
     The number of threads that copy segments to remote storage.
-remote.log.manager.expiration.thread.pool.size B int -1,4.0:10 4.0:>=1 none dynamic+4.0
+remote.log.manager.expiration.thread.pool.size B int -1,4.0:10 4.0:>=1 sim dynamic+4.0
     The number of threads that delete remote segments.
-remote.log.manager.follower.thread.pool.size B int 2 >=1 none +4.2 dynamic
+remote.log.manager.follower.thread.pool.size B int 2 >=1 sim +4.2 dynamic
     The number of threads that follow remote metadata.
-remote.log.manager.task.interval.ms B long 30000 >=1 none
+remote.log.manager.task.interval.ms B long 30000 >=1 sim
     How often tiered storage copies and deletes segments.
-remote.log.index.file.cache.ttl.ms B long 900000 >=-1 none +4.3 internal
+remote.log.index.file.cache.ttl.ms B long 900000 >=-1 sim +4.3 internal
     How long indexes of remote segments are kept.
 remote.log.manager.task.retry.backoff.ms B long 500 >=1 none internal
     The initial backoff before a tiered storage task is retried.
@@ -308,33 +309,47 @@ remote.log.manager.task.retry.backoff.max.ms B long 30000 >=1 none internal
     The maximum backoff before a tiered storage task is retried.
 remote.log.manager.task.retry.jitter B double 0.2 0..0.5 none internal
     The random jitter applied to the retry backoff of tiered storage tasks.
-remote.log.manager.copy.max.bytes.per.second B long 9223372036854775807 >=1 none dynamic
+remote.log.manager.copy.max.bytes.per.second B long 9223372036854775807 >=1 sim dynamic
     The maximum rate of copying to remote storage, in bytes per second.
-remote.log.manager.copy.quota.window.num B int 11 >=1 none
+remote.log.manager.copy.quota.window.num B int 11 >=1 sim
     The number of samples retained for the remote copy quota.
-remote.log.manager.copy.quota.window.size.seconds B int 1 >=1 none
+remote.log.manager.copy.quota.window.size.seconds B int 1 >=1 sim
     The duration of each sample for the remote copy quota.
-remote.log.manager.fetch.max.bytes.per.second B long 9223372036854775807 >=1 none dynamic
+remote.log.manager.fetch.max.bytes.per.second B long 9223372036854775807 >=1 sim dynamic
     The maximum rate of fetching from remote storage, in bytes per second.
-remote.log.manager.fetch.quota.window.num B int 11 >=1 none
+remote.log.manager.fetch.quota.window.num B int 11 >=1 sim
     The number of samples retained for the remote fetch quota.
-remote.log.manager.fetch.quota.window.size.seconds B int 1 >=1 none
+remote.log.manager.fetch.quota.window.size.seconds B int 1 >=1 sim
     The duration of each sample for the remote fetch quota.
-remote.log.reader.threads B int 10 >=1 none dynamic+4.0
+remote.log.reader.threads B int 10 >=1 sim dynamic+4.0
     The number of threads that read remote segments.
-remote.log.reader.max.pending.tasks B int 100 >=1 none
+remote.log.reader.max.pending.tasks B int 100 >=1 sim
     The maximum number of queued remote reads.
-remote.fetch.max.wait.ms B int 500 >=1 none dynamic
+remote.fetch.max.wait.ms B int 500 >=1 sim dynamic
     The timeout for a fetch from remote storage.
-remote.list.offsets.request.timeout.ms B long 30000 >=1 none +4.0 dynamic
+remote.list.offsets.request.timeout.ms B long 30000 >=1 sim +4.0 dynamic
     The timeout for an offset lookup in remote storage.
-log.local.retention.ms B long -2 >=-2 refuse dynamic
+rlmm.config.remote.log.metadata.topic.num.partitions B int 50 >=1 sim internal
+    The number of partitions of __remote_log_metadata.
+rlmm.config.remote.log.metadata.topic.replication.factor B short 3 >=1 sim internal
+    The replication factor of __remote_log_metadata.
+rlmm.config.remote.log.metadata.topic.min.isr B short 2 >=1 sim +4.3 internal
+    min.insync.replicas of __remote_log_metadata.
+rlmm.config.remote.log.metadata.topic.retention.ms B long -1 >=-1 sim internal
+    retention.ms of __remote_log_metadata.
+rlmm.config.remote.log.metadata.consume.wait.ms B long 120000 >=0 sim internal
+    How long a broker waits to read back the remote log metadata that it has written.
+rlmm.config.remote.log.metadata.initialization.retry.max.timeout.ms B long 120000 >=0 sim internal
+    How long a broker tries to initialize its remote log metadata manager.
+rlmm.config.remote.log.metadata.initialization.retry.interval.ms B long 100 >=0 sim internal
+    The interval between attempts to initialize the remote log metadata manager.
+log.local.retention.ms B long -2 >=-2 sim dynamic
     How long tiered segments are kept locally; -2 uses log.retention.ms.
-log.local.retention.bytes B long -2 >=-2 refuse dynamic
+log.local.retention.bytes B long -2 >=-2 sim dynamic
     How many bytes of a tiered log are kept locally; -2 uses log.retention.bytes.
-log.remote.copy.lag.ms B long 0 >=-1 refuse +4.4 dynamic
+log.remote.copy.lag.ms B long 0 >=-1 sim +4.4 dynamic
     The delay before a segment is copied to remote storage; -1 uses the local retention time.
-log.remote.copy.lag.bytes B long -1 >=-1 refuse +4.4 dynamic
+log.remote.copy.lag.bytes B long -1 >=-1 sim +4.4 dynamic
     The number of bytes by which remote copying lags; -1 uses the local retention size.
 )table";
 }

@@ -20,25 +20,25 @@ share.session.timeout.ms G =group.share.session.timeout.ms +4.0
     The session timeout for members of this share group.
 share.heartbeat.interval.ms G =group.share.heartbeat.interval.ms +4.0
     The heartbeat interval for members of this share group.
-share.record.lock.duration.ms G int 30000 >=1000 refuse +4.0 =group.share.record.lock.duration.ms
+share.record.lock.duration.ms G int 30000 >=1000 sim +4.0 =group.share.record.lock.duration.ms
     How long a delivered record of the share group is locked.
-share.auto.offset.reset G enum latest {by_duration:*,earliest,latest} refuse +4.0
+share.auto.offset.reset G enum latest {by_duration:*,earliest,latest} sim +4.0
     Where a share group begins to read a partition.
-share.isolation.level G enum read_uncommitted {read_committed,read_uncommitted} refuse +4.1
+share.isolation.level G enum read_uncommitted {read_committed,read_uncommitted} sim +4.1
     Whether the share group receives records from aborted transactions.
 share.assignment.interval.ms G =group.share.assignment.interval.ms
     The minimum interval between assignments for the share group.
 share.assignor.offload.enable G =group.share.assignor.offload.enable internal
     Whether assignments of the share group are computed on a background thread.
-share.delivery.count.limit G int 5 >=2 refuse +4.3 =group.share.delivery.count.limit
+share.delivery.count.limit G int 5 >=2 sim +4.3 =group.share.delivery.count.limit
     The maximum number of delivery attempts for a record in this share group.
-share.partition.max.record.locks G int 2000 >=100 refuse +4.3 =group.share.partition.max.record.locks
+share.partition.max.record.locks G int 2000 >=100 sim +4.3 =group.share.partition.max.record.locks
     The maximum number of in-flight records per partition in this share group.
-share.renew.acknowledge.enable G bool true refuse +4.3
+share.renew.acknowledge.enable G bool true sim +4.3
     Whether members of the share group can renew the lock on a record.
-errors.deadletterqueue.topic.name G string "" refuse +4.4
+errors.deadletterqueue.topic.name G string "" sim +4.4
     The dead-letter topic of the share group (KIP-1191).
-errors.deadletterqueue.copy.record.enable G bool false refuse +4.4
+errors.deadletterqueue.copy.record.enable G bool false sim +4.4
     Whether the full record is copied to the dead-letter topic.
 streams.session.timeout.ms G =group.streams.session.timeout.ms
     The session timeout for members of this streams group.

@@ -72,12 +72,12 @@ log.dir B string,4.2:list /tmp/kafka-logs none
     Where logs are kept, if log.dirs is not set.
 log.dirs B string,4.2:list - sim
     The log directories; more than one enables JBOD.
-    ! the directories fail independently, but share the throughput and capacity of one disk
+    ! the directories share one disk, unless storage.directories gives them their own
 log.dir.failure.timeout.ms B long 30000 >=1 sim
     How long a broker tries to report a failed log directory to the controller before it exits.
-cordoned.log.dirs B list "" refuse +4.3 dynamic
+cordoned.log.dirs B list "" sim +4.3 dynamic
     Log directories that accept no new replicas.
-follower.fetch.last.tiered.offset.enable B bool false refuse +4.3 dynamic
+follower.fetch.last.tiered.offset.enable B bool false sim +4.3 dynamic
     Whether an empty follower starts fetching after the last offset in remote storage.
 log.segment.bytes B int 1073741824 >=14,4.0:>=1048576 sim dynamic
     The size at which a log segment is rolled.
@@ -145,9 +145,9 @@ log.message.downconversion.enable B bool true refuse x4.0 dynamic
     Whether records are down-converted for consumers that need an older format.
 num.recovery.threads.per.data.dir B int 1,4.0:2 >=1 sim dynamic
     The number of threads that recover logs after a crash, per directory.
-num.replica.alter.log.dirs.threads B int - none
+num.replica.alter.log.dirs.threads B int - sim
     The number of threads that move replicas between directories.
-replica.alter.log.dirs.io.max.bytes.per.second B long 9223372036854775807 >=0 none dynamic
+replica.alter.log.dirs.io.max.bytes.per.second B long 9223372036854775807 >=0 sim dynamic
     The maximum rate of moving replicas between log directories, in bytes per second.
 compression.type BC enum producer {producer,uncompressed,gzip,snappy,lz4,zstd} sim dynamic
     The compression codec for stored records; `producer` keeps the producer's codec.
@@ -243,7 +243,7 @@ controller.quorum.fetch.snapshot.max.bytes BC int 1048576 >=1 sim +4.3
     The maximum number of bytes per fetch of a metadata snapshot.
 controller.quorum.retry.backoff.ms BC int 20 4.1:>=0 sim
     The backoff before a voter retries a failed request.
-controller.quorum.auto.join.enable BC bool false refuse +4.2
+controller.quorum.auto.join.enable BC bool false sim +4.2
     Whether a controller joins the voter set automatically (KIP-853).
 controller.socket.timeout.ms BC int 30000 sim only{30000}
     How long a broker waits for the controller's response.

@@ -49,7 +49,7 @@ leader.replication.throttled.replicas T list "" sim
     The replicas whose replication is throttled on the leader side.
 follower.replication.throttled.replicas T list "" sim
     The replicas whose replication is throttled on the follower side.
-remote.storage.enable T bool false refuse
+remote.storage.enable T bool false sim
     Whether old segments move to remote storage.
 local.retention.ms T =log.local.retention.ms
     How long tiered segments are kept locally; -2 uses retention.ms.
@@ -59,11 +59,11 @@ remote.copy.lag.ms T =log.remote.copy.lag.ms
     The delay before a segment is copied to remote storage; -1 uses local.retention.ms.
 remote.copy.lag.bytes T =log.remote.copy.lag.bytes
     The number of bytes by which remote copying lags; -1 uses local.retention.bytes.
-remote.log.copy.disable T bool false refuse
+remote.log.copy.disable T bool false sim
     Whether copying to remote storage is disabled.
-remote.log.delete.on.disable T bool false refuse
+remote.log.delete.on.disable T bool false sim
     Whether disabling remote storage deletes the remote segments.
-errors.deadletterqueue.group.enable T bool false refuse +4.4
+errors.deadletterqueue.group.enable T bool false sim +4.4
     Whether share groups can use this topic as a dead-letter queue.
 )table";
 }

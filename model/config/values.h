@@ -76,6 +76,7 @@ public:
     ConfigValue operator[](ConfigKey const& key) const;
     ConfigValue operator[](std::string_view name) const;
     bool is_set(std::string_view name) const { return overrides_.contains(name); }
+    bool exists(std::string_view name) const { return find_key(name, scope_)->exists_in(version_); }
 
     std::optional<std::string> text(std::string_view name) const { return (*this)[name].text(); }
     bool truth(std::string_view name) const { return (*this)[name].truth(); }

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "model/config/check.h"
+#include "model/config/check_storage.h"
 #include "model/config/values.h"
 #include "model/controller/assignment.h"
 #include "model/protocol/client_quota_entity.h"
@@ -141,6 +142,11 @@ Problem check_together(ControllerView const& cluster, Resource resource, ConfigM
     std::vector<ConfigProblem> const problems =
         resource.is_group() ? check_group_config(configs, cluster.config.group_bounds)
                             : check_topic_rules(cluster.version, configs, {});
+    if (problems.empty() && resource.is_topic())
+        if (auto const problem =
+                check_tiered_topic(cluster.version, cluster.image.configs(resource.text), configs,
+                                   cluster.config.properties))
+            return {Error::invalid_config, problem->message};
     return problems.empty() ? Problem{} : Problem{Error::invalid_config, problems.front().message};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/config/check.h"
+#include "model/config/check_storage.h"
 #include "model/controller/assignment.h"
 #include "model/controller/configs.h"
 #include "model/words/topic.h"
@@ -142,7 +143,7 @@ std::string topic_name_problem(std::string_view name)
 }
 
 Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
-                            std::vector<ConfigEntry>& configs)
+                            std::vector<ConfigEntry>& configs, ConfigMap const& server)
 {
     ConfigMap own;
     for (ConfigEntry& config : configs) {
@@ -152,7 +153,9 @@ Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
             return problem;
         own[config.key] = config.value;
     }
-    std::vector<ConfigProblem> const together = check_topic_rules(version, own, {});
+    std::vector<ConfigProblem> together = check_topic_rules(version, own, {});
+    if (auto const problem = check_tiered_topic(version, {}, own, server))
+        together.push_back(*problem);
     return together.empty() ? Problem{} : Problem{Error::invalid_config, together.front().message};
 }
 
@@ -188,7 +191,8 @@ Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluste
     std::vector<ConfigEntry> configs = request.configs;
     Problem problem = check_name(cluster.image, request.name);
     if (problem.error == Error::none)
-        problem = check_topic_configs(cluster.version, request.options, configs);
+        problem = check_topic_configs(cluster.version, request.options, configs,
+                                      cluster.config.properties);
     if (problem.error == Error::none && request.options.is_external())
         problem = check_partition_limits(
             cluster.image, requested_partitions(request, cluster.config.num_partitions));

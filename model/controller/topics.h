@@ -20,7 +20,7 @@ inline constexpr std::int32_t max_records_per_operation = 10'000;
 
 // Normalizes the values of an external request.
 Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
-                            std::vector<ConfigEntry>& configs);
+                            std::vector<ConfigEntry>& configs, ConfigMap const& server = {});
 
 // For external requests. It must precede placement, which allocates memory for each partition.
 Problem check_partition_limits(MetadataImage const& image, std::int64_t additional);

@@ -59,6 +59,8 @@ enum class Verb : std::uint8_t {
     migrate,
     drop_request,
     drop_response,
+    remote_store,
+    move_replica,
 };
 
 std::string_view to_string(Verb verb);  // As in the file: "power-loss".
@@ -197,6 +199,8 @@ struct ReassignDetails {
         std::string topic;
         std::int32_t partition{0};
         std::vector<std::int32_t> replicas;
+        // Empty, or for each replica "any" or an absolute path from its broker's log.dirs.
+        std::vector<std::string> log_dirs{};
 
         bool operator==(Partition const&) const = default;
     };
@@ -300,6 +304,28 @@ struct DropDetails {
 
     bool operator==(DropDetails const&) const = default;
 };
+enum class RemoteOperation : std::uint8_t { copy, fetch, fetch_index, remove };
+// Changes the remote store for the brokers in `target`, or for all brokers if it is empty.
+struct RemoteStoreDetails {
+    RemoteStoreSettings is;
+    bool outage{false};                       // Every operation fails.
+    bool stall{false};                        // No operation completes until the step ends.
+    bool retriable{false};                    // Errors are RetriableRemoteStorageException.
+    std::vector<RemoteOperation> operations;  // The affected ones; empty: all.
+
+    bool operator==(RemoteStoreDetails const&) const = default;
+};
+// Moves one replica to another log directory of its broker. Unset fields are drawn when the step
+// fires. A `target` restricts the brokers.
+struct MoveReplicaDetails {
+    std::string topic;
+    std::optional<std::int32_t> partition;
+    std::optional<std::int32_t> broker;
+    std::optional<std::int32_t> directory;  // The index in log.dirs.
+    std::optional<std::int32_t> from;       // If set, all matching replicas there are moved.
+
+    bool operator==(MoveReplicaDetails const&) const = default;
+};
 struct NoteDetails {
     std::string text;
     bool operator==(NoteDetails const&) const = default;
@@ -312,7 +338,8 @@ using Details =
                  AddPartitionsDetails, ConfigDetails, ReassignDetails, UpdateFeaturesDetails,
                  UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
                  BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
-                 CleanRestartDetails, MigrateDetails, DropDetails>;
+                 CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails,
+                 MoveReplicaDetails>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

@@ -8,6 +8,7 @@
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
 #include "model/scenario/decoder.h"
+#include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
 #include "model/text/spelling.h"
 
@@ -15,6 +16,7 @@ namespace odradek::kafka {
 
 void Decoder::check_all()
 {
+    add_internal_topics();
     check_topics();
     check_topic_names();
     check_racks();
@@ -23,6 +25,7 @@ void Decoder::check_all()
     check_after();
     check_transactions();
     check_groups();
+    check_extensions();
     check_quotas();
     check_keys();
     check_intent();
@@ -220,7 +223,13 @@ void Decoder::check_racks()
 void Decoder::check_selectors()
 {
     for (auto const& [term, at] : used_selectors_)
-        check_selector(term, *at);
+        if (term.kind == SelectorKind::remote_metadata && !uses_tiered_storage(scenario_))
+            error(*at, "the selector \"remote-metadata\" requires tiered storage");
+        else if (term.kind == SelectorKind::share_coordinator &&
+                 !is_share_group(scenario_, term.group) && !scenario_.has_external_workload())
+            error(*at, fmt::format("no share-group workload has the group \"{}\"", term.group));
+        else
+            check_selector(term, *at);
 }
 
 void Decoder::check_selector(SelectorTerm const& term, Node const& at)
@@ -280,6 +289,8 @@ void Decoder::check_selector(SelectorTerm const& term, Node const& at)
         }
         break;
     }
+    case SelectorKind::share_coordinator:
+    case SelectorKind::remote_metadata:
     case SelectorKind::leader:
     case SelectorKind::follower:
     case SelectorKind::isr:

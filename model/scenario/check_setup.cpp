@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/config/check_storage.h"
 #include "model/config/server_config.h"
 #include "model/scenario/decoder.h"
 
@@ -39,6 +40,12 @@ void Decoder::check_creation(Topic const& topic, Node const& at)
 {
     if (expects("topic-not-created"))
         return;
+    if (auto problem = check_tiered_topic(kafka(), {}, topic.config,
+                                          scenario_.cluster.config_of_controller(0))) {
+        if (problem->message.ends_with('.'))
+            problem->message.pop_back();
+        tell_config_problems(at.member("config")->value, {*problem});
+    }
     std::size_t const partitions = topic.assignment.empty()
                                        ? static_cast<std::size_t>(std::max(topic.partitions, 0))
                                        : topic.assignment.size();
@@ -81,7 +88,7 @@ void Decoder::check_groups()
     for (Workload const& workload : scenario_.workloads) {
         auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
         if (!std::holds_alternative<TransformWorkload>(workload.is) &&
-            (reader == nullptr || !reader->group))
+            (reader == nullptr || !(reader->group || reader->share)))
             continue;
         Node const* const at = value_at(root_, workload.source.pointer + "/group");
         later_error(

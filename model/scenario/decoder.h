@@ -151,6 +151,10 @@ private:
     void check_transactions();
     void check_programs();  // fields_program.cpp
     void check_sizes();  // check_sizes.cpp
+    // check_extensions.cpp
+    void add_internal_topics();
+    void add_internal_topic(Topic topic, std::string_view key_prefix, bool must_work);
+    void check_extensions();
     // check_setup.cpp
     bool expects(std::string_view notice) const;
     void check_creation(Topic const& topic, Node const& at);

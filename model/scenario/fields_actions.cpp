@@ -6,6 +6,7 @@
 
 #include "model/scenario/decoder.h"
 #include "model/scenario/details.h"
+#include "model/scenario/extensions.h"
 #include "model/scenario/schema.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -18,7 +19,7 @@ namespace {
 enum class Wanted : std::uint8_t { no, maybe, yes };
 
 // What a verb acts on.
-enum class Whom : std::uint8_t { nobody, nodes, processes, clients, controllers };
+enum class Whom : std::uint8_t { nobody, nodes, processes, clients, controllers, brokers };
 
 struct VerbRow {
     Verb verb;
@@ -71,6 +72,8 @@ constexpr std::array verbs{
     VerbRow{Verb::migrate, Wanted::no, Wanted::no, Whom::nobody, false},
     VerbRow{Verb::drop_request, Wanted::maybe, Wanted::no, Whom::processes, true},
     VerbRow{Verb::drop_response, Wanted::maybe, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::remote_store, Wanted::maybe, Wanted::no, Whom::brokers, true},
+    VerbRow{Verb::move_replica, Wanted::maybe, Wanted::no, Whom::brokers, false},
 };
 
 constexpr std::array<std::string_view, 3> later_verbs{"zk-expire-session", "add-broker",
@@ -188,16 +191,17 @@ bool selects_only_programs(Decoder& decoder, SelectorTerm const& term)
            (term.kind == SelectorKind::requester && decoder.scenario().has_program_workload());
 }
 
-bool can_select_program(Selector const& selector, Workload const& program)
+bool can_select_workload(Selector const& selector, Workload const& workload)
 {
     bool selected = false;
     for (SelectorTerm const& term : selector.terms) {
         using enum SelectorKind;
         bool const matches =
-            term.kind == all || term.kind == clients || term.kind == programs ||
+            term.kind == all || term.kind == clients ||
+            (term.kind == programs && workload.is_program()) ||
             (term.kind == requester && !term.negated) ||
-            (term.kind == rack && term.name == program.rack) ||
-            (term.kind == client && (term.name.empty() || term.name == program.name));
+            (term.kind == rack && term.name == workload.rack) ||
+            (term.kind == client && (term.name.empty() || term.name == workload.name));
         if (matches && !(term.negated && (term.count || term.first)))
             selected = !term.negated;
     }
@@ -208,11 +212,41 @@ bool can_select_program(Selector const& selector, Workload const& program)
 void refuse_program_targets(Decoder& decoder, Node const& target, Action const& action)
 {
     for (Workload const& workload : decoder.scenario().workloads)
-        if (workload.is_program() && can_select_program(action.target, workload))
+        if (workload.is_program() && can_select_workload(action.target, workload))
             decoder.error(target,
                           fmt::format("\"{}\" cannot target the program {}", to_string(action.verb),
                                       workload.name),
                           R"(select other processes, as in ["clients", "!programs"])");
+}
+
+void refuse_share_targets(Decoder& decoder, Node const& target, Action const& action)
+{
+    for (Workload const& workload : decoder.scenario().workloads)
+        if (share_spec_of(workload) != nullptr && can_select_workload(action.target, workload))
+            decoder.error(target,
+                          fmt::format("the share consumers of {} cannot seek", workload.name),
+                          "stop the members, and use \"reset-offsets\"");
+}
+
+void check_directory_target(Decoder& decoder, Node const& target, Verb verb,
+                            SelectorTerm const& term)
+{
+    if (verb == Verb::disk_fail || verb == Verb::disk_corrupt)
+        return;
+    if (verb != Verb::disk && verb != Verb::disk_full && verb != Verb::disk_wipe)
+        return decoder.error(target,
+                             fmt::format("\"{}\" cannot target a log directory", to_string(verb)),
+                             "target the broker, or use \"disk-fail\" or \"disk-corrupt\"");
+    ClusterSpec::Brokers const& brokers = decoder.scenario().cluster.brokers;
+    for (std::int32_t id = brokers.first_id; id < brokers.first_id + brokers.count; ++id)
+        if (id >= term.first.value_or(id) && id <= term.last.value_or(id) &&
+            decoder.scenario().storage.of_directory(id, *term.directory).empty())
+            return decoder.error(
+                target,
+                fmt::format("\"{}\" cannot target a log directory that shares its disk",
+                            to_string(verb)),
+                fmt::format("target the broker, or add \"{}/{}\": {{}} to storage.directories", id,
+                            *term.directory));
 }
 
 void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom whom)
@@ -225,6 +259,8 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
     std::string_view const verb = to_string(action.verb);
     if (action.verb == Verb::clock || action.verb == Verb::seek)
         refuse_program_targets(decoder, target, action);
+    if (action.verb == Verb::seek)
+        refuse_share_targets(decoder, target, action);
     for (SelectorTerm const& term : action.target.terms) {
         bool const program = selects_only_programs(decoder, term);
         if (program && (term.negated || action.verb == Verb::crash || action.verb == Verb::restart))
@@ -234,10 +270,12 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
                             term.kind == SelectorKind::requester;
         bool const controller =
             term.kind == SelectorKind::controller || term.kind == SelectorKind::controllers;
-        if (term.kind == SelectorKind::directory && action.verb != Verb::disk_fail &&
-            action.verb != Verb::disk_corrupt)
-            decoder.error(target, fmt::format("\"{}\" cannot target a log directory", verb),
-                          "target the broker, or use \"disk-fail\" or \"disk-corrupt\"");
+        if (term.kind == SelectorKind::directory)
+            check_directory_target(decoder, target, action.verb, term);
+        if (whom == Whom::brokers && !term.negated &&
+            (client || (controller && !decoder.scenario().cluster.controllers.combined)))
+            decoder.error(target, fmt::format("\"{}\" can target only brokers", verb),
+                          "for example, \"broker:1\" or \"leader:orders-0\"");
         if (whom == Whom::nodes && client)
             decoder.error(target,
                           fmt::format("\"{}\" can target only brokers and controllers, not {}",
@@ -293,8 +331,13 @@ void read_details(Decoder& decoder, Fields& fields, Action& action, std::string 
     if (row == nullptr)
         return;
     void* const details = row->is.make(&action.with);
-    if (with != nullptr)
+    if (with != nullptr) {
         decoder.read(*with, *row->is.shape, details);
+    } else if (action.verb == Verb::move_replica) {  // Even its defaults need several directories.
+        Node defaults = fields.node();
+        defaults.members.clear();
+        decoder.read(defaults, *row->is.shape, details);
+    }
 }
 
 bool check_action(Decoder& decoder, Fields& fields, Action& action)
@@ -358,7 +401,7 @@ Shape const action_shape = shape<Action, check_action>("a step", action_fields)
 DetailsRow const* details_of(Verb verb)
 {
     for (auto const rows : {details_of_faults(), details_of_partitions(), details_of_admin(),
-                            details_of_clients(), details_of_requests()})
+                            details_of_clients(), details_of_requests(), details_of_storage()})
         for (DetailsRow const& row : rows)
             if (row.verb == verb)
                 return &row;

@@ -81,7 +81,7 @@ constexpr FieldType config_changes{read_changes, write_changes, R"({"type": "obj
 constexpr std::array config_fields{
     field<&ConfigDetails::topic>("topic", "Topic whose configuration is changed.")
         .as(types::used_topic),
-    field<&ConfigDetails::group>("group", "Consumer group whose configuration is changed.")
+    field<&ConfigDetails::group>("group", "Group whose configuration is changed.")
         .as(types::group_name),
     field<&ConfigDetails::user>(
         "user", "User whose quotas are changed, or \"<default>\" for the default user quotas.")

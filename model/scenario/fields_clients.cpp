@@ -90,6 +90,9 @@ bool check_set_workload(Decoder& decoder, Fields& fields, SetWorkloadDetails& de
     if (fields.get("members") != nullptr && fields.get("member") != nullptr)
         decoder.error(*fields.get("member"), "\"members\" and \"member\" are mutually exclusive",
                       "remove one of them");
+    if (std::get<ReaderWorkload>(of->is).share)
+        fields.refuse("paused", "a share consumer has no pause()",
+                      "change \"members\" or \"processing\" instead");
     of->later = std::max(of->later, details.members.value_or(0) - of->count);
     return true;
 }
@@ -210,7 +213,7 @@ constexpr FieldType shift_by{
     R"({"type": "integer"})"};
 
 constexpr std::array reset_offsets_fields{
-    field<&ResetOffsetsDetails::group>("group", "Consumer group whose offsets are reset.")
+    field<&ResetOffsetsDetails::group>("group", "Consumer or share group to reset.")
         .as(types::group_name)
         .needed("specify a group ID"),
     field<&ResetOffsetsDetails::topics>(
@@ -259,7 +262,7 @@ constexpr Shape reset_offsets_shape =
 
 constexpr std::array delete_offsets_fields{
     field<&DeleteOffsetsDetails::group>("group",
-                                        "Consumer group whose committed offsets are deleted.")
+                                        "Consumer or share group whose offsets are deleted.")
         .as(types::group_name)
         .needed("specify a group ID"),
     field<&DeleteOffsetsDetails::topics>("topics",
@@ -272,7 +275,7 @@ constexpr Shape delete_offsets_shape =
     shape<DeleteOffsetsDetails>("a delete-offsets step", delete_offsets_fields);
 
 constexpr std::array delete_group_fields{
-    field<&DeleteGroupDetails::group>("group", "Consumer group to delete.")
+    field<&DeleteGroupDetails::group>("group", "Consumer or share group to delete.")
         .as(types::group_name)
         .needed("specify a group ID")};
 constexpr Shape delete_group_shape =

@@ -193,6 +193,11 @@ constexpr std::array cluster_fields{
         "supervisor", "Process manager that restarts servers and limits their shutdown time, with "
                       "the defaults of Kubernetes. If omitted, a server that exits stays down.")
         .as(supervisor_shape),
+    field<&ClusterSpec::remote_store>(
+        "remoteStore", "Speed and reliability of the remote store of tiered storage, which "
+                       "remote.log.storage.system.enable turns on.")
+        .as(remote_store_shape)
+        .quiet(),
 };
 
 // The cleaner takes its buffer when a broker starts, and without it the broker ends.

@@ -250,20 +250,6 @@ constexpr Shape delete_records_shape = shape<DeleteRecordsDetails, check_delete_
 
 using MovedPartition = ReassignDetails::Partition;
 
-constexpr FieldType log_directories{
-    [](Decoder& decoder, Node const& node, FieldRow const& field, void*) {
-        if (!decoder.is_array(node, field.name))
-            return false;
-        for (Node const& item : node.items)
-            if (decoder.string(item).value_or("any") != "any")
-                decoder.not_simulated(
-                    node, "moving a replica to a specific log directory is not simulated yet",
-                    "use \"any\" for each replica, or remove \"log_dirs\"");
-        return true;
-    },
-    [](FieldRow const&, void const*) { return Node{}; },
-    R"({"type": "array", "items": {"type": "string"}})"};
-
 constexpr std::array moved_partition_fields{
     field<&MovedPartition::topic>("topic", "Name of the topic.")
         .as(types::used_topic)
@@ -275,17 +261,35 @@ constexpr std::array moved_partition_fields{
         "replicas", "IDs of the brokers that host the partition after the reassignment.")
         .whole(types::brokers)
         .needed("for example, [1, 2, 3]"),
-    several("log_dirs", "Target log directory of each replica. Only \"any\" is simulated.",
-            log_directories),
+    field<&MovedPartition::log_dirs>(
+        "log_dirs", "Log directory of each replica: \"any\", or a path from its broker's log.dirs.")
+        .quiet(),
 };
 
-bool check_moved_partition(Decoder& decoder, Fields& fields, MovedPartition&)
+void check_log_directory(Decoder& decoder, Node const& path, std::int32_t broker)
+{
+    auto const config = decoder.broker_config(decoder.scenario().cluster.config_of_broker(broker));
+    std::string const directory = on_own_disk(path.text);
+    if (directory.empty() ||
+        std::count(config->log_dirs.begin(), config->log_dirs.end(), directory) == 0)
+        decoder.error(path, fmt::format("broker {} has no log directory \"{}\"", broker, path.text),
+                      "use \"any\" or an entry of its log.dirs");
+}
+
+bool check_moved_partition(Decoder& decoder, Fields& fields, MovedPartition& moved)
 {
     Node const* const replicas = fields.get("replicas");
     Node const* const directories = fields.get("log_dirs");
     if (replicas != nullptr && directories != nullptr &&
         directories->items.size() != replicas->items.size())
         decoder.error(*directories, "there must be as many log_dirs as replicas");
+    if (std::count(moved.log_dirs.begin(), moved.log_dirs.end(), "any") ==
+        std::ssize(moved.log_dirs))
+        moved.log_dirs.clear();
+    if (fields.is_sound() && moved.log_dirs.size() == moved.replicas.size())
+        for (std::size_t i = 0; i < moved.log_dirs.size(); ++i)
+            if (moved.log_dirs[i] != "any")
+                check_log_directory(decoder, directories->items[i], moved.replicas[i]);
     return true;
 }
 

@@ -30,15 +30,6 @@ constexpr FieldRow consumer_row =
     field<&ReaderWorkload::config>("config", "Kafka consumer configuration.")
         .as(types::consumer_config);
 
-void check_topics_read(Decoder& decoder, Fields& fields)
-{
-    Node const* const topics = fields.get("topics");
-    if (topics != nullptr && topics->kind == Node::Kind::array && topics->items.empty())
-        decoder.error(*topics, "\"topics\" must not be empty");
-    fields.refuse("topic", "a consumer takes \"topics\", not \"topic\"",
-                  "write it as an array: [\"orders\"]");
-}
-
 // -- Outside of groups
 
 constexpr std::array reader_fields{
@@ -197,11 +188,6 @@ void const* fresh_member()
     return &member;
 }
 
-void tidy_reader(ReaderWorkload const& reader, Node& json)
-{
-    keep_one_processing(reader.per_record, json);
-}
-
 }  // namespace
 
 Shape const reader_shape = shape<ReaderWorkload, check_reader>("a reader", reader_fields)
@@ -211,6 +197,20 @@ Shape const group_shape =
         .like(fresh_member)
         .tidied<ReaderWorkload, tidy_reader>()
         .schema(R"({"oneOf": [ {"required": ["topics"]}, {"required": ["topicPattern"]} ]})");
+
+void check_topics_read(Decoder& decoder, Fields& fields)
+{
+    Node const* const topics = fields.get("topics");
+    if (topics != nullptr && topics->kind == Node::Kind::array && topics->items.empty())
+        decoder.error(*topics, "\"topics\" must not be empty");
+    fields.refuse("topic", "a consumer takes \"topics\", not \"topic\"",
+                  "write it as an array: [\"orders\"]");
+}
+
+void tidy_reader(ReaderWorkload const& reader, Node& json)
+{
+    keep_one_processing(reader.per_record, json);
+}
 
 bool is_per_record(Decoder& decoder, Fields& fields)
 {

@@ -16,16 +16,18 @@ namespace {
 
 // -- The types
 
-constexpr std::array<std::string_view, 6> workload_types{"producer",  "reader",   "consumer-group",
-                                                         "transform", "external", "program"};
-constexpr std::array<Shape const*, 6> workload_shapes{&producer_shape, &reader_shape,
-                                                      &group_shape,    &transform_shape,
-                                                      &external_shape, &program_shape};
+constexpr std::array<std::string_view, 7> workload_types{
+    "producer", "reader", "consumer-group", "transform", "external", "program", "share-group"};
+constexpr std::array<Shape const*, 7> workload_shapes{
+    &producer_shape, &reader_shape,  &group_shape,      &transform_shape,
+    &external_shape, &program_shape, &share_group_shape};
+
+bool has_members(std::size_t type) { return type == 2 || type == 3 || type == 6; }
 
 std::size_t type_index(Workload const& workload)
 {
     if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
-        return reader->group ? 2 : 1;
+        return reader->share ? 6 : reader->group ? 2 : 1;
     if (std::holds_alternative<ExternalWorkload>(workload.is))
         return workload.is_program() ? 5 : 4;
     return std::holds_alternative<ProducerWorkload>(workload.is) ? 0 : 3;
@@ -42,6 +44,8 @@ void* make_workload(Workload& workload, std::size_t type)
     auto& reader = workload.is.emplace<ReaderWorkload>();
     if (type == 2)
         reader.group.emplace();
+    if (type == 6)
+        reader.share.emplace();
     return &reader;
 }
 
@@ -59,7 +63,8 @@ constexpr std::array workload_fields{
     several("type",
             "Type of the workload: \"producer\" sends records; \"reader\" consumes assigned "
             "partitions without a group; \"consumer-group\" consumes as a group and commits "
-            "offsets; \"transform\" runs a consume-transform-produce loop; \"external\" stands for "
+            "offsets; \"share-group\" consumes as a share group and acknowledges each record; "
+            "\"transform\" runs a consume-transform-produce loop; \"external\" stands for "
             "real clients that connect to `odradek serve`; \"program\" is a real program that "
             "`odradek test` starts.",
             type_name)
@@ -110,8 +115,8 @@ std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
     Member const* const given = node.member("type");
     if (given == nullptr) {
         decoder.error(node, "a workload needs \"type\"",
-                      "use \"producer\", \"reader\", \"consumer-group\", \"transform\", "
-                      "\"external\" or \"program\"");
+                      "use \"producer\", \"reader\", \"consumer-group\", \"share-group\", "
+                      "\"transform\", \"external\" or \"program\"");
         return std::nullopt;
     }
     std::string const& text = given->value.text;
@@ -139,7 +144,7 @@ bool read_workload(Decoder& decoder, Node const& node, Workload& workload)
     Fields fields{decoder, node, shape.what, Fields::Notes::ignored};
     decoder.read(fields, workload_shape, &workload);
     decoder.has_machine(workload.machine.has_value());
-    if (*type == 2 || *type == 3)
+    if (has_members(*type))
         decoder.read(fields, members_shape, &workload);
     decoder.read(fields, shape, make_workload(workload, *type));
     if (*type == 3)
@@ -206,7 +211,7 @@ Node schema_of_workload()
     Node choices = array_node();
     for (std::size_t type = 0; type < workload_shapes.size(); ++type) {
         std::vector<Shape const*> shapes{&workload_shape, workload_shapes[type]};
-        if (type == 2 || type == 3)
+        if (has_members(type))
             shapes.push_back(&members_shape);
         Node is = object_node({{"const", text_node(std::string{workload_types[type]})}});
         choices.items.push_back(object_node(

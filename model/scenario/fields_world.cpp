@@ -213,6 +213,12 @@ constexpr std::array storage_fields{
             "Overrides of `storage.default` for individual nodes, keyed by node, such as "
             "\"broker:2\", \"controller:0\" or \"zk:0\".",
             disks),
+    field<&Storage::directories>(
+        "directories",
+        "Log directories that have their own disk, keyed by broker ID and index in log.dirs, such "
+        "as \"2/0\", \"*/1\" or \"*/*\". The settings override those of the broker's disk, which "
+        "holds the other directories.")
+        .whole(types::directory_disks),
 };
 
 }  // namespace

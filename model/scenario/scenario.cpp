@@ -82,6 +82,23 @@ DiskSettings usual_disk()
             .power_loss = PowerLoss::lose_unsynced};
 }
 
+RemoteStoreSettings usual_remote_store()
+{
+    return {.latency = DurationSpec::constant(sim::Duration{20'000'000}),
+            .bandwidth = Bandwidth{800'000'000},
+            .errors = Probability{}};
+}
+
+std::vector<DiskSettings> Storage::of_directory(std::int32_t broker, std::int32_t directory) const
+{
+    std::vector<DiskSettings> settings;
+    for (DirectoryDisk const& disk : directories)
+        if (disk.broker.value_or(broker) == broker &&
+            disk.directory.value_or(directory) == directory)
+            settings.push_back(disk.is);
+    return settings;
+}
+
 DurationSpec DurationSpec::constant(sim::Duration value)
 {
     DurationSpec spec;
@@ -232,6 +249,10 @@ std::string_view to_string(Verb verb)
         return "drop-request";
     case Verb::drop_response:
         return "drop-response";
+    case Verb::remote_store:
+        return "remote-store";
+    case Verb::move_replica:
+        return "move-replica";
     case Verb::migrate:
         return "migrate";
     }

@@ -16,6 +16,7 @@
 #include "model/scenario/action.h"
 #include "model/scenario/application.h"
 #include "model/scenario/machine.h"
+#include "model/scenario/share_spec.h"
 #include "model/scenario/terms.h"
 #include "model/switches/switches.h"
 #include "model/text/text_template.h"
@@ -107,6 +108,7 @@ struct ClusterSpec {
     std::map<std::int32_t, MachineSpec> controller_machines;
     ConfigMap features;
     std::optional<SupervisorSpec> supervisor{};
+    RemoteStoreSettings remote_store{usual_remote_store()};  // All fields are set.
 
     bool operator==(ClusterSpec const&) const = default;
 
@@ -139,14 +141,28 @@ struct Network {
     bool operator==(Network const&) const = default;
 };
 
+// A separate disk for each matching log directory.
+struct DirectoryDisk {
+    std::optional<std::int32_t> broker;     // Nothing: every broker.
+    std::optional<std::int32_t> directory;  // The index in log.dirs; nothing: every directory.
+    DiskSettings is;
+
+    bool operator==(DirectoryDisk const&) const = default;
+};
+
 struct Storage {
     std::string backend{"memory"};
     DiskSettings by_default{usual_disk()};         // Complete but for capacity.
     std::map<std::int32_t, DiskSettings> brokers;  // Node id -> what differs.
     std::map<std::int32_t, DiskSettings> controllers;
     std::map<std::int32_t, DiskSettings> zookeepers;
+    std::vector<DirectoryDisk> directories;  // From the least to the most specific.
 
     bool operator==(Storage const&) const = default;
+
+    // The settings to apply, in order, over those of the broker's disk. If there are none, the
+    // directory is on the broker's disk.
+    std::vector<DiskSettings> of_directory(std::int32_t broker, std::int32_t directory) const;
 };
 
 enum class Arrival : std::uint8_t {
@@ -319,6 +335,7 @@ struct ReaderWorkload {
     Work work{Work::between_polls};
     ConfigMap config;
     std::optional<GroupSpec> group;
+    std::optional<ShareSpec> share{};  // Set for a member of a share group, instead of `group`.
 
     bool operator==(ReaderWorkload const&) const = default;
 };

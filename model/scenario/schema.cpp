@@ -58,7 +58,7 @@ constexpr std::string_view value_definitions = R"json({
   "selector": {"oneOf": [ {"$ref": "#/definitions/selector1"},
     {"type": "array", "minItems": 1, "items": {"$ref": "#/definitions/selector1"}} ]},
   "selector1": {"type": "string", "pattern":
-    "^!?(all|majority|minority|minority-third|primaries|brokers|controllers|zookeepers|clients|there|programs|requester|(broker|controller|zk|client|rack|leader|follower|isr|preferred|coordinator|txn-coordinator|directory):[A-Za-z0-9._*/\\[\\]-]+)(\\([1-9][0-9]*\\))?$"}
+    "^!?(all|majority|minority|minority-third|primaries|brokers|controllers|zookeepers|clients|there|programs|requester|(broker|controller|zk|client|rack|leader|follower|isr|preferred|coordinator|txn-coordinator|share-coordinator|remote-metadata|directory):[A-Za-z0-9._*/\\[\\]-]+)(\\([1-9][0-9]*\\))?$"}
 })json";
 
 Node reference(std::string_view name)

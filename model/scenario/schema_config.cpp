@@ -134,9 +134,12 @@ Node schema_of_config(std::vector<Scope> const& scopes)
         }
         member_named(properties, key.name) = std::move(entry);
     }
-    return object_node({{"type", text_node("object")},
-                        {"additionalProperties", truth_node(false)},
-                        {"properties", std::move(properties)}});
+    Node schema = object_node({{"type", text_node("object")},
+                               {"additionalProperties", truth_node(false)},
+                               {"properties", std::move(properties)}});
+    if (scopes.front() == Scope::broker)
+        member_named(schema, "patternProperties") = node_of(R"({"^(rsm|rlmm)[.]config[.]": true})");
+    return schema;
 }
 
 }  // namespace odradek::kafka

@@ -14,7 +14,7 @@ namespace odradek::kafka {
 
 namespace {
 
-enum class SelectorForm { word, node, client, name, partition, directory };
+enum class SelectorForm { word, node, client, name, partition, directory, share_partition };
 
 struct KindRow {
     SelectorKind kind;
@@ -23,7 +23,7 @@ struct KindRow {
     std::string_view example;
 };
 
-constexpr std::array<KindRow, 24> kinds{{
+constexpr std::array<KindRow, 26> kinds{{
     {SelectorKind::all, "all", SelectorForm::word, "all"},
     {SelectorKind::brokers, "brokers", SelectorForm::word, "brokers"},
     {SelectorKind::controllers, "controllers", SelectorForm::word, "controllers"},
@@ -49,6 +49,10 @@ constexpr std::array<KindRow, 24> kinds{{
     {SelectorKind::there, "there", SelectorForm::word, "there"},
     {SelectorKind::programs, "programs", SelectorForm::word, "programs"},
     {SelectorKind::requester, "requester", SelectorForm::word, "requester"},
+    {SelectorKind::share_coordinator, "share-coordinator", SelectorForm::share_partition,
+     "share-coordinator:workers/jobs-0"},
+    {SelectorKind::remote_metadata, "remote-metadata", SelectorForm::partition,
+     "remote-metadata:orders-0"},
 }};
 
 KindRow const& row_of(SelectorKind kind)
@@ -237,6 +241,11 @@ Parsed<SelectorTerm> parse_selector_term(std::string_view text)
     case SelectorForm::partition:
         good = read_partition(after, term);
         break;
+    case SelectorForm::share_partition:
+        term.group = after.substr(0, after.find('/'));
+        good = term.group != after && is_name(term.group) &&
+               read_partition(after.substr(term.group.size() + 1), term);
+        break;
     case SelectorForm::directory:
         good = read_directory(after, term);
         break;
@@ -277,6 +286,9 @@ std::string to_string(SelectorTerm const& term)
         break;
     case SelectorForm::partition:
         text += ":" + term.name + "-" + index_text(term);
+        break;
+    case SelectorForm::share_partition:
+        text += fmt::format(":{}/{}-{}", term.group, term.name, index_text(term));
         break;
     case SelectorForm::directory:
         text += fmt::format(":{}/{}", index_text(term), term.directory.value_or(0));

@@ -21,12 +21,14 @@ extern Shape const network_shape;
 extern Shape const link_shape;
 extern Shape const storage_shape;
 extern Shape const disk_shape;
+extern Shape const remote_store_shape;
 extern Shape const topic_shape;
 extern Shape const quota_shape;
 extern Shape const workload_shape;  // What all types have.
 extern Shape const producer_shape;
 extern Shape const reader_shape;  // Both of a ReaderWorkload.
 extern Shape const group_shape;
+extern Shape const share_group_shape;
 extern Shape const transform_shape;
 extern Shape const external_shape;
 extern Shape const program_shape;
@@ -46,6 +48,7 @@ namespace types {
 extern FieldType const features;
 extern FieldType const switches;  // ProtocolSwitches
 extern FieldType const topics;    // Of the whole file.
+extern FieldType const directory_disks;
 extern FieldType const groups;
 extern FieldType const workloads;
 extern FieldType const exhibits;
@@ -73,6 +76,8 @@ void finish_transform(Decoder& decoder, Fields& fields, Workload& workload);
 // Of "processing" and "processingPerRecord", which are one member.
 bool is_per_record(Decoder& decoder, Fields& fields);
 void keep_one_processing(bool per_record, Node& json);
+void check_topics_read(Decoder& decoder, Fields& fields);
+void tidy_reader(ReaderWorkload const& reader, Node& json);
 bool uses_placeholder(RecordTemplate const& record, TextTemplate::Fill fill);
 ConfigMap quotas_in(Decoder& decoder, Node const& node);
 // What the servers allow to single groups.

@@ -118,6 +118,8 @@ enum class SelectorKind : std::uint8_t {
     there,            // Whose event the step's `when` has waited for.
     programs,         // Every instance of every program workload.
     requester,        // The client that sent the request in the step's `when`.
+    share_coordinator,  // share-coordinator:workers/orders-0
+    remote_metadata,    // The leader of the __remote_log_metadata partition for a partition.
 };
 
 struct SelectorTerm {
@@ -129,6 +131,7 @@ struct SelectorTerm {
     std::optional<std::int32_t> directory;
     bool active{false};                 // `controller:active`, `zk:leader`
     std::optional<std::int32_t> count;  // `(2)`: that many of them, drawn from the seed.
+    std::string group{};                // For share_coordinator, whose `name` is the topic.
 
     bool operator==(SelectorTerm const&) const = default;
 };
@@ -232,6 +235,17 @@ struct DiskSettings {
 };
 
 DiskSettings usual_disk();
+
+// The remote store of tiered storage. Unset fields are inherited.
+struct RemoteStoreSettings {
+    std::optional<DurationSpec> latency;  // Of each operation, excluding the transfer.
+    std::optional<Bandwidth> bandwidth;   // Of each transfer.
+    std::optional<Probability> errors;    // Of an operation.
+
+    bool operator==(RemoteStoreSettings const&) const = default;
+};
+
+RemoteStoreSettings usual_remote_store();
 
 // ---- Positions in partitions
 

@@ -53,6 +53,8 @@ inline constexpr std::string_view kraft_version_feature = "kraft.version";
 inline constexpr std::string_view elr_feature = "eligible.leader.replicas.version";
 // 1: groups may be of KIP-848.
 inline constexpr std::string_view group_version_feature = "group.version";
+// 1: share groups (KIP-932). 2: their dead-letter topics (KIP-1191).
+inline constexpr std::string_view share_version_feature = "share.version";
 
 // The highest version of a feature that the software of `version` knows; nothing: it does not know
 // the feature. Features that nothing here depends on are known as Kafka knows them.

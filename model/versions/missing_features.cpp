@@ -18,12 +18,11 @@ struct Feature {
 std::vector<Feature> const& features()
 {
     static std::vector<Feature> const all{
-        {"share groups", "KIP-932, Kafka 4.2", {"share", "group.share."}},
+        {"MirrorMaker", "KIP-382", {"mirror"}},
         {"streams groups", "KIP-1071, Kafka 4.2", {"streams", "group.streams."}},
-        {"records that a share group gave up", "KIP-1191, Kafka 4.4", {"errors.deadletterqueue."}},
-        {"two-phase commit", "KIP-939, Kafka 4.1", {"transaction.two.phase.commit.enable"}},
-        {"controller auto-join", "KIP-1186, Kafka 4.2", {"controller.quorum.auto.join.enable"}},
-        {"cordoned log directories", "KIP-1066, Kafka 4.3", {"cordoned.log.dirs"}},
+        {"two-phase commit",
+         "KIP-939, not usable in any release up to Kafka 4.4",
+         {"transaction.two.phase.commit.enable"}},
         {"size limits for KRaft fetches", "KIP-1219, Kafka 4.3", {"controller.quorum.fetch."}},
         {"rack-aware partitioning", "KIP-1123, Kafka 4.4", {"partitioner.rack.aware"}},
         {"controller mutation quotas", "KIP-599", {"controller_mutation_rate"}},

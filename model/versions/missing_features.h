@@ -7,7 +7,7 @@
 
 namespace odradek::kafka {
 
-// "share groups: KIP-932, Kafka 4.2" for "share.session.timeout.ms"; empty if it is none of them.
+// "streams groups: KIP-1071, Kafka 4.2" for "streams.version"; empty if it is none of them.
 std::string missing_feature(std::string_view name);
 
 }  // namespace odradek::kafka

@@ -57,6 +57,8 @@ ConfigMap log_values()
             {"flush.messages", "5"},
             {"flush.ms", "1000"},
             {"index.interval.bytes", "100"},
+            {"local.retention.bytes", "5000"},
+            {"local.retention.ms", "1000"},
             {"max.compaction.lag.ms", "1000"},
             {"max.message.bytes", "5000"},
             {"message.timestamp.after.max.ms", "1000"},
@@ -89,14 +91,15 @@ void check_log_keys(std::string const& mode, std::string_view level)
     }
     ModelCluster cluster(in_mode(mode, {"/workloads={}", timeline(steps)}));
     BrokerConfig const server = resolve_broker_config(version, {});
-    TopicKeys const& defaults = *server.topic;
-    auto const effective = [&](int broker) -> TopicKeys {
-        return cluster.replica(broker)->topic();
+    auto const keys_of = [](TopicConfig const& config) {
+        return std::pair<TopicKeys, TieredTopicKeys>{config, config};
     };
+    auto const defaults = keys_of(*server.topic);
+    auto const effective = [&](int broker) { return keys_of(cluster.replica(broker)->topic()); };
     second = 6;
     for (auto const& entry : log_values()) {
         CAPTURE(entry.first);
-        TopicKeys const altered = *resolve_topic_config(version, ConfigMap{entry}, server);
+        auto const altered = keys_of(*resolve_topic_config(version, ConfigMap{entry}, server));
         REQUIRE(altered != defaults);
         cluster.run_until(++second);
         CHECK(effective(1) == altered);
@@ -113,7 +116,7 @@ TEST_CASE("every simulated log key reaches the replicas when it is set and when 
 {
     for (ConfigKey const& key : all_keys())
         if (key.has_scope(Scope::topic) && key.fidelity == Fidelity::simulated &&
-            !key.broker_synonym.empty())
+            !key.broker_synonym.empty() && key.exists_in({3, 9}))
             CHECK_MESSAGE(log_values().contains(key.name), std::string(key.name));
     for (std::string const mode : modes)
         for (std::string_view const level : {topic_level, first_broker, all_brokers}) {

@@ -125,7 +125,8 @@ TEST_CASE("every key has the type, default and range that Kafka gives it, in eac
         Lines here = keys_of(version);
         std::erase_if(here, [&](std::string const& line) {
             std::string const name{split(line, '\t')[2]};
-            return !kafka.contains(line) && undefined.contains(name);
+            return !kafka.contains(line) &&
+                   (undefined.contains(name) || name.starts_with("rlmm.config."));
         });
         CHECK(difference(kafka, here) == "");
     }

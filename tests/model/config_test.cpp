@@ -159,18 +159,17 @@ TEST_CASE("a key is checked for its place, its version, its value and its fideli
     CHECK(told(server, v40, "log.retention.hours", "168") == "fine");
     CHECK(told(server, v40, "log.retention.hours", "0168") == "fine");  // The same number.
     CHECK(told(server, v40, "log.retention.hours", "1") == "fine");
-    CHECK(
-        told({Scope::topic}, v40, "remote.storage.enable", "true") ==
-        "error: remote.storage.enable is not simulated yet; remove the key (its default is false)");
+    CHECK(told(server, v40, "rsm.config.chunk.size", "1") ==
+          "warning: rsm.config.chunk.size has no effect in a simulation");
     CHECK(told(server, v40, "auto.leader.rebalance.enable", "false") == "fine");
-    CHECK(told(server, v40, "group.share.max.size", "10") ==
-          "error: group.share.max.size is not simulated yet (share groups: KIP-932, Kafka 4.2); "
-          "remove the key (its default is 200)");
+    CHECK(told(server, v41, "group.streams.session.timeout.ms", "10") ==
+          "error: group.streams.session.timeout.ms is not simulated yet (streams groups: KIP-1071, "
+          "Kafka 4.2); remove the key (its default is 45000)");
     KafkaVersion const v44{4, 4};
     CHECK(told(server, v44, "max.decompressed.message.bytes", "10") ==
           "error: max.decompressed.message.bytes is not simulated yet (Kafka 4.4); remove the key "
           "(its default is 2147483639)");
-    CHECK(check_config({Scope::topic}, v40, "remote.storage.enable", "true").front().not_simulated);
+    CHECK(check_config(server, v44, "max.decompressed.message.bytes", "10").front().not_simulated);
     CHECK(told({Scope::topic}, v39, "segment.bytes", "100") == "fine");
     CHECK(told({Scope::topic}, v41, "segment.bytes", "100") ==
           "error: segment.bytes must be at least 1048576, not 100");

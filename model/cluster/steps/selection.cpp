@@ -4,6 +4,8 @@
 
 #include "model/cluster/process.h"
 #include "model/coordinator/internal_topic.h"
+#include "model/protocol/remote_log_metadata.h"
+#include "model/protocol/share_state.h"
 #include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
@@ -52,6 +54,19 @@ std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& c
         case SelectorKind::isr:
             for (BrokerId const id : partition.isr)
                 add(id);
+            break;
+        case SelectorKind::share_coordinator:
+            if (auto const state = internal_partition_in(
+                    cluster.image(), share_state_topic_name,
+                    share_coordinator_key(term.group, {topic->id(), i})))
+                add(cluster.image().partition(*state)->leader);
+            break;
+        case SelectorKind::remote_metadata:
+            if (auto const metadata = cluster.image().topic(remote_log_metadata_topic_name)) {
+                TopicPartition const id{topic->id(), i};
+                add(metadata->partition(remote_metadata_partition(id, metadata->partition_count()))
+                        .leader);
+            }
             break;
         default:
             add(partition.replicas.front());
@@ -184,6 +199,8 @@ std::vector<NodeId> Selection::resolve_term(SelectorTerm const& term, Situation 
     case SelectorKind::follower:
     case SelectorKind::isr:
     case SelectorKind::preferred:
+    case SelectorKind::share_coordinator:
+    case SelectorKind::remote_metadata:
         nodes = partition_nodes(term, cluster);
         break;
     case SelectorKind::coordinator:
