@@ -340,6 +340,7 @@ private:
         Fifo<Input> backlog;  // While the process runs it is empty, or due.
         Process blueprint;
         std::string name;
+        std::optional<Timer> client_watch;  // Outbox::watch_clients()
     };
     struct alignas(64) Host {
         Clock clock;
@@ -439,6 +440,7 @@ private:
     bool waits_in_line(NodeId node, Wish const& wish) const;
     static bool same_connection(Wish const& a, Wish const& b);
     static bool survives_disk_error(Wish& wish);
+    [[gnu::noinline]] void on_client_gone(NodeId server);
     void forget_unread(NodeId node, Wish const& wish);
     void look_beside(Work<Machine, Input>& work);
     void work_on(NodeId node, Input const& input);

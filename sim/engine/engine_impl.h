@@ -81,10 +81,12 @@ void Engine<Model>::on_unusual_network(Event const& event)
 {
     Input const input{Input::Kind::network, network_.on_event(agenda_, chance_, event)};
     free_dropped();
-    // A server learns nothing of clients that go: it reads requests until there are none.
+    // A server gets no input for a client that disconnects.
     bool const servers_end =
         input.network.kind == NetworkInput::Kind::disconnected && input.network.end == End::server;
-    if (input.network.kind != NetworkInput::Kind::none && !servers_end)
+    if (servers_end)
+        on_client_gone(input.network.to);
+    else if (input.network.kind != NetworkInput::Kind::none)
         give(nodes_[input.network.to.value], input);
 }
 

@@ -46,6 +46,7 @@ void Engine<Model>::die(NodeId id)
     node.has_begun = false;
     node.backlog_is_due = false;
     node.timers.forget_all();
+    node.client_watch.reset();
     for (; !node.backlog.empty(); node.backlog.pop())
         forget(node.backlog.front());
     if (node.work != no_work) {

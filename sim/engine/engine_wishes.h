@@ -52,6 +52,9 @@ void Engine<Model>::carry_out_wishes(Node& of)
         case WishKind::mute:
             network_.mute(node, wish.request, now() + wish.delay);
             break;
+        case WishKind::watch_clients:
+            of.client_watch = wish.timer;
+            break;
         case WishKind::exit:
             die(node);
             return;
@@ -103,8 +106,18 @@ void Engine<Model>::send(Node const& node, Wish const& wish, Message& message, I
         taken = network_.reply(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
     else
         taken = network_.tell(agenda_, chance_, node.id, wish.request, handle, bytes, ready);
-    if (!taken)
-        free_message(handle);
+    if (taken)
+        return;
+    free_message(handle);
+    if (wish.kind != WishKind::send)
+        on_client_gone(node.id);
+}
+
+template <class Model>
+void Engine<Model>::on_client_gone(NodeId server)
+{
+    if (Node& node = nodes_[server.value]; node.client_watch)
+        arm(node, *node.client_watch, {});
 }
 
 template <class Model>
@@ -126,11 +139,13 @@ void Engine<Model>::carry_out_network(NodeId node, Wish const& wish, Message* me
         send(nodes_[node.value], wish, *message, ready);
         break;
     case WishKind::finish:
-        network_.reply(agenda_, chance_, node, wish.request, Network::no_handle, 0, ready);
+        if (!network_.reply(agenda_, chance_, node, wish.request, Network::no_handle, 0, ready))
+            on_client_gone(node);
         break;
     case WishKind::hang_up:
         forget_unread(node, wish);
         network_.hang_up(agenda_, chance_, node, wish.request, ready);
+        on_client_gone(node);
         break;
     default:
         break;

@@ -4,6 +4,11 @@
 
 namespace odradek::sim {
 
+bool Env::is_open(RequestId request) const
+{
+    return network == nullptr || network->is_open(self, request);
+}
+
 bool Env::may_park(RequestId request) const
 {
     return network != nullptr && !drifts && network->may_park(request);

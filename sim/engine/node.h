@@ -72,6 +72,8 @@ struct Env {
     Duration worked{};
     bool reckons{true};  // False: what it could work out for many at once it does one by one.
 
+    // Whether the connection that the request came over is still open at this process's end.
+    bool is_open(RequestId request) const;
     // Whether a request may be parked now, as far as the world is concerned.
     bool may_park(RequestId request) const;
     // How far a request is that is parked, or was until this instant: one of a client, or one's own
@@ -122,6 +124,7 @@ enum class WishKind : std::uint8_t {
     unpark_request,  // As the server.
     answer_under_way,
     request_under_way,
+    watch_clients,
 };
 
 // A new path of a file.
@@ -139,7 +142,7 @@ struct Wish {
     WishKind kind{};
     bool notify{false};           // flush, read: tell when it is complete
     Peer peer;                    // connect, close, send, unpark, request_under_way
-    Timer timer;                  // arm, cancel
+    Timer timer;                  // arm, cancel, watch_clients
     FileId file;                  // disk wishes
     std::int32_t correlation{0};  // send, request_under_way
     std::uint32_t index{0};  // what is sent: into messages(); append, replace, rename: blobs();
@@ -188,6 +191,9 @@ public:
     // The request needs no answer (acks=0): go on to the next of that connection.
     void finish(RequestId request) { add(WishKind::finish).request = request; }
     void hang_up(RequestId request) { add(WishKind::hang_up).request = request; }
+    // For the rest of this incarnation, `timer` fires whenever a connection from a client may have
+    // ended. Env::is_open() identifies the connection.
+    void watch_clients(Timer timer) { add(WishKind::watch_clients).timer = timer; }
     // For so long from now on nothing more is read from the connection that the request came over.
     void mute(RequestId request, Duration length)
     {

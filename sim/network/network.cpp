@@ -191,6 +191,11 @@ void Network::mute(NodeId server, RequestId request, Instant until)
         connections_[index].reads_on_at = std::max(connections_[index].reads_on_at, until);
 }
 
+bool Network::is_open(NodeId server, RequestId request) const
+{
+    return find_request(server, request) != nil;
+}
+
 void Network::hang_up(Agenda& agenda, Chance& chance, NodeId server, RequestId request,
                       Instant earliest)
 {

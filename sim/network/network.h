@@ -146,6 +146,7 @@ public:
               std::uint64_t bytes, Instant earliest);
     // The server reads nothing from the connection of a request before then.
     void mute(NodeId server, RequestId request, Instant until);
+    bool is_open(NodeId server, RequestId request) const;
     // The server closes the connection a request came over.
     void hang_up(Agenda&, Chance&, NodeId server, RequestId request, Instant earliest);
 
