@@ -42,6 +42,13 @@ std::optional<Epoch> LeaderEpochCache::latest_epoch() const
     return entries_.back().epoch;
 }
 
+Epoch LeaderEpochCache::epoch_at(Offset offset) const
+{
+    auto const found = std::find_if(entries_.rbegin(), entries_.rend(),
+                                    [&](EpochEntry const& entry) { return entry.start <= offset; });
+    return found == entries_.rend() ? no_epoch : found->epoch;
+}
+
 EpochAndOffset LeaderEpochCache::end_offset_for(Epoch epoch, Offset log_end) const
 {
     EpochAndOffset const undefined;

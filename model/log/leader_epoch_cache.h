@@ -29,6 +29,8 @@ public:
     // True when something changed, and the checkpoint must be written.
     bool assign(Epoch epoch, Offset start);
     std::optional<Epoch> latest_epoch() const;
+    // The epoch of the record at `offset`; -1 if it precedes the first entry.
+    Epoch epoch_at(Offset offset) const;
     // Where records of `epoch` end in a log that ends at `log_end`; when the epoch is not known,
     // the largest known one below it and its end. Older than every entry: it ends where the first
     // begins. Undefined (-1, -1) when it is newer than the latest, or nothing is known. KIP-279.

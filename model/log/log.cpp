@@ -35,6 +35,11 @@ Error check_appended_records(RecordBatch const& batch, TopicConfig const& topic,
         return record_rules(topic, wall).check(batch);
     if (!is_in_time(batch, topic, wall))
         return Error::invalid_timestamp;
+    // Dead letters, the only records from a broker that have headers, may lack a key.
+    if (topic.cleanup_policy.compacts && batch.contents && !batch.contents->headers(0).empty())
+        for (std::int32_t place = 0; place < batch.record_count; ++place)
+            if (!batch.contents->key(place))
+                return Error::invalid_record;
     // LogValidator: compaction needs a key. In a synthetic batch, all records have one or none has.
     if (topic.cleanup_policy.compacts && batch.synthetic() && batch.record_count != 0 &&
         !batch.key(0))
@@ -99,6 +104,7 @@ void Log::restart_as(TopicPartition partition, Env const& env, TopicConfig const
 {
     partition_ = partition;
     cleaned_to_.reset();
+    highest_remote_offset_ = no_offset;
     truncate_fully_and_start_at(env, Offset{0}, topic, out);
 }
 
@@ -151,6 +157,15 @@ void Log::mark_deleted(Env const& env, Duration delay, Out& out) const
     for (Offset const at : snapshots_)
         if (auto const file = env.disk->find(LogSegment::path(*path_, at, ".snapshot")))
             mark(*file);
+}
+
+void Log::take_over(Log const& current, sim::Ref<PartitionName> path)
+{
+    path_ = std::move(path);
+    for (LogSegment& segment : segments_)
+        segment.set_directory(path_);
+    cleaned_to_ = current.cleaned_to_;
+    flushes_.succeed(current.flushes_);
 }
 
 std::uint64_t Log::size_bytes() const
@@ -356,7 +371,7 @@ void Log::truncate_fully_and_start_at(Env const& env, Offset start, TopicConfig 
         segments_.emplace_back(env, path_, start, Duration{}, old.back().file());
     else if (segments_.empty())
         add_segment(env, start, topic, out);
-    start_ = end_ = start;
+    start_ = local_start_ = end_ = start;
     // KAFKA-9491: it may lie before the start of the log else.
     if (rules_.high_watermark_follows_full_cut)
         high_watermark_ = start;

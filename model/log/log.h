@@ -6,6 +6,7 @@
 // first. Source: org.apache.kafka.storage.internals.log.{UnifiedLog, LocalLog, LogLoader}.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -117,6 +118,26 @@ public:
     // before it are deleted by the next delete_old_segments().
     bool raise_start(Offset start, Out& out);
 
+    // -- Tiered storage (log_tiering.cpp) -----------------------------------------------------
+    bool tiered(TopicConfig const& topic) const
+    {
+        return topic.remote_storage_enable && may_be_tiered(topic);
+    }
+    // The first offset that is served from disk.
+    Offset local_start() const { return std::max(start_, local_start_); }
+    // Inclusive, and -1 if unknown. It is not persisted.
+    Offset highest_remote_offset() const { return highest_remote_offset_; }
+    void set_highest_remote_offset(Offset offset) { highest_remote_offset_ = offset; }
+    // The producer snapshot at the base offset of a segment.
+    std::vector<ProducerEntry> producers_at(Env const& env, Offset base) const;
+    // The steps of a rebuild, after truncate_fully_and_start_at().
+    void restore_start(Offset start);
+    void restore_epochs(std::vector<EpochEntry> const& entries, Out& out);
+    void restore_producers(Env const& env, std::vector<ProducerEntry> const& entries, bool fsync,
+                           Out& out);
+    // Empties this log, and restarts it at the first local segment of `current`.
+    void start_like(Env const& env, Log const& current, TopicConfig const& topic, Out& out);
+
     // -- Append -------------------------------------------------------------------------------
     struct Appended {
         Error error{Error::none};
@@ -171,6 +192,8 @@ public:
     // Drops everything; the next offset is `start`.
     void truncate_fully_and_start_at(Env const& env, Offset start, TopicConfig const& topic,
                                      Out& out);
+    // A future log replaces `current`, and its directory has been renamed to `path` (KIP-113).
+    void take_over(Log const& current, sim::Ref<PartitionName> path);
     // It is hosted no more: its directory is renamed at once, "orders-0.<topic id>-delete", and its
     // files are deleted after `delay` (timer log_file_delete).
     void mark_deleted(Env const& env, Duration delay, Out& out) const;
@@ -250,6 +273,7 @@ public:
     }
 
 private:
+    bool may_be_tiered(TopicConfig const& topic) const;
     LogSegment& active() { return segments_.back(); }
     // The segment whose range holds `offset`; the last that begins at or before it.
     std::size_t segment_of(Offset offset) const;
@@ -285,6 +309,7 @@ private:
     Files files_;
     std::vector<LogSegment> segments_;  // Ascending; never empty once begun.
     Offset start_{0};
+    Offset local_start_{0};  // Matters only above `start_`.
     Offset end_{0};
     Offset high_watermark_{0};
     LeaderEpochCache epochs_;
@@ -293,6 +318,7 @@ private:
     LogFlushes flushes_;
     Instant next_expiration_check_;
     std::optional<Offset> cleaned_to_;
+    Offset highest_remote_offset_{no_offset};
     std::uint32_t cuts_{0};
     Rules rules_;
     // Before KAFKA-9196: the high watermark stood at the end of a segment when the next began, and

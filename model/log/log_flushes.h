@@ -35,6 +35,12 @@ public:
     void set_awaited() { awaited_ = count_; }
     std::uint32_t awaited() const { return awaited_; }
     std::uint32_t done() const { return done_; }
+    // Completes the tickets of a log that this one replaces.
+    void succeed(LogFlushes const& replaced)
+    {
+        count_ += replaced.count_;
+        done_ += replaced.count_;
+    }
 
 private:
     struct Flush {

@@ -264,6 +264,8 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
     cleaned_to_ = checkpoints.cleaned;
     std::map<Offset, SegmentFiles> const& files = listing.segments;
     bool broken = false;
+    // KAFKA-15351: the first records of a tiered log may be in the remote store only.
+    bool const keeps_start = tiered(topic) && switches.tiered_log_start_survives_restart;
     for (auto at = files.begin(); at != files.end(); ++at) {
         Offset const base = at->first;
         auto const next = std::next(at);
@@ -286,7 +288,7 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
             continue;
         }
         if (segments_.empty())
-            start_ = std::max(base, checkpoints.log_start);
+            start_ = keeps_start ? checkpoints.log_start : std::max(base, checkpoints.log_start);
         segments_.push_back(std::move(segment));
         end_ = base;
         if (beyond) {
@@ -319,7 +321,8 @@ Log::Recovery Log::load(Env const& env, std::vector<sim::FileId> const& own, Las
         add_segment(env, checkpoints.log_start, topic, out);
         end_ = checkpoints.log_start;
     }
-    start_ = std::max(segments_.front().base(), checkpoints.log_start);
+    local_start_ = segments_.front().base();
+    start_ = keeps_start ? checkpoints.log_start : std::max(local_start_, checkpoints.log_start);
     epochs_.truncate_from_end(end_);
     epochs_.truncate_from_start(start_);
     if (epochs_.entries() != written)

@@ -12,6 +12,10 @@ std::vector<Log::Deleted> Log::delete_old_segments(Env const& env, TopicConfig c
 {
     std::vector<Deleted> deleted;
     finish_swap(env, out);
+    // Local retention applies only while segments are being copied to the remote store.
+    bool const uploads = tiered(topic) && !topic.remote_log_copy_disable;
+    std::int64_t const max_bytes = uploads ? topic.local_retention_size() : topic.retention_bytes;
+    Duration const max_age = uploads ? topic.local_retention() : topic.retention;
     // The oldest ones for which `expired` holds; the last one of the log only if it has records.
     auto const pass = [&](DeletionReason reason, auto&& expired) {
         std::size_t count = 0;
@@ -24,6 +28,11 @@ std::vector<Log::Deleted> Log::delete_old_segments(Env const& env, TopicConfig c
                 break;
             if (!expired(segment, upper, last) || (last && segment.empty()))
                 break;
+            if (uploads && upper - 1 > highest_remote_offset_ && (last || upper > start_)) {
+                if (last)
+                    roll(env, topic, "local retention of the active segment", out);
+                break;
+            }
         }
         if (count == 0)
             return;
@@ -39,7 +48,8 @@ std::vector<Log::Deleted> Log::delete_old_segments(Env const& env, TopicConfig c
         Offset const start = segments_.front().base();
         while (!snapshots_.empty() && snapshots_.front() < start)
             delete_snapshot(env, snapshots_.front(), topic.file_delete_delay, out);
-        if (start > start_) {
+        local_start_ = start;
+        if (start > start_ && !uploads) {
             start_ = start;
             high_watermark_ = std::max(high_watermark_, start_);
             producers_.on_high_watermark(high_watermark_);
@@ -53,10 +63,10 @@ std::vector<Log::Deleted> Log::delete_old_segments(Env const& env, TopicConfig c
     pass(DeletionReason::log_start,
          [&](LogSegment const&, Offset upper, bool last) { return !last && upper <= start_; });
     // What is only compacted knows no age and no size.
-    if (!topic.cleanup_policy.deletes)
+    if (!topic.cleanup_policy.deletes && !uploads)
         return deleted;
-    if (topic.retention_bytes >= 0) {
-        auto excess = static_cast<std::int64_t>(size_bytes()) - topic.retention_bytes;
+    if (max_bytes >= 0) {
+        auto excess = static_cast<std::int64_t>(size_bytes()) - max_bytes;
         pass(DeletionReason::size, [&](LogSegment const& segment, Offset, bool) {
             auto const bytes = static_cast<std::int64_t>(segment.size_bytes());
             if (excess - bytes < 0)
@@ -65,9 +75,9 @@ std::vector<Log::Deleted> Log::delete_old_segments(Env const& env, TopicConfig c
             return true;
         });
     }
-    if (topic.retention != Duration::forever())
+    if (max_age != Duration::forever())
         pass(DeletionReason::time, [&](LogSegment const& segment, Offset, bool) {
-            return env.wall - segment.largest_timestamp() > topic.retention;
+            return env.wall - segment.largest_timestamp() > max_age;
         });
     return deleted;
 }

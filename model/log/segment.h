@@ -122,6 +122,7 @@ public:
     void rename(SegmentSuffix suffix, Out& out);
     // As old as the one whose place it takes: for retention, should it have no records.
     void set_age_of(LogSegment const& other) { created_ = modified_ = other.largest_timestamp(); }
+    void set_directory(sim::Ref<PartitionName> const& renamed) { directory_ = renamed; }
     // Its files go at once.
     void discard(Out& out) const;
 

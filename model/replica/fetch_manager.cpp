@@ -75,6 +75,13 @@ void FetchManager::answer_or_wait(ReplicaContext const& at, PartitionTable& part
     bool const in_session = arrival.session != FetchSessions::none;
     auto const min_bytes =
         static_cast<std::uint64_t>(std::clamp(message.min_bytes, 0, at.config.fetch_max_bytes));
+    if (!remote_reads_.empty()) {
+        if (in_session)
+            conclude(partitions, arrival.session, arrival.full, true);
+        remote_.fetches.push_back(
+            {request, std::exchange(response_, {}), std::exchange(remote_reads_, {})});
+        return;
+    }
     if (arrival.urgent || message.max_wait <= Duration{} || arrival.bytes >= min_bytes ||
         must_answer(partitions, message, arrival)) {
         if (in_session)
@@ -160,6 +167,9 @@ void FetchManager::read_one(ReplicaContext const& at, PartitionTable& partitions
     }
     // A whole first batch is given however large it is, or nobody could ever get past it (KIP-74).
     partition.read(at, fetch, wanted, std::min(reading.left, limit), reading.bytes == 0, response);
+    if (partition.is_remote(wanted.fetch_offset) && response.error == Error::none &&
+        !response.diverging_epoch && reading.listener != nullptr)
+        plan_remote_read(at, wanted, std::min(reading.left, limit), reading);
     if (!response.batches.empty() && hold(at).holds(fetch, partition)) {
         response.batches.clear();
         response.partial_batch = {};
@@ -171,6 +181,29 @@ void FetchManager::read_one(ReplicaContext const& at, PartitionTable& partitions
     std::uint64_t const read_bytes = fetched_bytes(response);
     reading.bytes += read_bytes;
     reading.left -= std::min(reading.left, read_bytes);
+}
+
+// ReplicaManager.handleOffsetOutOfRangeError
+void FetchManager::plan_remote_read(ReplicaContext const& at, FetchPartition const& wanted,
+                                    std::uint64_t max_bytes, Reading& reading)
+{
+    if (remote_.throttled)
+        return at.out.observe(RemoteRead{at.self, wanted.partition, RemoteRead::Kind::throttled,
+                                         wanted.fetch_offset});
+    if (remote_.reads_all_partitions ? max_bytes == 0 : !remote_reads_.empty())
+        return;
+    remote_reads_.push_back({wanted.partition, wanted.fetch_offset, max_bytes, reading.bytes == 0,
+                             reading.fetch.read_committed});
+    if (remote_.reserves_bytes) {
+        reading.bytes += max_bytes;
+        reading.left -= max_bytes;
+    }
+}
+
+bool FetchManager::awaits_remote_read(TopicPartition partition) const
+{
+    return std::any_of(remote_reads_.begin(), remote_reads_.end(),
+                       [&](RemoteReadRequest const& read) { return read.partition == partition; });
 }
 
 void FetchManager::take_position(ReplicaContext const& at, Partition& partition, std::uint32_t slot,

@@ -20,6 +20,7 @@
 #include "model/replica/fetch_purgatory.h"
 #include "model/replica/fetch_sessions.h"
 #include "model/replica/partition_table.h"
+#include "model/replica/remote_requests.h"
 #include "model/replica/replication_quota.h"
 
 namespace odradek::kafka {
@@ -30,6 +31,7 @@ public:
 
     // What leaders send to followers that are not in sync.
     ReplicationQuota& quota() { return quota_; }
+    RemoteFetchQueue& remote() { return remote_; }
 
     // -- A request comes in two steps: what followers tell by asking is their leaders' business
     // first.
@@ -119,6 +121,9 @@ private:
     void take_position(ReplicaContext const& at, Partition& partition, std::uint32_t slot,
                        Reading const& reading, FetchPartition const& wanted,
                        FetchPartitionResponse& response);
+    void plan_remote_read(ReplicaContext const& at, FetchPartition const& wanted,
+                          std::uint64_t max_bytes, Reading& reading);
+    bool awaits_remote_read(TopicPartition partition) const;
     FetchHold hold(ReplicaContext const& at);
     // What was read into `response_` of throttled replicas counts against the quota.
     void count_throttled(ReplicaContext const& at, FetchRequest const& fetch);
@@ -160,6 +165,8 @@ private:
     std::vector<std::uint32_t> drafted_;        // Parts of a session in the order of `response_`.
     std::vector<std::uint32_t> drafted_aside_;  // The same while others are answered.
     std::vector<WaitId> due_;
+    std::vector<RemoteReadRequest> remote_reads_;  // Of the request that is arriving.
+    RemoteFetchQueue remote_;
 };
 
 }  // namespace odradek::kafka

@@ -110,7 +110,8 @@ void FetchManager::conclude(PartitionTable& partitions, FetchSessions::Index ind
     for (std::size_t i = 0; i < drafted_.size(); ++i) {
         SessionPartition& part = session.parts[drafted_[i]];
         FetchPartitionResponse& response = response_.partitions[i];
-        bool const has_records = !response.batches.empty();
+        bool const has_records = !response.batches.empty() ||
+                                 (!remote_reads_.empty() && awaits_remote_read(response.partition));
         bool const news = full || has_records || response.error != Error::none ||
                           response.diverging_epoch ||
                           response.high_watermark != part.told_high_watermark ||

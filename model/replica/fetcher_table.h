@@ -14,7 +14,14 @@
 namespace odradek::kafka {
 
 struct Fetcher {
-    enum class Turn : std::uint8_t { idle, fetching, asking_end, asking_start, asking_epochs };
+    enum class Turn : std::uint8_t {
+        idle,
+        fetching,
+        asking_end,
+        asking_start,
+        asking_epochs,
+        rebuilding,  // The tiered storage service works on the first of `to_rebuild`.
+    };
     // A partition that we follow.
     struct Part {
         TopicPartition id;
@@ -38,6 +45,7 @@ struct Fetcher {
     std::vector<std::uint32_t> delayed;  // Parts that back off.
     std::vector<TopicPartition> gone;    // To be forgotten by the session.
     std::vector<FetchPartition> out_of_range;  // Their turn comes before the next fetch.
+    std::vector<FetchPartition> to_rebuild;
     std::vector<OffsetForLeaderPartition> asked_epochs;
     Instant armed{Instant::never()};
 

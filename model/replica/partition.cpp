@@ -66,7 +66,9 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
         return refuse(wanted.current_leader_epoch == no_epoch ? Error::not_leader_or_follower
                                                               : Error::unknown_leader_epoch);
 
-    if (wanted.last_fetched_epoch != no_epoch && !tell_divergence(wanted, response.diverging_epoch))
+    bool const remote = is_remote(wanted.fetch_offset);
+    if (wanted.last_fetched_epoch != no_epoch &&
+        !tell_divergence(wanted, response.diverging_epoch) && !remote)
         return refuse(Error::offset_out_of_range);
     bool const diverging = response.diverging_epoch.has_value();
     bool const below_start = wanted.fetch_offset < log_.start() &&
@@ -74,6 +76,17 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
     if (below_start || (wanted.fetch_offset > log_.end() && !diverging)) {
         response.diverging_epoch.reset();
         return refuse(Error::offset_out_of_range);
+    }
+    if (wanted.fetch_offset < log_.local_start() && !diverging) {
+        if (remote && from_follower)
+            return refuse(Error::offset_moved_to_tiered_storage);
+        if (!remote) {  // Tiering was disabled after this replica had deleted the segment.
+            if (!from_follower)
+                at.out.observe(RemoteRead{at.self, id_, RemoteRead::Kind::out_of_range,
+                                          wanted.fetch_offset, log_.start(),
+                                          log_.high_watermark()});
+            return refuse(Error::offset_out_of_range);
+        }
     }
     response.high_watermark = log_.high_watermark();
     response.last_stable_offset = log_.last_stable_offset();
@@ -86,6 +99,8 @@ void Partition::read(ReplicaContext const& at, FetchRequest const& request,
                                  .end_here = *response.diverging_epoch});
         return;
     }
+    if (remote)
+        return;
     Offset bound = read_bound(request);
     // Redpanda 3036: the last stable offset is where what is not decided begins, and is not given.
     if (request.read_committed && !from_follower && !at.switches.last_stable_offset_exclusive &&
@@ -180,6 +195,8 @@ bool Partition::must_answer(FetchRequest const& request, FetchPartition const& w
 std::uint64_t Partition::available(FetchRequest const& request, FetchPartition const& wanted,
                                    std::uint64_t enough) const
 {
+    if (is_remote(wanted.fetch_offset))
+        return 0;
     auto const limit = static_cast<std::uint64_t>(std::max(wanted.max_bytes, 0));
     return std::min(limit, log_.bytes_between(wanted.fetch_offset, read_bound(request),
                                               std::min(limit, enough)));

@@ -26,6 +26,7 @@
 #include "model/messages/offsets_for_leader_epoch.h"
 #include "model/messages/produce.h"
 #include "model/process/out.h"
+#include "model/observations/tiered.h"
 #include "model/replica/broker_directory.h"
 #include "model/replica/isr.h"
 #include "model/replica/partition_state.h"
@@ -80,6 +81,9 @@ struct FollowerRole {
     bool truncating{false};       // The leader is asked for epochs first (designs before KIP-595).
     bool epoch_forgotten{false};  // Names no epoch with its fetches (before KAFKA-15510).
     bool in_sync{false};          // Has all that the leader's last answer called committed.
+    // A rebuild from the remote store emptied the log and then failed. The fetcher keeps its
+    // previous position, so that the leader's error starts another attempt.
+    std::optional<EpochAndOffset> position_before_rebuild;
 };
 
 struct IdleRole {};
@@ -92,6 +96,13 @@ public:
     std::string const& name() const { return log_.name(); }  // "orders-0".
     Log const& log() const { return log_; }
     Log& log() { return log_; }
+    // The effects of a move to another log directory (KIP-113).
+    struct Move {
+        bool cleaning_paused{false};     // Both retention and compaction.
+        Offset future_start{no_offset};  // The future log's start offset.
+    };
+    Move const& move() const { return move_; }
+    Move& move() { return move_; }
 
     // -- Registration -------------------------------------------------------------------------
     bool is_leader() const { return std::holds_alternative<LeaderRole>(role_); }
@@ -229,7 +240,24 @@ public:
     // Fenced in its own epoch, or an append that cannot be: idle until metadata brings a new epoch.
     void fail(ReplicaContext const& at, words::StopsFollowing::Why why);
 
+    // -- Tiered storage (partition_tiering.cpp) -----------------------------------------------
+    bool tiered() const { return log_.tiered(topic()); }
+    // Whether the offset is served from the remote store. read() then returns no batches.
+    bool is_remote(Offset offset) const
+    {
+        return offset < log_.local_start() && offset >= log_.start() && tiered();
+    }
+    Offset fetch_offset() const;  // Of a follower.
+    // KIP-1023: whether this follower skips all records that are already in the remote store.
+    bool skips_uploaded_records(BrokerConfig const& config) const;
+    TieredLogChanged tiered_state(BrokerId self, TieredLogChanged::Kind kind) const;
+    void set_highest_remote_offset(BrokerId self, Offset offset, Out& out);
+    void report_local_deletion(ReplicaContext const& at, Log::Deleted const& segment) const;
+    // Empties a follower's log, which continues at `next` after the remote records from `start`.
+    void begin_rebuild(ReplicaContext const& at, Offset start, Offset next);
+
 private:
+    void list_tier_offset(std::int64_t timestamp, ListOffsetsPartitionResponse& response) const;
     Error check_epoch(Epoch asked) const;
     // Do the logs part before the fetch offset? False when nothing is known of the epoch asked
     // about.
@@ -275,6 +303,7 @@ private:
     sim::Ref<TopicConfig> topic_;
     std::uint64_t proposals_{0};
     std::variant<IdleRole, LeaderRole, FollowerRole> role_;
+    Move move_;
 };
 
 }  // namespace odradek::kafka

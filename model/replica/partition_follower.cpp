@@ -81,6 +81,12 @@ void Partition::on_epoch_end(ReplicaContext const& at, EpochEndOffset const& ans
         !truncate_to_divergence(at, {answer.leader_epoch, answer.end_offset});
 }
 
+Offset Partition::fetch_offset() const
+{
+    auto const& kept = follower_role()->position_before_rebuild;
+    return kept ? kept->end_offset : log_.end();
+}
+
 FetchPartition Partition::next_fetch(ReplicaContext const& at) const
 {
     FetchPartition wanted;
@@ -90,6 +96,10 @@ FetchPartition Partition::next_fetch(ReplicaContext const& at) const
     wanted.fetch_offset = log_.end();
     if (truncates_on_fetch(at.switches.truncation) && !follower_role()->epoch_forgotten)
         wanted.last_fetched_epoch = log_.epochs().latest_epoch().value_or(no_epoch);
+    if (auto const& kept = follower_role()->position_before_rebuild) {
+        wanted.fetch_offset = kept->end_offset;
+        wanted.last_fetched_epoch = kept->epoch;
+    }
     wanted.log_start_offset = log_.start();
     wanted.max_bytes = at.config.replica_fetch_max_bytes;
     return wanted;
@@ -221,6 +231,10 @@ void Partition::truncate(ReplicaContext const& at, Offset to, bool fully, words:
     Offset const high_watermark = log_.high_watermark();
     std::optional<Offset> const cleaned = log_.cleaned_to();
     Offset const recovery_point = log_.recovery_point();
+    if (FollowerRole* const role = follower_role())
+        role->position_before_rebuild.reset();
+    if (at.switches.deep_truncation_rebuilds && !fully && is_remote(to))
+        to = log_.start();
     if (fully)
         log_.truncate_fully_and_start_at(at.env, to, topic(), at.out);
     else if (to >= from && !at.switches.trim_epoch_cache_at_end)
@@ -230,6 +244,8 @@ void Partition::truncate(ReplicaContext const& at, Offset to, bool fully, words:
     if (log_.cleaned_to() != cleaned && at.cut_cleaned != nullptr)
         *at.cut_cleaned = true;
     at.out.observe(LogTruncated{at.self, id_, from, log_.end(), high_watermark});
+    if (at.switches.truncation_lowers_remote_offset && log_.highest_remote_offset() >= log_.end())
+        set_highest_remote_offset(at.self, log_.end() - 1, at.out);
     // The file must not say that more is durable than is there (LogManager.truncateTo).
     if (log_.recovery_point() < recovery_point)
         at.out.arm(timer(TimerKind::recovery_point_checkpoint), {});
@@ -258,6 +274,7 @@ bool Partition::on_leader_end(ReplicaContext const& at, Offset leader_end)
 
 void Partition::on_leader_start(ReplicaContext const& at, Offset leader_start)
 {
+    follower_role()->position_before_rebuild.reset();
     if (leader_start > log_.end() || !at.switches.out_of_range_keeps_log)
         truncate(at, leader_start, true, words::Truncates::Why::leader_starts);
 }

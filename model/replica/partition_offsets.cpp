@@ -19,7 +19,9 @@ void Partition::list_offsets(ReplicaContext const& at, ListOffsetsRequest const&
                              ListOffsetsPartitionResponse& response) const
 {
     // KIP-405 has named the least of what stands for a time.
-    if (wanted.timestamp < latest_tiered_timestamp) {
+    if (wanted.timestamp < (at.switches.lists_pending_upload_offset
+                                ? earliest_pending_upload_timestamp
+                                : latest_tiered_timestamp)) {
         response.error = Error::unsupported_version;
         return;
     }
@@ -28,6 +30,8 @@ void Partition::list_offsets(ReplicaContext const& at, ListOffsetsRequest const&
         response.error = Error::not_leader_or_follower;
     if (response.error != Error::none)
         return;
+    if (wanted.timestamp <= earliest_local_timestamp && tiered())
+        return list_tier_offset(wanted.timestamp, response);
     switch (wanted.timestamp) {
     case latest_timestamp:
         return list_latest(at, request, response);
@@ -39,6 +43,7 @@ void Partition::list_offsets(ReplicaContext const& at, ListOffsetsRequest const&
             response.leader_epoch = epochs.front().epoch;
         return;
     case latest_tiered_timestamp:
+    case earliest_pending_upload_timestamp:
         return;  // Nothing is tiered.
     default:
         return list_by_time(at, request, wanted, response);
@@ -166,6 +171,8 @@ bool Partition::holds_low_watermark(ReplicaContext const& at, RemoteReplica cons
 Offset Partition::low_watermark(ReplicaContext const& at) const
 {
     Offset low = log_.start();
+    if (move_.future_start != no_offset)
+        low = std::min(low, move_.future_start);
     for (RemoteReplica const& remote : leader_role()->remotes)
         if (remote.log_start < low && holds_low_watermark(at, remote))
             low = remote.log_start;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -57,6 +58,10 @@ public:
     std::uint32_t add(Partition partition);
     void remove(TopicPartition partition);
 
+    // Copies in other log directories (model/replica/moves/).
+    std::map<TopicPartition, Log> const& future_logs() const { return future_logs_; }
+    std::map<TopicPartition, Log>& future_logs() { return future_logs_; }
+
     // -- Those whose directory is offline, or may be
     void set_offline(TopicPartition partition) { offline_.insert(partition); }
     bool is_offline(TopicPartition partition) const { return offline_.contains(partition); }
@@ -72,6 +77,7 @@ private:
     std::vector<std::uint32_t> free_;
     SlotIndex index_;
     std::set<TopicPartition> offline_;
+    std::map<TopicPartition, Log> future_logs_;
     // By file: where it was found last. Only a hint.
     mutable std::vector<std::uint32_t> slots_by_file_;
 };

@@ -72,6 +72,13 @@ void ReplicaFetchers::next(ReplicaContext const& at, PartitionTable& partitions,
 {
     if (fetcher.turn == Fetcher::Turn::fetching)
         unpark_for_news(at, partitions, fetcher);
+    while (fetcher.turn == Fetcher::Turn::idle && !fetcher.to_rebuild.empty()) {
+        if (still_asked(partitions, fetcher, fetcher.to_rebuild.front()) != nullptr) {
+            fetcher.turn = Fetcher::Turn::rebuilding;
+            return rebuilds_.push_back({fetcher.to_rebuild.front().partition, fetcher.node});
+        }
+        fetcher.to_rebuild.erase(fetcher.to_rebuild.begin());
+    }
     while (fetcher.turn == Fetcher::Turn::idle && !fetcher.out_of_range.empty()) {
         if (still_asked(partitions, fetcher, fetcher.out_of_range.front()) != nullptr) {
             constexpr std::int64_t latest = -1;
@@ -308,7 +315,8 @@ void ReplicaFetchers::lost(ReplicaContext const& at, PartitionTable& partitions,
 {
     at.out.detail(words::NoAnswerToFetch{.leader = fetcher.leader,
                                          .again_in = at.config.replica_fetch_backoff});
-    fetcher.turn = Fetcher::Turn::idle;
+    if (fetcher.turn != Fetcher::Turn::rebuilding)
+        fetcher.turn = Fetcher::Turn::idle;
     fetcher.session.on_lost();
     fetcher.out_of_range.clear();
     for (Fetcher::Part const& part : fetcher.parts)
@@ -342,7 +350,7 @@ Partition* ReplicaFetchers::still_asked(PartitionTable& partitions, Fetcher cons
         return nullptr;
     FollowerRole const* const role = partition->follower_role();
     if (role == nullptr || role->failed || role->truncating ||
-        partition->log().end() != asked.fetch_offset)
+        partition->fetch_offset() != asked.fetch_offset)
         return nullptr;
     // Where requests name no epoch, an answer of an older one passes for one of this.
     if (asked.current_leader_epoch != no_epoch &&
@@ -410,6 +418,8 @@ void ReplicaFetchers::on_error(ReplicaContext const& at, Fetcher& fetcher, Parti
         fetcher.out_of_range.push_back(asked);
         return;
     }
+    if (error == Error::offset_moved_to_tiered_storage && partition.tiered())
+        return fetcher.to_rebuild.push_back(asked);
     // Our epoch is the one that was fenced: only metadata can help.
     if (error == Error::fenced_leader_epoch) {
         partition.fail(at, words::StopsFollowing::Why::newer_epoch);
@@ -422,6 +432,27 @@ void ReplicaFetchers::on_error(ReplicaContext const& at, Fetcher& fetcher, Parti
                                      .epoch = asked.current_leader_epoch,
                                      .again_in = at.config.replica_fetch_backoff});
     delay(at, partition, slot);
+}
+
+void ReplicaFetchers::on_rebuilt(ReplicaContext const& at, PartitionTable& partitions,
+                                 RebuildRequest const& rebuild, Error error)
+{
+    Fetcher* const fetcher = fetchers_.find(rebuild.leader);
+    if (fetcher == nullptr || fetcher->turn != Fetcher::Turn::rebuilding)
+        return;
+    fetcher->turn = Fetcher::Turn::idle;
+    if (Partition* const partition = still_asked(partitions, *fetcher, fetcher->to_rebuild[0])) {
+        std::uint32_t const slot = partitions.slot_of(rebuild.partition);
+        has_news(slot);
+        if (error == Error::none)
+            partition->follower_role()->position_before_rebuild.reset();
+        else if (error == Error::fenced_leader_epoch)
+            partition->fail(at, words::StopsFollowing::Why::newer_epoch);
+        else
+            delay(at, *partition, slot);
+    }
+    fetcher->to_rebuild.erase(fetcher->to_rebuild.begin());
+    next(at, partitions, *fetcher);
 }
 
 void ReplicaFetchers::on_list_offsets_response(ReplicaContext const& at, PartitionTable& partitions,
@@ -448,6 +479,9 @@ void ReplicaFetchers::on_list_offsets_response(ReplicaContext const& at, Partiti
         // Meanwhile metadata has said something else.
     } else if (answer.error != Error::none) {
         on_error(at, *fetcher, *partition, slot, asked, answer.error);
+    } else if (turn == Fetcher::Turn::asking_end && answer.offset != Offset{0} &&
+               partition->skips_uploaded_records(at.config)) {
+        fetcher->to_rebuild.push_back(asked);
     } else if (turn == Fetcher::Turn::asking_end && !partition->on_leader_end(at, answer.offset)) {
         constexpr std::int64_t earliest = -2;
         over = !ask_offset(at, partitions, *fetcher, earliest);

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "model/messages/fetch.h"
@@ -18,6 +19,7 @@
 #include "model/network/network_client.h"
 #include "model/process/out.h"
 #include "model/replica/fetcher_table.h"
+#include "model/replica/remote_requests.h"
 
 namespace odradek::kafka {
 
@@ -54,6 +56,10 @@ public:
     void on_client_timer(ReplicaContext const& at, PartitionTable& partitions);  // network_client
     // replica_fetch; index: the leader's broker id. A backoff is over.
     void on_timer(ReplicaContext const& at, PartitionTable& partitions, BrokerId leader);
+
+    std::vector<RebuildRequest> take_rebuilds() { return std::exchange(rebuilds_, {}); }
+    void on_rebuilt(ReplicaContext const& at, PartitionTable& partitions,
+                    RebuildRequest const& rebuild, Error error);
 
 private:
     // What happened to the partition of that slot may change what is asked of it.
@@ -93,6 +99,7 @@ private:
 
     NetworkClient client_;
     FetcherTable fetchers_;
+    std::vector<RebuildRequest> rebuilds_;
 };
 
 }  // namespace odradek::kafka

@@ -154,6 +154,18 @@ void ReplicaManager::wake_changed(ReplicaContext const& at)
         logs_.checkpoints().write_cleaned(logs_.dirs(), partitions_, at.out);
 }
 
+void ReplicaManager::on_log_changed(Env const& env, TopicPartition partition, Out& out)
+{
+    changed_.push_back(partitions_.slot_of(partition));
+    wake_changed(context(env, out));
+}
+
+void ReplicaManager::on_rebuilt(Env const& env, RebuildRequest const& rebuild, Error error,
+                                Out& out)
+{
+    fetchers_.on_rebuilt(context(env, out), partitions_, rebuild, error);
+}
+
 void ReplicaManager::take_proposal(ReplicaContext const& at, Partition& partition)
 {
     IsrProposal const& proposal = *partition.leader_role()->pending;

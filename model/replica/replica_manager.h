@@ -125,6 +125,8 @@ public:
                   Leaders const& leaders, Out& out);
     void on_list_offsets(Env const& env, RequestId request, ListOffsetsRequest const& message,
                          Leaders const& leaders, Out& out);
+    // DeleteRecords for a coordinator's own log. It does not wait for the followers.
+    void prune_internal_log(Env const& env, DeleteRecordsPartition const& prefix, Out& out);
     void on_delete_records(Env const& env, RequestId request, DeleteRecordsRequest const& message,
                            Leaders const& leaders, Out& out);
     // Its directories in the order of log.dirs, with the replicas that are in each.
@@ -174,6 +176,19 @@ public:
     void on_flushed(Env const& env, sim::FileId file, Out& out);
     void on_read(Env const& env, sim::FileId file, Out& out);
 
+    // -- For the broker's optional services ---------------------------------------------------
+    ReplicaContext context(Env const& env, Out& out);
+    class FutureLogs;  // moves/future_logs.h
+    Partition* mutable_partition(TopicPartition id) { return partitions_.find(id); }
+    // The response from the local logs alone.
+    ListOffsetsResponse list_offsets(Env const& env, ListOffsetsRequest const& message,
+                                     Leaders const& leaders, Out& out);
+    RemoteFetchQueue& remote_fetches() { return fetches_.remote(); }
+    std::vector<RebuildRequest> take_rebuilds() { return fetchers_.take_rebuilds(); }
+    void on_rebuilt(Env const& env, RebuildRequest const& rebuild, Error error, Out& out);
+    // A service has changed the log of a hosted partition.
+    void on_log_changed(Env const& env, TopicPartition partition, Out& out);
+
     // -- For judges, descriptions and tests ---------------------------------------------------
     PartitionTable const& partitions() const { return partitions_; }
     Partition const* partition(TopicPartition id) const { return partitions_.find(id); }
@@ -184,7 +199,6 @@ public:
     std::vector<FetchManager::Untold> untold() const { return fetches_.untold(partitions_); }
 
 private:
-    ReplicaContext context(Env const& env, Out& out);
     // Opens or makes the replica of that state; its slot, or none when it may be in a directory
     // that is offline.
     std::uint32_t host(ReplicaContext const& at, PartitionState const& state);

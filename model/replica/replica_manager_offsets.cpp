@@ -18,6 +18,12 @@ void ReplicaManager::on_list_offsets(Env const& env, RequestId request,
                                      ListOffsetsRequest const& message, Leaders const& leaders,
                                      Out& out)
 {
+    out.reply(request, list_offsets(env, message, leaders, out));
+}
+
+ListOffsetsResponse ReplicaManager::list_offsets(Env const& env, ListOffsetsRequest const& message,
+                                                 Leaders const& leaders, Out& out)
+{
     ReplicaContext const at = context(env, out);
     ListOffsetsResponse response;
     for (ListOffsetsPartition const& wanted : message.partitions) {
@@ -30,7 +36,7 @@ void ReplicaManager::on_list_offsets(Env const& env, RequestId request,
                 partitions_.why_missing(wanted.partition, leaders.leader_of(wanted.partition),
                                         Error::unknown_topic_or_partition);
     }
-    out.reply(request, std::move(response));
+    return response;
 }
 
 // -- OffsetsForLeaderEpoch --------------------------------------------------------------------
@@ -53,6 +59,16 @@ void ReplicaManager::on_offsets_for_leader_epoch(Env const& env, RequestId reque
 }
 
 // -- DeleteRecords ----------------------------------------------------------------------------
+void ReplicaManager::prune_internal_log(Env const& env, DeleteRecordsPartition const& prefix,
+                                        Out& out)
+{
+    ReplicaContext const at = context(env, out);
+    std::uint32_t const slot = partitions_.slot_of(prefix.partition);
+    if (slot != PartitionTable::none &&
+        partitions_.at(slot)->delete_records(at, prefix.offset).raised)
+        fetches_.touch(at, partitions_, slot);
+}
+
 void ReplicaManager::on_delete_records(Env const& env, RequestId request,
                                        DeleteRecordsRequest const& message, Leaders const& leaders,
                                        Out& out)
@@ -148,6 +164,13 @@ DescribeLogDirsResponse ReplicaManager::describe_log_dirs() const
         if (in.error == Error::none)
             in.replicas.push_back({partition->id(), log.size_bytes(), lag, false});
     }
+    for (auto const& [id, log] : partitions_.future_logs())
+        if (DescribedLogDir& in = response.log_dirs[log.files().directory];
+            in.error == Error::none) {
+            Partition const* const current = partitions_.find(id);
+            std::int64_t const lag = current != nullptr ? current->log().end() - log.end() : -1;
+            in.replicas.push_back({id, log.size_bytes(), lag, true});
+        }
     for (DescribedLogDir& in : response.log_dirs)
         std::sort(in.replicas.begin(), in.replicas.end(),
                   [](DescribedReplica const& a, DescribedReplica const& b) {

@@ -1,0 +1,19 @@
+// Creates the parts of tiered storage, for scenarios that use it.
+#pragma once
+
+#include <memory>
+
+#include "model/broker/broker_service.h"
+#include "model/process/extension_process.h"
+
+namespace odradek::kafka {
+
+struct Scenario;
+
+// The store is the last process, after the admin client.
+NodeId remote_store_node(Scenario const& scenario);
+std::unique_ptr<ExtensionProcess> make_remote_store(Scenario const& scenario);
+std::unique_ptr<BrokerService> make_tiered_service(Scenario const& scenario,
+                                                   BrokerConfig const& config);
+
+}  // namespace odradek::kafka
