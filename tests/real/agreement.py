@@ -61,10 +61,11 @@ GALLERY = [
     "replication/leader-crash",
     "first-failure",
 ]
-# The path of each scenario, by name. Those beside this file all end in a violation.
+# The path of each scenario, by name. Those in tests/real/scenarios all end in a violation.
 SCENARIOS = {path.stem: str(path.relative_to(ROOT)) for path in [
     *(ROOT / "scenarios" / f"{name}.json" for name in GALLERY),
-    *sorted((ROOT / "tests" / "real" / "scenarios").glob("*.json"))]}
+    *sorted((ROOT / "tests" / "real" / "scenarios").glob("*.json")),
+    *sorted((ROOT / "tests" / "real" / "features").glob("*.json"))]}
 # Three minutes together. The second ends in a violation; the last has brokers that crash.
 SHORT = ["offsets-of-two-transactions", "retry-without-idempotence", "commits-and-aborts"]
 
@@ -215,7 +216,9 @@ def main(arguments: list[str]) -> int:
             parser.error(f"{name} is not in the suite; --help lists the scenarios")
     chosen = list(dict.fromkeys(chosen or (SHORT if given.short else SCENARIOS)))
     releases = given.release or (RELEASES[:1] if given.short else RELEASES)
-    wanted = [(scenario, release) for scenario in chosen for release in releases]
+    wanted = [(scenario, release) for scenario in chosen for release in releases
+              # Those in features/ use rules and keys that older releases lack.
+              if given.release or release == RELEASES[0] or "/features/" not in SCENARIOS[scenario]]
     record = Record(RESULTS / "short.ndjson" if given.short else RECORD)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:

@@ -42,4 +42,23 @@ TEST_CASE("what is cut off a log is told; a log whose folder is gone was deleted
     CHECK(!log.read_new(false).truncated_to);
 }
 
+TEST_CASE("neither a move to another directory nor retention counts as a truncation")
+{
+    test::TemporaryDirectory const before;
+    test::TemporaryDirectory const after;
+    cli::write_file(before / "00000000000000000000.log", batch_at(0) + batch_at(1));
+    GrowingLog log(before / "");
+    CHECK(log.read_new().batches.size() == 2);
+
+    cli::write_file(after / "00000000000000000001.log", batch_at(1) + batch_at(2));
+    log.move_to(after / "");
+    CHECK(log.read_new().batches.size() == 1);
+
+    std::filesystem::remove(after / "00000000000000000001.log");
+    cli::write_file(after / "00000000000000000003.log", "");
+    CHECK(!log.read_new(false).truncated_to);
+    CHECK(!log.read_new().truncated_to);
+    CHECK(log.end() == 3);
+}
+
 }  // namespace odradek::tests::growing_log_test

@@ -30,7 +30,8 @@ TEST_CASE("each channel of a server tells its node, and no client of a scenario 
 {
     for (char const* const id :
          {"1", "broker-1-fetcher-0", "broker-1-txn-marker-sender", "raft-client-1",
-          "AddPartitionsManager-client-1", "broker-1-directory-assignments"}) {
+          "AddPartitionsManager-client-1", "broker-1-directory-assignments",
+          "__remote_log_metadata_client_1_producer"}) {
         CAPTURE(std::string{id});
         CHECK(calling_server(id) == 1);
     }

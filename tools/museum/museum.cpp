@@ -37,6 +37,7 @@ struct MuseumArguments : ScenarioArguments {
     std::string strategies;
     std::string budget;
     std::string real;
+    std::string real_out;
     std::vector<std::string> reports;
 };
 
@@ -184,7 +185,8 @@ ExitCode run_on_real_brokers(MuseumArguments const& arguments,
 {
     MuseumOptions const options = read_museum_options(arguments);
     std::vector<Visit> const visits = entry_points.real_exhibits(
-        exhibits, {arguments.real, arguments, options.format, options.seeds, options.fix_seeds});
+        exhibits, {arguments.real, arguments, options.format, options.seeds, options.fix_seeds,
+                   arguments.real_out});
     ExitCode const code = code_of(visits);
     if (options.format == Format::json)
         fmt::print("{}", visits_json(visits, code));
@@ -289,6 +291,9 @@ static ExitCode museum(MuseumArguments const& arguments)
     if (action != "tournament" && !(arguments.strategies.empty() && arguments.budget.empty()))
         throw usage_error("--strategy and --budget only work with `museum tournament`",
                           "remove them");
+    if (arguments.real.empty() && !arguments.real_out.empty())
+        throw usage_error("--out only works with --real",
+                          "use `odradek run --exhibit NAME --out DIR` to keep a simulated run");
     if (!arguments.real.empty())
         require_component(Component::real);
     if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
@@ -335,6 +340,7 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.value("--real", a.real, "RELEASE|FOLDER",
                   "Run the exhibit and a control on real brokers of this Kafka release, such as "
                   "4.4.0. Use --seeds for more than one attempt.");
+    options.value("--out", a.real_out, "DIR", "With --real, keep the run folders in DIR.");
     options.value(
         "--jobs", a.jobs, "N",
         "Run N simulations in parallel (default: one per core). Only the timings depend on N.");

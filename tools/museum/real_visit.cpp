@@ -171,7 +171,14 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(seeded, is_control);
         say(fmt::format("{}, run {} of {}{}: {}", staged.exhibit.name, i + 1, all,
                         is_control ? " (control)" : "", to_string(estimate_resources(*scenario))));
-        RealRun run = run_for_real(scenario, kafka, {});
+        RealRun run = run_for_real(
+            scenario, kafka,
+            plan.out.empty()
+                ? ""
+                : fmt::format("{}/{}-{}", plan.out, is_control ? "control" : "bug", seed));
+        if (!run.record.storage_failure.empty())
+            fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
+                       run.record.storage_failure);
         run.record.seed = seed;
         if (run.record.outcome == Outcome::interrupted) {
             real.visit.interrupted = true;
@@ -240,6 +247,7 @@ std::vector<Visit> run_real_exhibits(std::vector<FoundExhibit> const& exhibits,
             if (options.seeds->has_first)
                 plan.first_seed = options.seeds->first;
         }
+        plan.out = options.out;
         plan.controls = options.fix_seeds.value_or(plan.controls);
         RealVisit const real = visit_for_real(by_rules_of(found, kafka.version), kafka, plan,
                                               [&](std::string_view which) {

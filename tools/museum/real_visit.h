@@ -38,12 +38,14 @@ struct RealVisitOptions {
     Format format{Format::text};
     std::optional<SeedRange> seeds;
     std::optional<std::uint64_t> fix_seeds;
+    std::string out{};
 };
 
 struct RealVisitPlan {
     std::uint64_t first_seed{1};
     std::uint64_t times{1};
     std::uint64_t controls{1};
+    std::string out{};  // Keeps the run folders below bug-SEED/ and control-SEED/, if not empty.
 };
 
 // One run after the other. `say` is told which one begins.

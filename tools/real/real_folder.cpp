@@ -77,6 +77,10 @@ std::string save_real_folder(std::string const& out, kafka::Scenario const& scen
         trim_indexes(server.path);
     for (ServerFolder const& server : disks.servers())
         move_folder(server.path, folder.path() + "/servers/" + server.name);
+    auto const store =
+        std::filesystem::path(disks.servers().front().path).parent_path() / remote_store_folder;
+    if (std::filesystem::exists(store))
+        move_folder(store.string(), folder.path() + "/servers/" + remote_store_folder);
     std::error_code none;  // It tells more, and is not needed.
     std::filesystem::copy_file(outcome.clients_log, folder.path() + "/servers/clients.log", none);
     folder.finish(outcome.result_json, evaluation.record);

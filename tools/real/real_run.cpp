@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/cluster/figures/availability.h"
+#include "model/scenario/extensions.h"
 #include "tools/real/comparison/controller_gaps.h"
 #include "tools/real/comparison/run_metrics.h"
 #include "tools/real/comparison/without_leader.h"
@@ -108,7 +109,8 @@ public:
         processes_.emplace(servers_, others_, *clients_, relays_, journal_, clock_);
         stage_.emplace(scenario, process_roster_, *processes_, relays_,
                        Sight{tail_.image(), [this] { return tail_.active_controller(); },
-                             [this] { return servers_.ensemble_leader(); }},
+                             [this] { return servers_.ensemble_leader(); },
+                             [this](kafka::TopicId topic) { return tail_.topic_id(topic); }},
                        [this](std::string const& line) { happened(line); });
         make_topics();
         if (interrupted_flag())
@@ -156,13 +158,15 @@ private:
         settling_ = true;
         sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
         sim::Instant deadline = healed_ + scenario_->run.settle;
+        // Uploads, lock timeouts and replica moves continue while the clients are quiet.
+        bool const may_end_early = !kafka::needs_extensions(*scenario_);
         while (!interrupted_flag() && clock_.now() < std::min(deadline, latest)) {
             poll_cluster(sim::Instant::never());
             if (!processes_->all_serve())
                 deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
             else if (traffic_.is_flowing(clock_.now()))
                 deadline = std::max(deadline, clock_.now() + 2_s);
-            else if (recovery_problem().empty() && is_drained())
+            else if (may_end_early && recovery_problem().empty() && is_drained())
                 break;
         }
         unrecovered_ = recovery_problem();

@@ -6,8 +6,11 @@
 
 #include <fmt/format.h>
 
+#include "model/catalog/laws.h"
+#include "model/scenario/extensions.h"
 #include "model/scenario/json.h"
 #include "model/switches/switches.h"
+#include "tools/real/verdict/checked_invariants.h"
 #include "tools/real/verdict/real_metrics.h"
 #include "tools/real/workloads/client_commands.h"
 #include "tools/real/workloads/quota_identities.h"
@@ -37,7 +40,8 @@ constexpr std::array<UnsupportedAction, 7> unsupported_actions{{
 
 // What can be seen of a real cluster while it runs: its metadata log, what clients are told, and
 // the logs of its brokers.
-constexpr std::array<std::string_view, 45> seen_events{
+constexpr std::array<std::string_view, 47> seen_events{
+    "ShareRecordsDelivered", "ShareAcknowledgementCompleted",
     "BrokerRegistered",      "BrokerFenced",
     "BrokerUnfenced",        "BrokerUnregistered",
     "LeaderElected",         "UncleanLeaderElected",
@@ -107,6 +111,19 @@ bool is_login_name(std::string const& user)
                        [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
 }
 
+std::vector<std::string_view> unchecked_feature_invariants(kafka::Scenario const& scenario)
+{
+    using Judged = kafka::Law::Judged;
+    std::vector<std::string_view> names;
+    for (kafka::Law const& law : kafka::laws)
+        if (!is_checked_in_real_runs(law.name) &&
+            ((law.judged == Judged::with_tiering && kafka::uses_tiered_storage(scenario)) ||
+             (law.judged == Judged::with_share_groups && kafka::uses_share_groups(scenario)) ||
+             (law.judged == Judged::with_replica_moves && kafka::uses_replica_moves(scenario))))
+            names.push_back(law.name);
+    return names;
+}
+
 class SupportChecker {
 public:
     SupportChecker(kafka::Scenario const& scenario, std::string const& text) : scenario_(scenario)
@@ -156,12 +173,29 @@ public:
                    "a disk capacity is not supported with --real: real servers use this machine's "
                    "disk",
                    "");
+        check_features();
         for (UnsupportedWorkload const& one : unsupported_workloads(scenario_))
             refuse(one.where.pointer, one.what, one.instead);
         return said_.sorted();
     }
 
 private:
+    void check_features()
+    {
+        auto const& directories = scenario_.storage.directories;
+        if (std::any_of(directories.begin(), directories.end(),
+                        [](auto const& disk) { return disk.is.capacity_bytes.has_value(); }))
+            refuse("/storage/directories",
+                   "a capacity per log directory is not supported with --real: real servers use "
+                   "this machine's disk",
+                   "remove \"capacity\"");
+        auto const& states = scenario_.expect.final_states;
+        if (kafka::uses_share_groups(scenario_) &&
+            std::find(states.begin(), states.end(), "groups-stable") != states.end())
+            refuse("/expect/final", "groups-stable cannot be checked for share groups with --real",
+                   "use lag-zero");
+    }
+
     void look_at(kafka::Step const& step, std::string const& pointer)
     {
         kafka::Action const& action = step.action;
@@ -220,7 +254,11 @@ std::string first_unobservable(kafka::Condition const& condition)
         return std::find(known.begin(), known.end(), name) != known.end();
     };
     if (auto const* event = std::get_if<kafka::EventCondition>(&condition.is))
-        return among(seen_events, event->event) ? "" : event->event;
+        // Real clients report each record separately.
+        return !among(seen_events, event->event) ? event->event
+               : event->event.starts_with("Share") && event->where.contains("offsets")
+                   ? "the offset range of " + event->event
+                   : "";
     if (auto const* metric = std::get_if<kafka::MetricCondition>(&condition.is))
         return among(seen_metrics, metric->metric) ? "" : metric->metric;
     auto const* all = std::get_if<kafka::AllOf>(&condition.is);
@@ -246,13 +284,18 @@ std::string ignored_settings(kafka::Scenario const& scenario)
     if (scenario.network.by_default != kafka::usual_link() || !scenario.network.links.empty())
         own.emplace_back("network");
     if (scenario.storage.by_default != kafka::usual_disk() || !scenario.storage.brokers.empty() ||
-        !scenario.storage.controllers.empty())
+        !scenario.storage.controllers.empty() || !scenario.storage.directories.empty())
         own.emplace_back("disks");
     std::vector<std::string> all;
     if (!own.empty())
         all.push_back(
             fmt::format("real servers use this machine's {} instead of the scenario's settings",
                         fmt::join(own, " and ")));
+    if (kafka::uses_tiered_storage(scenario))
+        all.emplace_back("real brokers use Kafka's LocalTieredStorage in a temporary folder, "
+                         "instead of any configured remote storage plug-in");
+    if (auto const unchecked = unchecked_feature_invariants(scenario); !unchecked.empty())
+        all.push_back(fmt::format("the real run does not check {}", fmt::join(unchecked, ", ")));
     std::vector<std::string> unmeasured;
     for (kafka::MetricBound const& bound : scenario.expect.metrics)
         if (!is_measured_for_real(bound) &&

@@ -7,6 +7,10 @@ final class DurableState {
     final Draws draws;
     volatile long nextRecord;
     volatile long nextTransaction;
+    // A share consumer closes for good when it reaches its limit of records or polls.
+    volatile long records;
+    volatile long polls;
+    volatile boolean retired;
     volatile ObjectNode settings;  // The last that it was told; null: none.
 
     DurableState(String client) {

@@ -82,12 +82,21 @@ final class GroupSteps {
             throw new GroupNotEmptyException("Assignments can only be reset if the group '" +
                                              group + "' is inactive, but the current state is " +
                                              state + ".");
-        var committed = committed(admin, group);
+        var wanted = resetTargets(admin, order, committed(admin, group));
+        if (wanted.isEmpty())
+            return;
+        admin.alterConsumerGroupOffsets(group, wanted).all().get();
+        answer.with("offsets", wanted);
+    }
+
+    static Map<TopicPartition, OffsetAndMetadata> resetTargets(
+        Admin admin, JsonNode order, Map<TopicPartition, OffsetAndMetadata> committed)
+        throws Exception {
         Collection<TopicPartition> partitions =
             order.path("topics").isEmpty() ? committed.keySet()
                                            : listed(admin, order.get("topics"));
         if (partitions.isEmpty())
-            return;
+            return Map.of();
         var starts = offsets(admin, partitions, OffsetSpec.earliest());
         var ends = offsets(admin, partitions, OffsetSpec.latest());
         String kind = order.get("to").asText();
@@ -114,8 +123,7 @@ final class GroupSteps {
             };
             wanted.put(one, new OffsetAndMetadata(to));
         }
-        admin.alterConsumerGroupOffsets(group, wanted).all().get();
-        answer.with("offsets", wanted);
+        return wanted;
     }
 
     // What the end of a run needs and no disk has.

@@ -35,6 +35,16 @@ public final class Main {
         return CLIENTS.get(name);
     }
 
+    // Instantiates one of the Share* classes, which are compiled only for Kafka 4.1 and newer.
+    static Object shareClass(String name, Object... arguments) {
+        try {
+            return Class.forName("odradek." + name).getDeclaredConstructors()[0]
+                .newInstance(arguments);
+        } catch (ReflectiveOperationException error) {
+            throw new IllegalStateException("share groups need Kafka 4.1 or newer", error);
+        }
+    }
+
     public static void main(String[] arguments) throws IOException {
         bootstrap = arguments[0];
         Output.begin();
@@ -105,6 +115,7 @@ public final class Main {
         Application life = switch (order.get("is").asText()) {
             case "producer" -> new ProducerApp(order, kept);
             case "reader" -> new ConsumerApp(order, kept);
+            case "share-group" -> (Application) shareClass("ShareApp", order, kept);
             default -> new TransformApp(order, kept);
         };
         CLIENTS.put(name, life);

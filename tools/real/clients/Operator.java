@@ -67,7 +67,8 @@ final class Operator {
     }
 
     void take(JsonNode order) {
-        Step step = Steps.of(order.get("do").asText());
+        Step step = order.has("shareGroup") ? (Step) Main.shareClass("ShareSteps")
+                                            : Steps.of(order.get("do").asText());
         if (step == null)
             throw new IllegalArgumentException("unknown command: " + order.get("do"));
         // Questions change nothing, and need not wait.

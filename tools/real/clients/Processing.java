@@ -45,6 +45,12 @@ final class Processing {
         }
     }
 
+    // Waits for the processing time, if it is configured for this unit: a record or a poll.
+    void spend(boolean perRecord) throws InterruptedException {
+        if (takes.path("perRecord").asBoolean() == perRecord)
+            one();
+    }
+
     private void one() throws InterruptedException {
         long duration = draws.sample(takes.path("processing"));
         if (duration > 0)

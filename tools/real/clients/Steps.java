@@ -40,6 +40,7 @@ final class Steps {
         Map.entry("add-partitions", Steps::addPartitions),
         Map.entry("delete-records", Steps::deleteRecords), Map.entry("config", Steps::config),
         Map.entry("elect-leaders", Steps::electLeaders), Map.entry("reassign", Steps::reassign),
+        Map.entry("move-replica", DirectorySteps::move),
         Map.entry("update-features", Steps::updateFeatures),
         Map.entry("unregister-broker", Steps::unregisterBroker),
         Map.entry("add-controller", Steps::addController),
@@ -183,6 +184,7 @@ final class Steps {
         }
         if (!wanted.isEmpty())
             admin.alterPartitionReassignments(wanted).all().get();
+        DirectorySteps.move(admin, order, answer);
     }
 
     // As many brokers as there are replicas now.

@@ -53,6 +53,14 @@ std::int64_t records_sent_in(sim::Duration time, kafka::Scenario const& scenario
     return all;
 }
 
+bool has_fixed_input(kafka::Scenario const& scenario)
+{
+    return std::all_of(scenario.workloads.begin(), scenario.workloads.end(), [](auto const& one) {
+        auto const* const producer = std::get_if<kafka::ProducerWorkload>(&one.is);
+        return producer == nullptr || producer->records;
+    });
+}
+
 // What a real machine adds to times.
 struct Machine {
     std::int64_t longest_start{0};  // Of a server while clients were waiting for it.
@@ -79,6 +87,10 @@ Slack slack_of(ComparedMetric const& compared, Machine const& machine)
     switch (compared.figure.is) {
     case Is::count:
         return {};
+    case Is::final_state:
+        if (has_fixed_input(machine.scenario))
+            return {};
+        [[fallthrough]];
     case Is::records: {
         // Clients begin and end with their clocks: a record more or less in each hundred. But
         // where no seed has any, the first one is news.

@@ -31,6 +31,7 @@ std::string_view unit_of(RunMetric::Is is)
     case RunMetric::Is::count:
         return "times";
     case RunMetric::Is::records:
+    case RunMetric::Is::final_state:
         return "records";
     case RunMetric::Is::time:
     case RunMetric::Is::times:

@@ -98,6 +98,80 @@ void add_groups(RunMetricWriter& figures, kafka::RunResult const& result)
     }
 }
 
+// A row of a result table, by column key.
+using KeyedRow = std::map<std::string, kafka::ResultCell>;
+
+std::vector<KeyedRow> keyed_rows(kafka::RunResult const& result, std::string_view path)
+{
+    std::vector<KeyedRow> rows;
+    for (kafka::ResultSection const& section : result.sections)
+        for (kafka::ResultTable const& table : section.tables) {
+            if (section.key + "/" + table.key != path)
+                continue;
+            for (std::vector<kafka::ResultCell> const& cells : table.rows) {
+                KeyedRow& row = rows.emplace_back();
+                for (std::size_t i = 0; i < cells.size(); ++i)
+                    row[table.columns[i].key] = cells[i];
+            }
+        }
+    return rows;
+}
+
+void add_cell(RunMetricWriter& figures, std::string name, kafka::ResultCell const& cell,
+              Is is = Is::final_state)
+{
+    if (auto const* const value = std::get_if<std::int64_t>(&cell))
+        figures.add(std::move(name), is, *value);
+}
+
+void add_storage(RunMetricWriter& figures, kafka::RunResult const& result)
+{
+    for (KeyedRow const& row : keyed_rows(result, "tieredStorage/partitions")) {
+        figures.about("tiers of " + std::get<std::string>(row.at("partition")));
+        add_cell(figures, "log start offset", row.at("logStartOffset"));
+        add_cell(figures, "local start offset", row.at("localStartOffset"));
+        add_cell(figures, "highest remote offset", row.at("highestRemoteOffset"));
+        add_cell(figures, "log end offset", row.at("logEndOffset"));
+        add_cell(figures, "remote segments", row.at("remoteSegments"), Is::count);
+    }
+    for (KeyedRow const& row : keyed_rows(result, "logDirectories/directories")) {
+        figures.about(
+            fmt::format("replicas on broker-{}", std::get<std::int64_t>(row.at("broker"))));
+        add_cell(figures, fmt::format("in directory {}", std::get<std::int64_t>(row.at("index"))),
+                 row.at("replicas"), Is::count);
+    }
+}
+
+void add_share_groups(RunMetricWriter& figures, kafka::RunResult const& result)
+{
+    auto const number = [](KeyedRow const& row, char const* key) {
+        return std::get<std::int64_t>(row.at(key));
+    };
+    for (KeyedRow const& group : keyed_rows(result, "shareGroups/groups")) {
+        std::string const name = std::get<std::string>(group.at("group"));
+        figures.about("share group " + name);
+        for (char const* const state : {"accepted", "rejected", "exhausted", "unfinished",
+                                        "deleted", "skipped", "redelivered"})
+            add_cell(figures, state, group.at(state));
+        add_cell(figures, "before the start", group.at("beforeStart"));
+        add_cell(figures, "dead letters", group.at("deadLetters"));
+        std::int64_t deliveries = 0;
+        std::int64_t failed = 0;
+        std::int64_t most = 0;
+        for (KeyedRow const& member : keyed_rows(result, "shareGroups/members"))
+            if (std::get<std::string>(member.at("group")) == name) {
+                deliveries += number(member, "deliveries");
+                failed += number(member, "failedAcknowledgements");
+            }
+        for (KeyedRow const& range : keyed_rows(result, "shareGroups/records"))
+            if (std::get<std::string>(range.at("group")) == name)
+                most = std::max(most, number(range, "deliveries"));
+        figures.add("deliveries", Is::final_state, deliveries);
+        figures.add("most for one record", Is::count, most);
+        figures.add("failed acks", Is::final_state, failed);
+    }
+}
+
 }  // namespace
 
 std::vector<RunMetric> run_metrics(RunRecord const& run,
@@ -116,6 +190,8 @@ std::vector<RunMetric> run_metrics(RunRecord const& run,
     add_topics(figures, without_leader);
     add_workloads(figures, run.result);
     add_groups(figures, run.result);
+    add_storage(figures, run.result);
+    add_share_groups(figures, run.result);
     return figures.take();
 }
 

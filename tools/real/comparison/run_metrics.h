@@ -16,7 +16,9 @@ inline constexpr char const* about_violations = "violated";
 
 struct RunMetric {
     // What a value is, and with it how close two of them have to be. `times` are several together.
-    enum class Is : std::uint8_t { count, records, time, times };
+    // `final_state` is an offset or a number of records that timing affects only through the
+    // number of records sent.
+    enum class Is : std::uint8_t { count, records, time, times, final_state };
 
     std::string
         about;         // "cluster", "topic orders", "shop", "group billing"; or `about_violations`.

@@ -76,22 +76,31 @@ UserError not_fetched(std::string const& release, std::string const& log)
     return {ExitCode::io, {}, fmt::format("Maven could not download Kafka {}", release), {}};
 }
 
-void fetch(std::string const& release, std::string const& folder)
+// Downloads the Maven `artifact`, or the whole release if that is empty.
+void fetch(std::string const& release, std::string const& artifact, std::string const& folder)
 {
+    UserError const no_artifact{ExitCode::io,
+                                {},
+                                "tiered storage needs " + artifact + ", which Maven must download",
+                                "check that `mvn` works, or put that jar into " + folder};
+    if (!artifact.empty() && program_in_path("mvn").empty())
+        throw no_artifact;
     if (program_in_path("mvn").empty())
         throw UserError{
             ExitCode::io,
             {},
             fmt::format("cannot download Kafka {} because Maven is not installed", release),
             "install `maven`, or pass the path of a Kafka installation"};
-    fmt::print(stderr, "odradek: downloading Kafka {} (about 50 MB, first use only)\n", release);
+    fmt::print(stderr, "odradek: downloading {} (about {} MB, first use only)\n",
+               artifact.empty() ? "Kafka " + release : artifact, artifact.empty() ? 50 : 1);
     std::string const work = folder + ".new";
     std::filesystem::remove_all(work);  // Of a fetcher that was killed.
     std::filesystem::create_directories(work);
     write_file(work + "/pom.xml", project_of(release));
     // -U: a cached failure must not hide a release that has been published since.
-    Child maven({.command = {"mvn", "-B", "-q", "-U", "dependency:copy-dependencies",
-                             "-DoutputDirectory=" + work + "/libs"},
+    Child maven({.command = {"mvn", "-B", "-q", "-U",
+                             artifact.empty() ? "dependency:copy-dependencies" : "dependency:copy",
+                             "-Dartifact=" + artifact, "-DoutputDirectory=" + work + "/libs"},
                  .log = work + "/maven.log",
                  .folder = work});
     while (!maven.wait(200_ms))
@@ -102,7 +111,7 @@ void fetch(std::string const& release, std::string const& folder)
         std::filesystem::rename(work + "/libs", folder);
     std::filesystem::remove_all(work);
     if (maven.exit_code() != 0)
-        throw not_fetched(release, log);
+        throw artifact.empty() ? not_fetched(release, log) : no_artifact;
 }
 
 }  // namespace
@@ -118,21 +127,35 @@ std::string kafka_cache()
                     "set HOME or XDG_CACHE_HOME"};
 }
 
-std::string published_kafka(std::string const& release)
+static std::string cached_jars(std::string const& release, std::string const& artifact,
+                               std::string const& name)
 {
     std::string const cache = kafka_cache();
-    std::string const folder = cache + "/" + release;
+    std::string const folder = cache + "/" + name;
     try {
         if (std::filesystem::exists(folder))
             return folder;
         std::filesystem::create_directories(cache);
         FileLock const turn(cache + "/.lock");
         if (!std::filesystem::exists(folder))
-            fetch(release, folder);
+            fetch(release, artifact, folder);
     } catch (std::filesystem::filesystem_error const& error) {
         throw io_error(error.path1().string(), sim::error_text(error.code().value()));
     }
     return folder;
+}
+
+std::string published_kafka(std::string const& release)
+{
+    return cached_jars(release, {}, release);
+}
+
+std::string published_test_store(std::string const& release, kafka::KafkaVersion series)
+{
+    char const* const classifier = series >= kafka::KafkaVersion{4, 4} ? "test-fixtures" : "test";
+    return cached_jars(release,
+                       fmt::format("org.apache.kafka:kafka-storage:{}:jar:{}", release, classifier),
+                       release + "-store");
 }
 
 }  // namespace odradek::cli

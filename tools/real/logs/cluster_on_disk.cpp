@@ -1,14 +1,17 @@
 #include "tools/real/logs/cluster_on_disk.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <limits>
 #include <map>
 
 #include <fmt/format.h>
 
 #include "model/check/transactions/fates.h"
+#include "model/protocol/remote_log_metadata.h"
 #include "model/record_bytes/batch_reader.h"
 #include "tools/real/logs/log_folders.h"
+#include "tools/real/logs/server_log.h"
 #include "tools/real/logs/znode_log.h"
 
 namespace odradek::cli {
@@ -47,6 +50,96 @@ ClusterOnDisk::ClusterOnDisk(std::vector<ServerFolder> servers, std::int64_t zer
             for (std::string const& directory : log_dirs_below(server.path))
                 log_starts_[kafka::BrokerId{*id}].merge(
                     read_checkpoint(directory + "/log-start-offset-checkpoint"));
+    if (!servers_.empty())
+        read_remote_tier();
+}
+
+void ClusterOnDisk::read_remote_tier()
+{
+    auto const folder =
+        std::filesystem::path(servers_.front().path).parent_path() / remote_store_folder;
+    if (!std::filesystem::exists(folder))
+        return;
+    for (kafka::BatchInFile const& batch : batches_of(kafka::remote_log_metadata_topic_name))
+        for (kafka::RecordInFile const& record : kafka::read_records(batch).records)
+            if (record.value)
+                remote_.apply(*record.value);
+    remote_.load(folder.string());
+
+    std::map<std::string, std::map<sim::Instant, kafka::TopicId>> topics;
+    for (MetadataChange const& change : metadata_)
+        for (kafka::Observation const& fact : change.means)
+            if (auto const* created = get_if<kafka::TopicCreated>(&fact))
+                topics[created->name][change.at] = created->topic;
+    for (ServerFolder const& server : servers_) {
+        kafka::BrokerId const broker{node_id_of(server.path).value_or(-1)};
+        for (LoggedStart const& start : logged_starts(server.path + "/server.log", zero_ms())) {
+            auto const& of_name = topics[start.partition.topic];
+            if (auto topic = of_name.upper_bound(start.at); topic != of_name.begin())
+                start_increases_.push_back({start.at,
+                                            broker,
+                                            {(--topic)->second, start.partition.partition},
+                                            kafka::Offset{start.offset}});
+        }
+    }
+}
+
+ReplicaTails::Changes const* ClusterOnDisk::local_log(kafka::TopicPartition partition,
+                                                      kafka::BrokerId broker) const
+{
+    auto const topic = image_.topic(partition.topic);
+    for (ReplicaTails::Changes const& log : logs_)
+        if (topic && log.broker == broker && log.partition.partition == partition.partition &&
+            log.partition.topic == topic->name())
+            return &log;
+    return nullptr;
+}
+
+std::vector<kafka::BatchInFile> ClusterOnDisk::batches_of(std::string_view topic) const
+{
+    std::vector<kafka::BatchInFile> batches;
+    auto const view = image_.topic(topic);
+    for (std::int32_t i = 0; view && i < view->partition_count(); ++i) {
+        kafka::PartitionRegistration const& partition = view->partition(i);
+        ReplicaTails::Changes const* chosen = local_log({view->id(), i}, partition.leader);
+        if (chosen == nullptr)
+            for (kafka::BrokerId const broker : partition.replicas)
+                if (auto const* log = local_log({view->id(), i}, broker);
+                    log != nullptr &&
+                    (chosen == nullptr || log->batches.size() > chosen->batches.size()))
+                    chosen = log;
+        if (chosen != nullptr)
+            for (std::string const& bytes : chosen->batches)
+                batches.push_back(*kafka::BatchReader(bytes).next());
+    }
+    return batches;
+}
+
+std::string ClusterOnDisk::remote_key(kafka::TopicPartition partition) const
+{
+    return RemoteTier::key(image_.topic(partition.topic)->name(), partition.partition,
+                           topic_id(partition.topic));
+}
+
+RemoteTier::Summary ClusterOnDisk::remote_summary(kafka::TopicPartition partition) const
+{
+    return remote_.summary(remote_key(partition));
+}
+
+void ClusterOnDisk::add_remote_records(ReplicaTails::Changes const& log, RecordsOnDisk& records,
+                                       kafka::check::ReplicaEnd& replica) const
+{
+    kafka::Offset own{0};
+    kafka::Offset highest{0};
+    for (StartIncrease const& increase : start_increases_)
+        if (increase.partition == replica.partition) {
+            highest = std::max(highest, increase.to);
+            own = increase.broker == replica.broker ? increase.to : own;
+        }
+    // A rebuilt replica takes over its leader's log start offset without logging it.
+    kafka::Offset const local_start{log.start};
+    replica.log_start = std::max({replica.log_start, own, std::min(highest, local_start)});
+    remote_.read(remote_key(replica.partition), log.epochs, local_start, records, replica);
 }
 
 void ClusterOnDisk::rewind_to(kafka::Offset metadata_end)
@@ -107,12 +200,15 @@ kafka::check::ReplicaEnd ClusterOnDisk::replica(ReplicaTails::Changes const& log
     replica.assigned = registration.has_replica(log.broker);
     replica.leads = registration.leader == log.broker;
     replica.leader_epoch = registration.leader_epoch;
-    replica.log_start = kafka::Offset{log.start};
+    bool const tiered = enables_tiering(image_.topic_configs(log.partition.topic));
+    replica.log_start = kafka::Offset{tiered ? 0 : log.start};
     if (auto const broker = log_starts_.find(log.broker); broker != log_starts_.end())
         if (auto const start = broker->second.find(
                 fmt::format("{} {}", log.partition.topic, log.partition.partition));
             start != broker->second.end())
             replica.log_start = std::max(replica.log_start, kafka::Offset{start->second});
+    if (tiered)
+        add_remote_records(log, records, replica);
     replica.log_end = kafka::Offset{log.start};
     bool const internal = log.partition.topic.starts_with("__");
     for (std::string const& bytes : log.batches) {

@@ -6,12 +6,14 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/check/history.h"
 #include "model/metadata/image.h"
 #include "tools/real/logs/metadata_tail.h"
 #include "tools/real/logs/records_in_file.h"
+#include "tools/real/logs/remote_tier.h"
 #include "tools/real/logs/replica_tails.h"
 
 namespace odradek::cli {
@@ -39,7 +41,28 @@ public:
     std::vector<kafka::check::ReplicaEnd> replicas(RecordsOnDisk& records,
                                                    sim::Instant end = sim::Instant::never()) const;
 
+    // The local files of a replica; null if it has none.
+    ReplicaTails::Changes const* local_log(kafka::TopicPartition partition,
+                                           kafka::BrokerId broker) const;
+    // The leader's batches; for an offline partition, those of the longest replica.
+    std::vector<kafka::BatchInFile> batches_of(std::string_view topic) const;
+    RemoteTier::Summary remote_summary(kafka::TopicPartition partition) const;
+    std::int64_t zero_ms() const { return tail_.zero_ms(); }
+
+    struct StartIncrease {
+        sim::Instant at;
+        kafka::BrokerId broker;
+        kafka::TopicPartition partition;
+        kafka::Offset to;
+    };
+    // Empty unless the cluster has tiered storage.
+    std::vector<StartIncrease> const& start_increases() const { return start_increases_; }
+
 private:
+    void read_remote_tier();
+    std::string remote_key(kafka::TopicPartition partition) const;
+    void add_remote_records(ReplicaTails::Changes const& log, RecordsOnDisk& records,
+                            kafka::check::ReplicaEnd& replica) const;
     kafka::check::ReplicaEnd replica(ReplicaTails::Changes const& log,
                                      kafka::TopicPartition partition, RecordsOnDisk& records) const;
 
@@ -50,6 +73,8 @@ private:
     std::vector<ReplicaTails::Changes> logs_;
     // By broker and "orders 0": where a log begins since its records were deleted on request.
     std::map<kafka::BrokerId, std::map<std::string, std::int64_t>> log_starts_;
+    RemoteTier remote_;
+    std::vector<StartIncrease> start_increases_;
 };
 
 }  // namespace odradek::cli

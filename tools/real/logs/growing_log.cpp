@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -17,6 +18,13 @@ std::string GrowingLog::path_of(std::int64_t segment) const
 }
 
 std::int64_t GrowingLog::end() const { return known_.empty() ? start() : known_.back().end; }
+
+void GrowingLog::move_to(std::string folder)
+{
+    std::int64_t const reported = end();
+    *this = GrowingLog(std::move(folder));
+    reported_end_ = reported;
+}
 
 void GrowingLog::list_segments()
 {
@@ -52,9 +60,13 @@ void GrowingLog::find_truncation(Changes& news)
 {
     if (known_.empty() || is_there(known_.back()))
         return;
+    // Retention has deleted all known batches.
+    if (end() == start())
+        return known_.clear();
     while (!known_.empty() && !is_there(known_.back()))
         known_.pop_back();
     news.truncated_to = end();
+    reported_end_ = 0;
 }
 
 void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, Changes& news)
@@ -71,7 +83,8 @@ void GrowingLog::read_segment(std::int64_t segment, std::uint64_t from, Changes&
             return;
         known_.push_back({segment, from + batch->position, batch->bytes.size(),
                           batch->last_offset() + 1, batch->crc});
-        news.batches.emplace_back(batch->bytes);
+        if (batch->last_offset() >= reported_end_)
+            news.batches.emplace_back(batch->bytes);
     }
 }
 
@@ -83,6 +96,8 @@ GrowingLog::Changes GrowingLog::read_new(bool new_segments)
     if (segments_.empty())
         return news;
     FileState const last = file_state(path_of(segments_.back()));
+    if (last.size < 0)
+        return news;  // Deleted or moved; the next listing shows which.
     if (last.size == last_size_ && last.changed == last_changed_)
         return news;
     last_size_ = last.size;

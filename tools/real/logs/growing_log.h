@@ -21,6 +21,9 @@ public:
     // `new_segments`: look for these too, which costs more.
     Changes read_new(bool new_segments = true);
 
+    // Continues in a copy of the log, whose segments may have other boundaries.
+    void move_to(std::string folder);
+
     std::string const& folder() const { return folder_; }
     // Behind the last batch that was read; where the log begins when there is none.
     std::int64_t end() const;
@@ -47,6 +50,7 @@ private:
     std::int64_t last_size_{-1};
     std::int64_t last_changed_{-1};
     std::vector<Known> known_;
+    std::int64_t reported_end_{0};  // Before the last move.
 };
 
 }  // namespace odradek::cli

@@ -25,18 +25,15 @@ std::vector<std::string> log_dirs_below(std::string const& folder)
     namespace fs = std::filesystem;
     std::vector<std::string> found;
     std::error_code error;
-    auto const look = [&](fs::path const& path) {
-        if (fs::exists(path / "meta.properties", error))
-            found.push_back(path.string());
-    };
-    look(folder);
+    bool const is_log_dir = fs::exists(folder + "/meta.properties", error);
+    if (is_log_dir)
+        found.push_back(folder);
     for (auto const& below : fs::directory_iterator(folder, error))
-        if (below.is_directory(error)) {
-            look(below.path());
-            for (auto const& deeper : fs::directory_iterator(below.path(), error))
-                if (deeper.is_directory(error))
-                    look(deeper.path());
-        }
+        if (below.is_directory(error) &&
+            (!is_log_dir || !partition_name(below.path().filename().string()) ||
+             fs::exists(below.path() / "meta.properties", error)))
+            for (std::string const& directory : log_dirs_below(below.path().string()))
+                found.push_back(directory);
     std::sort(found.begin(), found.end());
     return found;
 }

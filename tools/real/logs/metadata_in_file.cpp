@@ -296,4 +296,12 @@ std::vector<kafka::MetadataRecord> MetadataInFile::records_of(kafka::BatchInFile
     return records;
 }
 
+std::string next_uuid(kafka::ByteReader& in)
+{
+    kafka::DirectoryId id;
+    id.most = static_cast<std::uint64_t>(in.i64());
+    id.least = static_cast<std::uint64_t>(in.i64());
+    return kafka::to_string(id);
+}
+
 }  // namespace odradek::cli

@@ -28,5 +28,7 @@ private:
 
 // "AAAAAAAAAAAAAAAAAAAAAQ", as meta.properties and records have it.
 kafka::DirectoryId read_uuid(std::string_view text);
+// Reads 16 bytes, and returns their text form.
+std::string next_uuid(kafka::ByteReader& in);
 
 }  // namespace odradek::cli

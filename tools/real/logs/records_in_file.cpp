@@ -79,6 +79,9 @@ kafka::BatchRef RecordsOnDisk::made(kafka::BatchInFile const& batch,
     made->producer_epoch = batch.producer_epoch;
     made->base_sequence = record.sequence;
     made->base_timestamp = made->max_timestamp = sim::Instant{record.timestamp * 1'000'000};
+    // Rounded up, so that the records of a batch add up to at least its size.
+    made->size_bytes = static_cast<std::uint32_t>(
+        (batch.bytes.size() - 1) / static_cast<std::size_t>(batch.count) + 1);
     made->transactional = batch.transactional();
     made->control = batch.control();
     if (made->control) {

@@ -22,35 +22,35 @@ void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& news)
         if (auto const id = node_id_of(server.folder.path))
             server.broker = kafka::BrokerId{*id};
     }
+    bool changed = false;
     for (std::string const& directory : server.log_dirs) {
-        std::int64_t const changed = file_state(directory).changed;
-        std::int64_t& known = server.changed.try_emplace(directory, -1).first->second;
-        if (changed == known)
-            continue;
-        known = changed;
-        std::set<std::string> there;
-        std::error_code error;
-        for (auto const& entry : std::filesystem::directory_iterator(directory, error)) {
-            std::string const path = entry.path().string();
-            auto const name = partition_name(entry.path().filename().string());
-            if (!name || entry.path().filename() == metadata_log_folder)
-                continue;
-            there.insert(path);
-            server.replicas.try_emplace(path, Replica{*name, GrowingLog(path)});
-        }
-        for (auto replica = server.replicas.begin(); replica != server.replicas.end();) {
-            bool const gone =
-                replica->first.starts_with(directory + "/") && !there.contains(replica->first);
-            if (gone) {
-                Changes& deleted = news.emplace_back();
-                deleted.broker = server.broker;
-                deleted.partition = replica->second.name;
-                deleted.end_before = replica->second.log.end();
-                deleted.deleted = true;
-            }
-            replica = gone ? server.replicas.erase(replica) : std::next(replica);
-        }
+        std::int64_t const now = file_state(directory).changed;
+        changed |= std::exchange(server.changed[directory], now) != now;
     }
+    if (!changed)
+        return;
+    // A replica that moves between log directories is briefly in both.
+    std::map<std::string, std::set<std::string>> paths;
+    std::error_code error;
+    for (std::string const& directory : server.log_dirs)
+        for (auto const& entry : std::filesystem::directory_iterator(directory, error)) {
+            std::string const folder = entry.path().filename().string();
+            auto const name = partition_name(folder);
+            if (!name || folder == metadata_log_folder)
+                continue;
+            paths[folder].insert(entry.path().string());
+            server.replicas.try_emplace(folder, Replica{*name, GrowingLog(entry.path().string())});
+        }
+    for (auto& [folder, replica] : server.replicas)
+        if (paths[folder].empty()) {
+            Changes& deleted = news.emplace_back();
+            deleted.broker = server.broker;
+            deleted.partition = replica.name;
+            deleted.end_before = replica.log.end();
+            deleted.deleted = true;
+        } else if (!paths[folder].contains(replica.log.folder()))
+            replica.log.move_to(*paths[folder].begin());
+    std::erase_if(server.replicas, [&](auto const& entry) { return paths[entry.first].empty(); });
 }
 
 std::vector<ReplicaTails::Changes> ReplicaTails::look()
@@ -62,13 +62,13 @@ std::vector<ReplicaTails::Changes> ReplicaTails::look()
     for (Server& server : servers_) {
         if (thorough)
             list_replicas(server, all);
-        for (auto& [path, replica] : server.replicas) {
+        for (auto& [folder, replica] : server.replicas) {
             if (!thorough && replica.name.topic.starts_with("__"))
                 continue;
             Changes news;
             news.end_before = replica.log.end();
             GrowingLog::Changes read = replica.log.read_new(thorough);
-            std::string const epochs = path + "/leader-epoch-checkpoint";
+            std::string const epochs = replica.log.folder() + "/leader-epoch-checkpoint";
             if (std::int64_t const changed =
                     thorough ? file_state(epochs).changed : replica.epochs_changed;
                 changed != replica.epochs_changed) {
@@ -83,6 +83,7 @@ std::vector<ReplicaTails::Changes> ReplicaTails::look()
                 continue;
             news.broker = server.broker;
             news.partition = replica.name;
+            news.folder = replica.log.folder();
             news.truncated_to = read.truncated_to;
             news.batches = std::move(read.batches);
             all.push_back(std::move(news));

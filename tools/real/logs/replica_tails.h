@@ -35,6 +35,7 @@ public:
         bool deleted{false};  // The whole replica was.
         // Where each leader epoch begins that the replica knows of; empty: as before.
         std::map<std::int32_t, std::int64_t> epochs;
+        std::string folder;
     };
     // Of each replica that has news, or was not there before.
     std::vector<Changes> look();
@@ -52,7 +53,7 @@ private:
         std::vector<std::string> log_dirs;            // None: it is not formatted yet.
         std::map<std::string, std::int64_t> changed;  // When each was listed last.
         kafka::BrokerId broker{kafka::no_broker};
-        std::map<std::string, Replica> replicas;  // By path.
+        std::map<std::string, Replica> replicas;  // By folder name.
     };
     void list_replicas(Server& server, std::vector<Changes>& news);
 

@@ -57,6 +57,12 @@ std::optional<std::int32_t> calling_server(std::string_view client_id)
         std::string_view const rest = client_id.substr(broker.size());
         return node_number(rest.substr(0, rest.find('-')));
     }
+    // TopicBasedRemoteLogMetadataManager: "__remote_log_metadata_client_1_producer".
+    if (constexpr std::string_view prefix = "__remote_log_metadata_client_";
+        client_id.starts_with(prefix)) {
+        std::string_view const rest = client_id.substr(prefix.size());
+        return node_number(rest.substr(0, rest.find('_')));
+    }
     // KafkaRaftManager, and NetworkUtils.buildNetworkClient(): "raft-client-3000",
     // "AddPartitionsManager-client-1".
     constexpr std::string_view client = "-client-";

@@ -1,12 +1,15 @@
 #include "tools/real/servers/server_files.h"
 
 #include <algorithm>
+#include <sstream>
 
 #include <fmt/format.h>
 
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/config/keys.h"
 #include "model/config/server_config.h"
+#include "model/scenario/extensions.h"
+#include "tools/real/servers/store_folder.h"
 #include "tools/real/workloads/quota_identities.h"
 
 namespace odradek::cli {
@@ -88,6 +91,16 @@ void add_sasl_listener(kafka::ConfigMap& config, PlannedServer const& server,
 
 }  // namespace
 
+std::string real_directories(std::string const& server_folder, std::string const& list)
+{
+    std::vector<std::string> paths;
+    std::istringstream entries(list);
+    for (std::string entry; std::getline(entries, entry, ',');)
+        paths.push_back(entry == "*" ? entry
+                                     : server_folder + "/data/" + kafka::on_own_disk(entry));
+    return fmt::format("{}", fmt::join(paths, ","));
+}
+
 std::string PlannedServer::ready_message(MetadataFrom from) const
 {
     if (is_zookeeper)
@@ -126,6 +139,8 @@ std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,
         PlannedServer& server = servers.emplace_back(plan_server(
             scenario, folder, fmt::format("broker-{}", id), id, cluster.config_of_broker(id)));
         server.is_broker = true;
+        if (kafka::uses_tiered_storage(scenario))
+            server.store_config = store_config(scenario, folder);
         server.sasl_users = sasl_users(scenario);
         server.is_controller = cluster.controllers.combined && i < controllers;
         server.votes = server.is_controller && i < voters;
@@ -156,7 +171,12 @@ std::string server_properties(PlannedServer const& server, ServerPorts const& se
     all["auto.create.topics.enable"] = "false";
     for (auto const& [name, value] : server.config)
         if (counts(name))
-            all[name] = value;
+            all[name] =
+                name == "cordoned.log.dirs" ? real_directories(server.folder, value) : value;
+    for (auto const& [name, value] : server.store_config)
+        all[name] = value;
+    if (!server.is_controller)
+        all.erase("controller.quorum.auto.join.enable");
     all["listeners"] = endpoints(server_ports.broker, server_ports.controller);
     all["advertised.listeners"] =
         endpoints(server_ports.broker_relay, server_ports.controller_relay);

@@ -34,6 +34,7 @@ struct PlannedServer {
     std::string rack;
     kafka::ConfigMap config;           // The scenario's, with what it says of this node alone.
     std::set<std::string> sasl_users;  // If there are any, clients use a SASL listener.
+    kafka::ConfigMap store_config;     // Empty without tiered storage.
 
     std::string properties_file() const { return folder + "/server.properties"; }
     std::string log_file() const { return folder + "/server.log"; }
@@ -41,6 +42,9 @@ struct PlannedServer {
     // and a server of ZooKeeper its ensemble.
     std::string ready_message(MetadataFrom from) const;
 };
+
+// Maps a comma-separated list of the scenario's log directories into the folder of a server.
+std::string real_directories(std::string const& server_folder, std::string const& list);
 
 // Also those that a migration from ZooKeeper is to start.
 std::vector<PlannedServer> planned_servers(kafka::Scenario const& scenario,

@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include "model/log/meta_properties.h"
+#include "model/scenario/extensions.h"
 #include "sim/ensure.h"
 #include "tools/real/host/child.h"
 #include "tools/real/host/free_port.h"
@@ -116,8 +117,13 @@ struct Servers::Server {
 
 Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::string const& folder,
                  Relays& relays)
-    : jvm_(small_jvm(folder)), relays_(relays)
+    : jvm_(small_jvm(folder)),
+      relays_(relays),
+      folder_(folder),
+      healthy_store_(scenario.cluster.remote_store)
 {
+    if (kafka::uses_tiered_storage(scenario))
+        set_store_faults({});
     relays.rewrite_client_ids(quota_client_ids(scenario));
     std::vector<PlannedServer> const planned = planned_servers(scenario, folder);
     std::vector<EnsemblePorts> const ensemble = plan_ensemble(scenario, planned);
@@ -305,6 +311,9 @@ void Servers::start(std::string const& server, KafkaHome const* other)
           std::string(one.plan.is_zookeeper ? zookeeper_main : "kafka.Kafka"),
           one.plan.properties_file()})
         command.push_back(word);
+    if (!one.plan.store_config.empty())
+        command.insert(command.end(), {"--override", "remote.log.storage.manager.class.path=" +
+                                                         store_class_path(one.kafka)});
     one.paused = false;
     one.ready.begin_at_end_of(one.plan.log_file());
     relays_.allow_reconnect(server);
@@ -326,6 +335,11 @@ void Servers::migrate(std::string const& server, MetadataFrom from)
     std::filesystem::create_directories(one.plan.folder);
     write_file(one.plan.properties_file(),
                server_properties(one.plan, one.server_ports, quorum_, voters_can_change_, from));
+}
+
+void Servers::set_store_faults(std::vector<StoreFault> const& faults) const
+{
+    write_store_settings(folder_, healthy_store_, faults);
 }
 
 void Servers::pause(std::string const& server)

@@ -11,6 +11,7 @@
 #include "tools/real/host/kafka_home.h"
 #include "tools/real/servers/formatted_storage.h"
 #include "tools/real/servers/server_files.h"
+#include "tools/real/servers/store_folder.h"
 
 namespace odradek::cli {
 
@@ -56,6 +57,7 @@ public:
     void migrate(std::string const& server, MetadataFrom from);
     // By ZooKeeper's own shell, which takes a second or two.
     void delete_znodes(std::vector<std::string> const& paths);
+    void set_store_faults(std::vector<StoreFault> const& faults) const;
     void pause(std::string const& server);
     void resume(std::string const& server);
     // All at once, by SIGKILL: what they have written stays, and the metadata log ends with the
@@ -81,6 +83,8 @@ private:
     bool voters_can_change_{false};
     NewCluster cluster_;
     Relays& relays_;
+    std::string folder_;
+    kafka::RemoteStoreSettings healthy_store_;
 };
 
 }  // namespace odradek::cli

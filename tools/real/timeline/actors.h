@@ -13,6 +13,7 @@
 #include "model/scenario/terms.h"
 #include "model/versions/version.h"
 #include "tools/real/servers/server_files.h"
+#include "tools/real/servers/store_folder.h"
 #include "tools/real/workloads/client_commands.h"
 
 namespace odradek::cli {
@@ -53,6 +54,10 @@ public:
     {
         return {};
     }
+
+    virtual void set_store_faults(std::vector<StoreFault> const& /*faults*/) {}
+    // The folder that contains all files of a server.
+    virtual std::string folder(std::string const& server) { return server; }
 
     // A server or a client.
     virtual void pause(std::string const& process) = 0;

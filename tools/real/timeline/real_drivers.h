@@ -23,6 +23,7 @@ struct Sight {
     std::function<std::optional<std::int32_t>()> controller;  // The active controller's node.id.
     // The ZooKeeper leader, such as "zk-1"; empty if there is none.
     std::function<std::string()> ensemble_leader{[] { return std::string{}; }};
+    std::function<std::string(kafka::TopicId)> topic_uuid{};
 };
 
 using TraceLine = std::function<void(std::string const& line)>;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/scenario/extensions.h"
 #include "tools/real/logs/migration_log.h"
 #include "tools/real/workloads/client_commands.h"
 
@@ -24,6 +25,8 @@ RealProcesses::Releases RealProcesses::find_others(kafka::Scenario const& scenar
             others.emplace(*restart->kafka, find_kafka_of(*restart->kafka)).first->second;
         fmt::print(stderr, "odradek: the upgrade to {} uses Kafka release {}\n",
                    to_string(other.version), other.release);
+        if (kafka::uses_tiered_storage(scenario))
+            store_class_path(other);
     }
     return others;
 }

@@ -45,6 +45,11 @@ public:
     void flush_again(std::string const& server) override;
     std::vector<std::string> lose_unflushed(std::string const& server, kafka::PowerLoss model,
                                             std::uint64_t seed) override;
+    void set_store_faults(std::vector<StoreFault> const& faults) override
+    {
+        servers_.set_store_faults(faults);
+    }
+    std::string folder(std::string const& server) override { return servers_.folder(server); }
     void pause(std::string const& process) override;
     void resume(std::string const& process) override;
     void kill_client(std::string const& client, Answer then) override;

@@ -7,7 +7,14 @@
 
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/process.h"
+#include "model/coordinator/internal_topic.h"
 #include "model/explain/deed_words.h"
+#include "model/observations/share_consumer.h"
+#include "model/protocol/remote_log_metadata.h"
+#include "model/protocol/share_state.h"
+#include "model/scenario/extensions.h"
+#include "tools/real/logs/metadata_in_file.h"
+#include "tools/real/timeline/directory_steps.h"
 
 namespace odradek::cli {
 
@@ -38,6 +45,37 @@ std::optional<std::int64_t> metadata_metric(kafka::MetricCondition const& condit
             least = std::min(least.value_or(value), value);
         }
     return least;
+}
+
+// Replaces share-coordinator and remote-metadata by the leaders of the internal partitions. These
+// depend on topic IDs, which differ from the simulated ones.
+kafka::Selector with_internal_leaders(kafka::Selector const& selector, Sight const& metadata)
+{
+    kafka::Selector result;
+    for (kafka::SelectorTerm const& term : selector.terms) {
+        bool const is_share = term.kind == kafka::SelectorKind::share_coordinator;
+        if (!is_share && term.kind != kafka::SelectorKind::remote_metadata) {
+            result.terms.push_back(term);
+            continue;
+        }
+        auto const topic = metadata.image.topic(std::string_view(term.name));
+        auto const internal = metadata.image.topic(
+            is_share ? kafka::share_state_topic_name : kafka::remote_log_metadata_topic_name);
+        for (std::int32_t i = 0; topic && internal && i < topic->partition_count(); ++i) {
+            if (term.first && (i < *term.first || i > term.last.value_or(*term.first)))
+                continue;
+            std::string const uuid = metadata.topic_uuid(topic->id());
+            std::string const key = fmt::format("{}:{}:{}", term.group, uuid, i);
+            kafka::SelectorTerm& leader = result.terms.emplace_back(term);
+            leader.kind = kafka::SelectorKind::leader;
+            leader.name = internal->name();
+            leader.first = leader.last =
+                is_share ? kafka::internal_partition_in(metadata.image, leader.name, key)->partition
+                         : kafka::remote_metadata_partition(read_uuid(uuid), i,
+                                                            internal->partition_count());
+        }
+    }
+    return result;
 }
 
 // The name that the simulated admin client gives the request; empty for other actions.
@@ -93,7 +131,20 @@ void Stage::see(sim::Instant now, kafka::Observation const& fact, kafka::Names c
 {
     go_on(now);
     state_.watches.see(fact, names);
+    if (auto const* event = get_if<kafka::ShareConsumerEvent>(&fact);
+        event != nullptr && there && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
+        crash_client(*there);
     check_conditions(there);
+}
+
+// A poison record has crashed the application.
+void Stage::crash_client(kafka::NodeId client)
+{
+    kafka::Situation const& layout = process_roster_.situation();
+    processes_.crash(client);
+    if (layout.workload(layout.roster.plans()[*layout.roster.client_number(client)]).on_crash ==
+        kafka::OnCrash::restart)
+        lifecycle_.start_later(client, sim::Duration{1'000'000'000});
 }
 
 void Stage::check_conditions(std::optional<kafka::NodeId> there)
@@ -138,7 +189,8 @@ Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& s
                             std::uint32_t step)
 {
     return selection.resolve(
-        process_roster_.resolve_selector(selector, metadata_.image, metadata_.controller(),
+        process_roster_.resolve_selector(with_internal_leaders(selector, metadata_),
+                                         metadata_.image, metadata_.controller(),
                                          metadata_.ensemble_leader, step, random_),
         process_roster_.situation(), random_);
 }
@@ -183,15 +235,61 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
                 step.number(),
                 voter_command(step.action.verb, actors_.voter(process_roster_.name(node))));
         return;
+    case Verb::remote_store:
+        return add_store_fault(step);
+    case Verb::move_replica:
+        return move_replicas(step);
     case Verb::note:
         return;
     default:
         break;
     }
-    if (auto order = admin_command(step.action))
+    if (auto order = admin_command(step.action)) {
+        DirectorySteps{process_roster_, actors_, metadata_.image}.add_paths(step.action, *order);
+        if (step.action.verb != Verb::config &&
+            kafka::is_share_group(process_roster_.situation().scenario, order->value("group", "")))
+            (*order)["shareGroup"] = true;
         return send_admin_request(step.number(), std::move(*order));
+    }
     for (kafka::NodeId const node : step.targets)
         apply_to_process(step, node);
+}
+
+void Stage::move_replicas(kafka::ResolvedStep const& step)
+{
+    nlohmann::json const moves =
+        DirectorySteps{process_roster_, actors_, metadata_.image}.moves(step, random_);
+    if (moves.empty())
+        rejected({step.number(), agenda_.now()},
+                 "no running broker has a matching replica and another usable log directory");
+    else
+        send_admin_request(step.number(), {{"do", "move-replica"}, {"moves", moves}});
+}
+
+void Stage::add_store_fault(kafka::ResolvedStep& step)
+{
+    kafka::Roster const& roster = process_roster_.roster();
+    std::vector<std::int32_t> brokers;
+    for (kafka::NodeId const node : step.action.target.empty() ? roster.brokers() : step.targets)
+        brokers.push_back(roster.broker_id(node).value);
+    store_faults_.push_back({++last_store_fault_, step.number(), std::move(brokers),
+                             std::get<kafka::RemoteStoreDetails>(step.action.with)});
+    step.fault.undo.emplace_back(kafka::RemoteStoreFault{last_store_fault_});
+    actors_.set_store_faults(store_faults_);
+}
+
+void Stage::heal_network(Nodes const& nodes, std::optional<std::uint32_t> step)
+{
+    network_.heal(process_roster_.names(nodes), step);
+    if (store_faults_.empty())
+        return;
+    kafka::Roster const& roster = process_roster_.roster();
+    for (StoreFault& fault : store_faults_)
+        if (step.value_or(fault.step) == fault.step)
+            for (kafka::NodeId const node : nodes.empty() ? roster.brokers() : nodes)
+                std::erase(fault.brokers, roster.broker_id(node).value);
+    std::erase_if(store_faults_, [](StoreFault const& fault) { return fault.brokers.empty(); });
+    actors_.set_store_faults(store_faults_);
 }
 
 void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
@@ -227,7 +325,11 @@ void Stage::revert(kafka::Undo const& change)
 {
     if (auto const* disk = std::get_if<kafka::DiskFault>(&change))
         actors_.flush_again(process_roster_.name(disk->node));
-    else
+    else if (auto const* store = std::get_if<kafka::RemoteStoreFault>(&change)) {
+        std::erase_if(store_faults_,
+                      [&](StoreFault const& fault) { return fault.number == store->number; });
+        actors_.set_store_faults(store_faults_);
+    } else
         network_.end(std::get<kafka::ProxyFault>(change).number);
 }
 

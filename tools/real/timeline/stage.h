@@ -58,11 +58,11 @@ private:
     void rejected(kafka::Asked step, std::string const& reason) override;
     void fault_expired(kafka::ActiveFault const& fault, kafka::Deed const& record) override;
     void revert(kafka::Undo const& change) override;
-    void heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override
-    {
-        network_.heal(process_roster_.names(nodes), step);
-    }
+    void heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override;
 
+    void add_store_fault(kafka::ResolvedStep& step);
+    void move_replicas(kafka::ResolvedStep const& step);
+    void crash_client(kafka::NodeId client);
     void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
     void send_admin_request(std::uint32_t step, nlohmann::json order);
     void check_conditions(std::optional<kafka::NodeId> there);
@@ -82,6 +82,8 @@ private:
     std::vector<kafka::Notice> rejections_;
     std::vector<kafka::Asked> in_flight_;
     std::vector<TopicRequest> requests_;
+    std::vector<StoreFault> store_faults_;
+    std::uint32_t last_store_fault_{0};
 };
 
 }  // namespace odradek::cli

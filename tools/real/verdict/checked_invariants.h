@@ -45,6 +45,17 @@ inline constexpr std::array real_run_invariants = {
     std::string_view("leader-epoch-unique"),
     std::string_view("replicas-identical-after-settle"),
     std::string_view("deleted-stays-deleted"),
+    // From both tiers, and the log start offsets that brokers log.
+    std::string_view("tiered-durability"),
+    std::string_view("tiered-log-start"),
+    // From share consumers and __share_group_state.
+    std::string_view("share-record-skipped"),
+    std::string_view("share-acknowledged-final"),
+    std::string_view("share-isolation"),
+    std::string_view("share-start-offset"),
+    std::string_view("share-group-drains"),
+    std::string_view("share-acknowledgement-completes"),
+    std::string_view("share-dead-letter-written"),
 };
 
 constexpr bool is_checked_in_real_runs(std::string_view law)

@@ -13,14 +13,19 @@
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
+#include "model/cluster/share/group_monitor.h"
 #include "model/observations/clients.h"
 #include "model/observations/controller.h"
 #include "model/observations/replicas.h"
+#include "model/scenario/extensions.h"
 #include "tools/real/unsupported.h"
 #include "tools/real/verdict/checked_invariants.h"
 #include "tools/real/verdict/facts_in_order.h"
 #include "tools/real/verdict/real_metrics.h"
 #include "tools/real/verdict/real_state.h"
+#include "tools/real/verdict/share_facts.h"
+#include "tools/real/verdict/storage_results.h"
+#include "tools/real/verdict/tier_checker.h"
 #include "tools/real/workloads/client_results.h"
 
 namespace odradek::cli {
@@ -43,7 +48,8 @@ kafka::check::Judges::Options checked_in_real_runs(kafka::Expect const& expect)
     };
     kafka::check::Judges::Options options{false, {}, expect.skip};
     for (kafka::Law const& law : kafka::laws) {
-        bool const always = expect.all_invariants && law.judged == kafka::Law::Judged::always;
+        bool const always = expect.all_invariants &&
+                            (law.judged == kafka::Law::Judged::always || law.needs_feature());
         if (is_checked_in_real_runs(law.name) && (always || named(law.name)))
             options.only.emplace_back(law.name);
     }
@@ -63,7 +69,8 @@ public:
           how_(how),
           judges_(checked_in_real_runs(scenario_.expect)),
           clients_(scenario_),
-          metrics_(scenario_, names_, clients_, figures_)
+          metrics_(scenario_, names_, clients_, figures_,
+                   [this](kafka::MetricBound const& bound) { return feature_metric(bound); })
     {
     }
     Evaluation evaluate();
@@ -72,6 +79,9 @@ private:
     void describe_end();
     void announce_compaction();
     void raise_log_starts();
+    void add_feature_checkers();
+    void finish_checkers();
+    std::optional<std::int64_t> feature_metric(kafka::MetricBound const& bound) const;
     void see(OrderedFact const& fact);
     std::vector<kafka::StartedClient> started_clients() const;
     std::vector<kafka::ReceiptResult> active_group_receipts() const;
@@ -87,6 +97,9 @@ private:
     ConsumerTracker readers_;
     ClientResults clients_;
     RealMetrics metrics_;
+    std::optional<TierChecker> tiers_;
+    std::optional<kafka::share::GroupMonitor> share_groups_;
+    StorageResults storage_{scenario_, disks_, end_};
     kafka::RunResult result_;
 };
 
@@ -157,8 +170,50 @@ void RunEvaluator::announce_compaction()
     }
 }
 
+void RunEvaluator::add_feature_checkers()
+{
+    if (kafka::uses_tiered_storage(scenario_))
+        tiers_.emplace(scenario_, names_, judges_, disks_.zero_ms());
+    // This reason excuses no record in the account; the TierChecker decides that.
+    for (ClusterOnDisk::StartIncrease const& one : disks_.start_increases())
+        facts_.stated.push_back(
+            {one.at, one.at,
+             kafka::LogStartRaised{one.broker, one.partition, kafka::no_epoch,
+                                   kafka::LogStartReason::leader_offset_incremented,
+                                   kafka::Offset{0}, one.to, one.to}});
+    if (kafka::uses_share_groups(scenario_)) {
+        share_groups_.emplace(scenario_);
+        add_share_states(disks_, facts_);
+    }
+    if (kafka::uses_replica_moves(scenario_))
+        judges_.verdicts().enable(kafka::Law::Judged::with_replica_moves);
+}
+
+void RunEvaluator::finish_checkers()
+{
+    if (tiers_)
+        tiers_->finish(end_);
+    judges_.finish(end_, names_);
+    if (share_groups_)
+        share_groups_->finish(end_, names_, judges_.verdicts());
+}
+
+std::optional<std::int64_t> RunEvaluator::feature_metric(kafka::MetricBound const& bound) const
+{
+    if (!kafka::share::GroupMonitor::has_metric(bound.metric))
+        return storage_.metric(bound.metric, bound.labels);
+    kafka::Labels labels = bound.labels;
+    if (!bound.workload.empty())
+        labels["workload"] = bound.workload;
+    return share_groups_ ? share_groups_->metric(bound.metric, labels, names_) : std::nullopt;
+}
+
 void RunEvaluator::see(OrderedFact const& fact)
 {
+    if (tiers_ && !tiers_->see(fact.at, fact.is))
+        return;
+    if (share_groups_)
+        share_groups_->see({fact.at, fact.event, nullptr, fact.is}, names_, judges_.verdicts());
     metrics_.see(fact.at, fact.is);
     figures_.see(fact.at, fact.is, result_);
     // What ZooKeeper keeps is in no metadata log.
@@ -200,19 +255,22 @@ Evaluation RunEvaluator::evaluate()
     judges_.keep_history();
     describe_end();
     raise_log_starts();
+    add_feature_checkers();
     auto gone = facts_.gone.begin();
     for (OrderedFact const& fact : facts_in_order(std::exchange(facts_.stated, {}),
                                                   facts_.epoch_starts, facts_.records, how_.at)) {
         for (; gone != facts_.gone.end() && gone->first <= fact.at; ++gone) {
             figures_.gone(gone->first, gone->second);
             readers_.gone(gone->second);
+            if (share_groups_)
+                share_groups_->stopped(gone->second);
         }
         see(fact);
     }
     announce_compaction();
     bool const ended = how_.interrupted.empty();
     if (ended)
-        judges_.finish(end_, names_);
+        finish_checkers();
     else
         result_.inconclusive_because = how_.interrupted;
     result_.scenario = scenario_.name;
@@ -237,6 +295,9 @@ Evaluation RunEvaluator::evaluate()
                                                   started_clients(), disks_.image());
         result_.notices =
             kafka::notices_of_records({scenario_, names_, disks_.image(), judges_}, result_);
+        storage_.report(result_);
+        if (share_groups_)
+            share_groups_->report(scenario_, names_, result_);
         kafka::weigh(result_.notices, scenario_.expect);
     }
     result_.process_crashes = facts_.crashes;

@@ -21,6 +21,13 @@ constexpr std::array<std::string_view, 8> measured_counts{
     "produce.records.acked",  "produce.records.failed", "produce.records.unknown",
     "group.records.repeated", "group.rebalances",       "group.partitions.moved",
     "consumer.lag",           "partition.log-end"};
+// Only the final values of these are known.
+constexpr std::array<std::string_view, 14> final_metrics{
+    "tiered.log-start",        "tiered.local-start",     "tiered.highest-remote-offset",
+    "share.deliveries",        "share.redeliveries",     "share.acknowledgements.failed",
+    "share.delivery-count",    "share.records.accepted", "share.records.rejected",
+    "share.records.exhausted", "share.dead-letters",     "share.start-offset",
+    "share.lag",               "directory.replicas"};
 
 bool is_among(auto const& known, std::string_view metric)
 {
@@ -58,17 +65,21 @@ bool names_partition(kafka::Labels const& labels, kafka::Names const& names,
 
 bool is_measured_for_real(kafka::MetricBound const& bound)
 {
+    if (is_among(final_metrics, bound.metric))
+        return !kafka::is_sampled(bound);
     if (bound.metric == "consumer.lag" && bound.labels.contains("group"))
         return false;
     return is_among(measured_times, bound.metric) || is_among(measured_counts, bound.metric);
 }
 
 RealMetrics::RealMetrics(kafka::Scenario const& scenario, kafka::Names const& names,
-                         ClientResults const& clients, kafka::Figures const& figures)
+                         ClientResults const& clients, kafka::Figures const& figures,
+                         FeatureMetric feature_metric)
     : scenario_(scenario),
       names_(names),
       clients_(clients),
       figures_(figures),
+      feature_metric_(std::move(feature_metric)),
       measures_(with_allowance(scenario.expect.metrics))
 {
 }
@@ -108,6 +119,8 @@ bool RealMetrics::is_meant(kafka::MetricBound const& bound, std::uint32_t client
 
 kafka::Measure::Reading RealMetrics::read(kafka::MetricBound const& bound, sim::Instant now) const
 {
+    if (is_among(final_metrics, bound.metric))
+        return {{}, is_measured_for_real(bound) ? feature_metric_(bound) : std::nullopt};
     if (bound.metric.starts_with("group."))
         return {{},
                 kafka::group_metric(bound.metric, bound.labels, figures_.groups().results(now))};

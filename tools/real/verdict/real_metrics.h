@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <utility>
@@ -21,9 +22,13 @@ bool is_measured_for_real(kafka::MetricBound const& bound);
 
 class RealMetrics {
 public:
+    // Returns the final value of a tiered.*, share.* or directory.* metric.
+    using FeatureMetric = std::function<std::optional<std::int64_t>(kafka::MetricBound const&)>;
+
     // `clients` and `figures` see the same facts, each after this.
     RealMetrics(kafka::Scenario const& scenario, kafka::Names const& names,
-                ClientResults const& clients, kafka::Figures const& figures);
+                ClientResults const& clients, kafka::Figures const& figures,
+                FeatureMetric feature_metric);
 
     void see(sim::Instant at, kafka::Observation const& fact);
     // The run is over: of the bounds that can be measured.
@@ -39,6 +44,7 @@ private:
     kafka::Names const& names_;
     ClientResults const& clients_;
     kafka::Figures const& figures_;
+    FeatureMetric feature_metric_;
     kafka::Measures measures_;
     std::map<kafka::TopicPartition, std::int64_t> ends_;  // Of leaders' logs.
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> positions_;

@@ -165,6 +165,46 @@ void add_processing(json& order, std::optional<kafka::DurationSpec> const& proce
     order["perRecord"] = per_record;
 }
 
+json as_json(kafka::ShareRule const& rule)
+{
+    static constexpr std::array actions{"accept", "release", "reject", "renew",
+                                        "hold",   "crash",   "close"};
+    json entry{{"offsets", {rule.offsets.first, rule.offsets.last}},
+               {"deliveryCount", {rule.delivery_count.first, rule.delivery_count.last}},
+               {"time", {rule.from.ns, rule.until.value_or(sim::Duration::forever()).ns}},
+               {"every", rule.every},
+               {"probability", rule.probability.ppb},
+               {"perDelivery", rule.per_delivery},
+               {"do", actions.at(static_cast<std::size_t>(rule.action))},
+               {"then", actions.at(static_cast<std::size_t>(rule.then))}};
+    if (!rule.topic.empty())
+        entry["topic"] = rule.topic;
+    if (rule.partition)
+        entry["partition"] = *rule.partition;
+    if (rule.lasts)
+        entry["for"] = rule.lasts->ns;
+    return entry;
+}
+
+void add_share_group(json& order, kafka::Scenario const& scenario, kafka::ShareSpec const& share,
+                     std::int32_t member)
+{
+    static constexpr std::array commits{"sync", "async", "none"};
+    order.update({{"is", "share-group"},
+                  {"commit", commits.at(static_cast<std::size_t>(share.commit))},
+                  {"renewInterval", share.renew_interval.ns},
+                  {"duration", scenario.run.duration.ns},
+                  {"rules", json::array()}});
+    if (share.records)
+        order["records"] = *share.records;
+    if (share.polls)
+        order["polls"] = *share.polls;
+    for (std::uint64_t i = 0; i < share.rules.size(); ++i)
+        if (share.rules[i].member.value_or(member) == member)
+            order["rules"].emplace_back(as_json(share.rules[i]))["seed"] =
+                (scenario.run.seed.value_or(1) << 24) + (i << 56);
+}
+
 // What each kind of workload adds.
 struct StartCommandFields {
     kafka::Scenario const& scenario;
@@ -217,7 +257,10 @@ struct StartCommandFields {
         } else {
             order["topics"] = is.topics;
         }
-        if (!is.group) {
+        if (is.share) {
+            config["group.id"] = is.share->group;
+            add_share_group(order, scenario, *is.share, index);
+        } else if (!is.group) {
             config["enable.auto.commit"] = "false";
             order["partitions"] = is.partitions;
             if (is.from)
@@ -270,6 +313,8 @@ json client_command(std::string const& client, char const* what)
 }
 
 }  // namespace
+
+json distribution_json(kafka::DurationSpec const& duration) { return as_json(duration); }
 
 std::string client_name(kafka::Workload const& workload, std::int32_t index)
 {

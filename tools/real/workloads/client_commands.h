@@ -14,6 +14,9 @@
 
 namespace odradek::cli {
 
+// In the form that Draws.java samples.
+nlohmann::json distribution_json(kafka::DurationSpec const& duration);
+
 // "shop[0]": its client.id, and its name wherever it is spoken of.
 std::string client_name(kafka::Workload const& workload, std::int32_t index);
 

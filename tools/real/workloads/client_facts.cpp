@@ -276,6 +276,38 @@ kafka::Observation ClientFacts::consumed(Fields const& fields)
     return fact;
 }
 
+kafka::Observation ClientFacts::share_event(Fields const& fields)
+{
+    using Kind = kafka::ShareConsumerEvent::Kind;
+    using Type = decltype(kafka::ShareConsumerEvent::type);
+    static std::map<std::string, Kind> const kinds{
+        {"started", Kind::started},           {"delivered", Kind::delivered},
+        {"acknowledged", Kind::acknowledged}, {"completed", Kind::completed},
+        {"crashed", Kind::crashed},           {"closed", Kind::closed},
+        {"assigned", Kind::assigned}};
+    static std::map<std::string, Type> const types{{"accept", Type::accept},
+                                                   {"release", Type::release},
+                                                   {"reject", Type::reject},
+                                                   {"renew", Type::renew}};
+    kafka::ShareConsumerEvent event;
+    event.kind = kinds.at(fields.text("kind"));
+    event.client = fields.client();
+    event.group = fields.text("group");
+    if (event.kind == Kind::started || event.kind == Kind::closed)
+        return event;
+    event.partition = fields.partition();
+    if (event.kind == Kind::assigned)
+        return event;
+    event.first = event.last = kafka::Offset{fields.number("offset")};
+    event.delivery_count = static_cast<std::int32_t>(fields.number("deliveryCount"));
+    event.batch_epoch = kafka::Epoch{static_cast<std::int32_t>(fields.number("batchEpoch", -1))};
+    if (event.kind == Kind::acknowledged || event.kind == Kind::completed)
+        event.type = types.at(fields.text("type"));
+    if (event.kind == Kind::completed)
+        event.error = error_by_name(fields.text("error"));
+    return event;
+}
+
 std::optional<kafka::Observation> ClientFacts::read_known(std::string const& kind,
                                                           Fields const& fields)
 {
@@ -287,6 +319,8 @@ std::optional<kafka::Observation> ClientFacts::read_known(std::string const& kin
         return failed(fields);
     if (kind == "RecordsConsumed")
         return consumed(fields);
+    if (kind == "ShareConsumerEvent")
+        return share_event(fields);
     std::optional<kafka::Observation> found;
     std::apply(
         [&](auto const&... facts) {

@@ -63,6 +63,7 @@ private:
     kafka::Observation acknowledged(Fields const& fields);
     kafka::Observation failed(Fields const& fields);
     kafka::Observation consumed(Fields const& fields);
+    static kafka::Observation share_event(Fields const& fields);
 
     kafka::Names names_;
     std::map<std::string, std::uint32_t, std::less<>> clients_;

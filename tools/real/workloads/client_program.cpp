@@ -50,6 +50,8 @@ void compile(KafkaHome const& home, std::string const& folder)
     std::vector<std::string> command{javac, class_file_release, "-cp", home.class_path,
                                      "-d",  "classes"};
     for (JavaFile const& file : client_sources()) {
+        if (file.name.starts_with("Share") && home.version < kafka::KafkaVersion{4, 1})
+            continue;
         write_file(fmt::format("{}/{}", folder, file.name), std::string(file.text));
         command.emplace_back(file.name);
     }

@@ -4,6 +4,7 @@
 
 #include "model/observations/clients.h"
 #include "model/observations/groups.h"
+#include "model/observations/share_consumer.h"
 
 namespace odradek::cli {
 
@@ -55,6 +56,10 @@ void ClientResults::see(sim::Instant at, kafka::Observation const& fact)
     } else if (auto const* given = get_if<kafka::RecordsConsumed>(&fact)) {
         if (Client* const client = of(given->client))
             client->result.records_consumed += given->batches.size();
+    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&fact)) {
+        if (Client* const client = of(shared->client);
+            client != nullptr && shared->kind == kafka::ShareConsumerEvent::Kind::delivered)
+            ++client->result.records_consumed;
     } else if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&fact)) {
         of(assigned->client);
     }
