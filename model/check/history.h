@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/check/offset_ranges.h"
 #include "model/cluster/names.h"
 #include "model/metadata/image.h"
 #include "model/observations/observation.h"
@@ -51,6 +52,8 @@ struct ReplicaEnd {
     // An entry of an index, or a rule of segments, that does not agree with the log; empty: none.
     std::string disagreement{};
     std::uint64_t index_entries{0};  // That were compared.
+    // Offsets in `batches` that are in remote storage, where this replica cannot find them.
+    OffsetRanges unreachable{};
 };
 
 // A partition as the controller has it at the end.

@@ -232,6 +232,12 @@ void Judges::finish(ClusterEnd const& end, Names const& names)
 }
 
 Verdicts& Judges::verdicts() { return bench_->verdicts; }
+Ledger& Judges::ledger() { return bench_->ledger; }
+
+PartitionAccount& Judges::account_of(TopicPartition partition)
+{
+    return bench_->clients.account_of(partition);
+}
 
 std::vector<Violation> const& Judges::asides() const { return bench_->verdicts.asides(); }
 

@@ -17,6 +17,8 @@ class History;
 
 namespace odradek::kafka::check {
 
+class Ledger;
+class PartitionAccount;
 class Verdicts;
 
 // A value: copied with the cluster, a copy judges on independently.
@@ -62,6 +64,8 @@ public:
     std::map<std::string, Delivery> deliveries() const;
 
     Verdicts& verdicts();  // For checkers in other components.
+    Ledger& ledger();
+    PartitionAccount& account_of(TopicPartition partition);
     std::vector<Violation> const& violations() const;
     // Of laws that are judged on request, and nobody has asked for.
     std::vector<Violation> const& asides() const;

@@ -105,6 +105,8 @@ std::vector<sim::Property> Verdicts::properties(bool with_programs) const
     std::vector<sim::Property> all;
     for (std::size_t i = 0; i < std::size(laws); ++i)
         if (laws[i].is_judged_in_runs() &&
+            (!laws[i].needs_feature() ||
+             (features_ & (1U << static_cast<unsigned>(laws[i].judged))) != 0) &&
             (with_programs || laws[i].judged != Law::Judged::with_programs))
             all.push_back({.name = std::string(laws[i].name),
                            .kind = laws[i].kind,

@@ -40,6 +40,9 @@ public:
     enum class Heard : std::uint8_t { violation, aside, nothing };
     void hear(LawId law, Heard as) { seen_[law.value].heard = as; }
 
+    // Lists the invariants of an optional feature in properties().
+    void enable(Law::Judged feature) { features_ |= 1U << static_cast<unsigned>(feature); }
+
     void exercised(LawId law, std::uint64_t times = 1) { seen_[law.value].exercised += times; }
     // Violations of one law in one partition are one violation; the first says what and why.
     // `records`: of each batch that the sentence names, the first one.
@@ -66,6 +69,7 @@ private:
     }
 
     std::array<Seen, std::size(laws)> seen_{};
+    unsigned features_{0};  // One bit for each Law::Judged.
     std::vector<Violation> violations_;
     std::vector<Violation> asides_;
 };

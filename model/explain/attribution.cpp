@@ -12,8 +12,10 @@
 #include "model/explain/group_incidents.h"
 #include "model/explain/incidents.h"
 #include "model/explain/invariant_sets.h"
+#include "model/explain/share_incidents.h"
 #include "model/explain/stale_coordinator.h"
 #include "model/explain/suspects.h"
+#include "model/explain/tiered_incidents.h"
 #include "model/external/setup.h"
 #include "model/observations/quorum.h"
 
@@ -64,6 +66,8 @@ public:
         // are tried only if the run shows the bug's first step.
         std::erase_if(suspects_, [&](Suspect const& suspect) {
             std::string const& name = suspect.cause.name;
+            if (ShareIncidents::detects(name))
+                return true;
             return (name == "deposed-coordinator-is-silent" && !evidence_.stale_offset_fetched) ||
                    (name == "coordinator-loads-what-is-committed" &&
                     !evidence_.transaction_state_dropped);
@@ -116,7 +120,9 @@ private:
         GroupIncidents groups(cluster.names(), evidence_);
         DeletionIncidents deletions(cluster.names(), evidence_);
         StaleCoordinatorIncidents coordinators(cluster.names(), evidence_);
+        ShareIncidents shares(cluster.names(), evidence_);
         ElectionIncidents elections;
+        TieredIncidents tiers(cluster.names(), run_.scenario->protocol, evidence_);
         cluster.listen_to_facts([&](check::Fact const& fact) {
             coordinators.see(fact);
             logs.see(fact);
@@ -124,6 +130,8 @@ private:
             clients.see(fact);
             deletions.see(fact);
             groups.see(fact);
+            shares.see(fact);
+            tiers.see(fact);
             if (run_.scenario->run.kafka < KafkaVersion{4, 0})
                 elections.see(fact, evidence_);
         });
@@ -139,6 +147,9 @@ private:
         check::ClusterEnd const end = cluster.state();
         logs.finish(end);
         groups.finish();
+        shares.finish();
+        for (Located const& found : violations_)
+            tiers.attribute(found.violation);
         clients.finish(end, *run_.scenario);
         // An incident in the violation's own partition is the closer explanation.
         std::stable_partition(

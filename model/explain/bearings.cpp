@@ -110,6 +110,13 @@ public:
         lose(name);
         weigh(Weight::change);
     }
+    void operator()(ReplicaMoveChanged const& is) const
+    {
+        rest(Kind::condition, process_);
+        if (is.state == MoveState::completed || is.state == MoveState::recovered)
+            lose(names_.partition(is.partition));
+        weigh(is.state == MoveState::recovered ? Weight::turn : Weight::change);
+    }
     void operator()(ReplicaDeleted const& is) const
     {
         rest(Kind::partition, names_.partition(is.partition));
@@ -132,6 +139,22 @@ public:
     void operator()(SegmentDeleted const& is) const { shorten(is.partition); }
     void operator()(LogStartRaised const& is) const { shorten(is.partition); }
     void operator()(LogCompacted const& is) const { shorten(is.partition); }
+
+    // -- Tiered storage
+    void operator()(TieredLogChanged const& is) const
+    {
+        using Change = TieredLogChanged::Kind;
+        if (is.kind == Change::rebuild_started || is.kind == Change::disabled) {
+            lose(names_.partition(is.partition));
+            weigh(Weight::decision);
+        } else if (is.kind == Change::rebuild_failed || is.kind == Change::rebuild_finished) {
+            shorten(is.partition);
+        } else {
+            ask(is.partition);
+        }
+    }
+    void operator()(RemoteSegmentChanged const& is) const { ask(is.partition); }
+    void operator()(RemoteRead const& is) const { ask(is.partition); }
 
     // -- The metadata quorum
     void operator()(QuorumCandidacy const& /*is*/) const { stand(Weight::change); }
@@ -261,6 +284,36 @@ public:
         rest(Kind::member, process_);
     }
     void operator()(BatchRefused const& is) const { ask(is.partition); }
+
+    // -- Share groups
+    void operator()(SharePartitionChanged const& is) const
+    {
+        std::string const partition = names_.partition(is.partition);
+        bool const reloads = is.change == ShareChange::loaded || is.change == ShareChange::unloaded;
+        bool const matters =
+            reloads || is.error != Error::none || is.change == ShareChange::log_start ||
+            is.change == ShareChange::lock_expired || is.change == ShareChange::aborted ||
+            is.change == ShareChange::session_released;
+        if (!matters && asked_ == nullptr)
+            return;
+        rest(Kind::group, is.group, partition);
+        rest(Kind::role, partition, process_);
+        rest(Kind::log, partition, process_);
+        if (!matters)
+            return;
+        change(Kind::group, is.group, partition);
+        weigh(reloads ? Weight::decision : Weight::change);
+    }
+    void operator()(ShareStateStored const& is) const
+    {
+        if (is.kind == ShareStateStored::Kind::written && asked_ == nullptr)
+            return;
+        rest(Kind::group, is.group, names_.partition(is.partition));
+        if (is.kind != ShareStateStored::Kind::initialized)
+            return;
+        change(Kind::group, is.group, names_.partition(is.partition));
+        weigh(Weight::decision);
+    }
 
 private:
     void rest(Kind kind, std::string name, std::string on = {}) const

@@ -17,6 +17,17 @@ inline constexpr std::string_view broken_by_log_loss =
     "precommitted-read hanging-transaction one-open-transaction committed-offset-monotonic "
     "lost-processing double-processing ";
 
+// A replica's view of the remote tier is wrong.
+inline constexpr std::string_view broken_in_tiers =
+    " tiered-durability tiered-log-start remote-read-correct tiered-offset-lookup "
+    "remote-offset-covered tiered-replica-state tiering-progress remote-garbage ";
+
+// Records or producer state are missing from the start or the middle of a tiered log.
+inline constexpr std::string_view broken_by_tiered_loss =
+    " lost-write unseen sequences-contiguous replicas-identical-after-settle log-start-asked "
+    "reset-skips-nothing poll-skip duplicate txn-atomic G1a precommitted-read hanging-transaction "
+    "one-open-transaction lost-processing double-processing ";
+
 // A transaction has no marker, or the marker of another transaction.
 inline constexpr std::string_view broken_by_wrong_marker =
     " txn-atomic G1a precommitted-read hanging-transaction one-open-transaction lost-write unseen "

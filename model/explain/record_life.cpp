@@ -57,6 +57,8 @@ public:
                     : where.empty() ? "it is no longer on any replica"
                                     : fmt::format("it is in {} at offset {}, on {}", name(),
                                                   holders_.begin()->second.value, where);
+        if (!remote_copies_.empty())
+            life_.end += where.empty() ? ", but remote storage has it" : ", and in remote storage";
         return std::move(life_);
     }
 
@@ -159,6 +161,17 @@ public:
                     holders_[is.broker] = batch->offset(*place);
         }
     }
+    void operator()(ReplicaMoveChanged const& is)
+    {
+        if (!holds(is.broker, is.partition))
+            return;
+        if (is.state == MoveState::recovered)
+            add("replaces its log with the future log in {} at startup", is.to);
+        else if (is.state == MoveState::completed && is_in(is.logs.back().batches))
+            add("moves the log with {record} from {} to {}", is.from, is.to);
+        else if (is.state == MoveState::completed)
+            lose(is.broker, "moves its log from {} to {} without {record}", is.from, is.to);
+    }
     void operator()(ReplicaDeleted const& is)
     {
         if (holds(is.broker, is.partition))
@@ -177,9 +190,34 @@ public:
                  "deletes the segment that contains {record} (offsets {} to {}); reason: {}",
                  is.from.value, is.to.value, to_string(is.reason));
     }
+    void operator()(TieredLogChanged const& is)
+    {
+        if (is.kind == TieredLogChanged::Kind::local_segment_deleted &&
+            holds(is.broker, is.partition) && holders_[is.broker] < is.to)
+            lose(is.broker, "deletes its local copy of {record} by local retention{}",
+                 remote_copies_.empty() ? ", although remote storage does not have it" : "");
+    }
+    void operator()(RemoteSegmentChanged const& is)
+    {
+        using Change = RemoteSegmentChanged::Step;
+        for (BatchRef const& batch : is.batches)
+            if (auto const place = place_in(*batch, life_.record)) {
+                remote_copies_[is.segment->id] = batch->offset(*place);
+                add("stores {it} in a segment from {} (offsets {} to {})", broker_name(is.broker),
+                    is.segment->from.value, is.segment->to.value - 1);
+            }
+        if (is.step == Change::expired && remote_copies_.contains(is.segment->id))
+            add("decides to delete the remote segment with {record}; reason: {}",
+                to_string(is.reason));
+        else if (is.step == Change::removed && remote_copies_.erase(is.segment->id) != 0)
+            add("deletes the segment that contains {record}");
+    }
     void operator()(LogStartRaised const& is)
     {
-        if (holds(is.broker, is.partition) && holders_[is.broker] < is.to)
+        bool const passes_remote = is.partition == partition_ && !remote_copies_.empty() &&
+                                   is.from <= remote_copies_.begin()->second &&
+                                   remote_copies_.begin()->second < is.to;
+        if (passes_remote || (holds(is.broker, is.partition) && holders_[is.broker] < is.to))
             lose(is.broker, "advances its log start offset to {}, past {record}: {}", is.to.value,
                  to_string(is.reason));
     }
@@ -283,6 +321,7 @@ private:
     RecordLife life_;
     std::optional<TopicPartition> partition_;
     std::map<BrokerId, Offset> holders_;  // Who has it, and where.
+    std::map<RemoteSegmentId, Offset> remote_copies_;
     ProducerId producer_{no_producer};    // Of its transaction, while that is open.
 };
 

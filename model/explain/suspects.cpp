@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/explain/invariant_sets.h"
+#include "model/scenario/extensions.h"
 #include "model/switches/table.h"
 
 namespace odradek::kafka::explain {
@@ -44,6 +45,10 @@ constexpr BugDetails bug_details[] = {
      .summary = "Log recovery accepts a gap between two segments, so a replica that lacks records "
                 "counts as in sync.",
      .also_breaks = "isr-has-committed offsets-contiguous"},
+    {.name = "startup-keeps-current-log",
+     .summary = "A broker that restarts during a move between log directories replaces its log "
+                "with the incomplete copy, if the controller has already recorded the move.",
+     .also_breaks = broken_by_log_loss},
     {.name = "removed-replica-not-eligible",
      .summary = "A replica that a reassignment removed stays in the ELR. It blocks the election "
                 "of the last known leader, and can be elected with an empty log.",
@@ -142,6 +147,13 @@ constexpr BugDetails bug_details[] = {
      .summary = "A static member that rejoins with a new subscription triggers no rebalance."},
     {.name = "downgrade-heeds-subscription",
      .summary = "A group that returns to the classic protocol ignores a changed subscription."},
+    {.name = "rebuild-accepts-empty-store",
+     .summary = "With KIP-1023, an empty follower needs the remote segment before the log start "
+                "offset, which does not exist.",
+     .also_breaks = "replicas-identical-after-settle"},
+    {.name = "max-timestamp-searches-remote",
+     .summary = "ListOffsets for the largest timestamp ignores remote segments.",
+     .ticket = "KAFKA-17552"},
     {.name = "full-group-takes-replacement",
      .summary = "A full group rejects a static member that replaces its own previous instance."},
     {.name = "retried-commit-is-worked-on",
@@ -192,6 +204,9 @@ Suspect switch_suspect(Switch const& rule, Scenario const& scenario)
     if (lists_name(suspect.invariants, "leader-has-committed") ||
         lists_name(suspect.invariants, "isr-has-committed"))
         suspect.invariants += broken_by_log_loss;
+    if (uses_tiered_storage(scenario) && (lists_name(suspect.invariants, "tiered-log-start") ||
+                                          lists_name(suspect.invariants, "tiered-durability")))
+        suspect.invariants += fmt::format("{}{}", broken_by_tiered_loss, broken_in_tiers);
     std::vector<Switch const*> rules{&rule};
     if (!details.companion.empty())
         rules.push_back(find_switch(details.companion));
@@ -279,6 +294,11 @@ std::vector<Suspect> suspects_of(Scenario const& scenario)
     for (Switch const& rule : all_switches())
         if (rule.get(scenario.protocol) + 1 < rule.values.size())
             suspects.push_back(switch_suspect(rule, scenario));
+    if (!uses_replica_moves(scenario))
+        std::erase_if(suspects, [](Suspect const& suspect) {
+            return lists_name("startup-keeps-current-log promotion-keeps-leader-epoch",
+                              suspect.cause.name);
+        });
     return suspects;
 }
 

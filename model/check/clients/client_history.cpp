@@ -333,7 +333,7 @@ void ClientHistory::Hearing::finish(ClusterEnd const& end)
         ReplicaEnd const* const leader = known != leaders.end() ? known->second : nullptr;
         PartitionAccount& account = partition.account;
         if (auto const gone = history.deleted_.find(id.topic); gone != history.deleted_.end())
-            RemovalMarker::delete_topic(gone->second, ledger.of(id), account.sends);
+            account.removals.delete_topic(gone->second, ledger.of(id), account.sends);
         account.removals.finish(leader, ledger.of(id), account.sends);
         history.account_ +=
             account.close({id, leader, partition.highest_read}, ledger, names, verdicts);
@@ -354,7 +354,8 @@ void ClientHistory::Hearing::read_all(ReplicaEnd const& leader, Moment now, Send
         if ((place + 1) % sim::shelving.pack_size() == 0)
             let_go(partition, 1);  // What is unpacked next takes memory that is still at hand.
         is_stuck = is_stuck || (batch->damaged && !batch->control);
-        bool const readable = !is_stuck && fates[place] == Fate::committed;
+        bool const readable = !is_stuck && fates[place] == Fate::committed &&
+                              !leader.unreachable.has(batch->last_offset().value);
         partition.account.sends.mark(*batch, leader.log_start, batch->end_offset(),
                                      readable ? marks::readable
                                               : unreadable_mark(*batch, fates[place]));

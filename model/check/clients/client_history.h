@@ -40,6 +40,7 @@ public:
     void see_removal(Fact const& fact, Ledger& ledger);
     // After finish(). Records that never left a producer's buffer are not in it.
     RecordAccount const& account() const { return account_; }
+    PartitionAccount& account_of(TopicPartition id) { return partitions_[id].account; }
 
     using Send = BatchSend;
     using Outcome = Send::Outcome;

@@ -29,6 +29,8 @@ std::string obstacle_to_reading(RecordBatch const& batch, ReplicaEnd const* lead
                                leader->high_watermark.value);
         if (fate == Fate::open)
             return "its transaction has no end marker, so read_committed consumers cannot read it";
+        if (leader->unreachable.has(known->last_offset().value))
+            return "the leader cannot find its segment in remote storage";
         if (damaged != nullptr)
             return fmt::format("consumers cannot read past the corrupt batch at offset {}",
                                damaged->base_offset.value);

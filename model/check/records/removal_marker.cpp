@@ -176,7 +176,8 @@ void RemovalMarker::delete_range(Mirror const& log, Offset from, Offset to, Mark
     if (from >= to)
         return;
     for_each_surviving(log, from, to, ledger, [&](RecordBatch const& batch) {
-        mark_removed(batch, from, to, cause, sends);
+        if (!lost_.has(batch.last_offset().value))
+            mark_removed(batch, from, to, cause, sends);
     });
     if (LeaderEra const* const era = newest_era(ledger);
         era != nullptr && era->broker == log.broker)
@@ -184,10 +185,19 @@ void RemovalMarker::delete_range(Mirror const& log, Offset from, Offset to, Mark
     leader_start_ = std::max(leader_start_, marked_to_);
 }
 
+void RemovalMarker::remove_tiered(RecordBatch const& batch, Offset from, Offset to, Marks cause,
+                                  SentBatches& sends)
+{
+    retained_from_ = std::max(retained_from_, to);
+    leader_start_ = std::max(leader_start_, to);
+    if (batch.from_producer())
+        mark_removed(batch, from, to, cause, sends);
+}
+
 // Brokers delete their replicas before or after the topic is gone, so their logs prove nothing. A
 // record was lost before the deletion if a later leader started below it and the last one never had
 // it.
-void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends)
+void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends) const
 {
     LeaderEra const* const last = newest_era(ledger);
     std::set<BatchIdentity> dropped;
@@ -215,6 +225,8 @@ void RemovalMarker::delete_topic(Moment at, PartitionLedger& ledger, SentBatches
         for (Entry const& entry : log.log.one_by_one())
             note(log.broker, *entry.batch, entry.appended, true);
     mark_sends(sends, marks::deleted, [&](BatchSend const& send, BatchMarks marked) {
+        if (lost_.has(send.base().value))
+            return false;
         // A broker acknowledges a reused sequence number without appending the batch.
         if (send.batch->external() && marked.common == 0 && marked.by_record == nullptr &&
             !external_appends.contains(send.identity))

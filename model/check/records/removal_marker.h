@@ -16,7 +16,12 @@ public:
     static std::optional<TopicPartition> partition_of(Observation const& fact);
     // `ledger` must not have seen the fact yet.
     void see(Observation const& fact, PartitionLedger& ledger, SentBatches& sends);
-    static void delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends);
+    void delete_topic(Moment at, PartitionLedger& ledger, SentBatches& sends) const;
+    // The ledger does not know the remote tier, so its checker reports intended removals itself,
+    void remove_tiered(RecordBatch const& batch, Offset from, Offset to, Marks cause,
+                       SentBatches& sends);
+    // and the offsets whose loss no other removal excuses.
+    void lose_tiered(Offset from, Offset to) { lost_.add(from.value, to.value); }
     // At the end of the run; `leader` may be null.
     void finish(ReplicaEnd const* leader, PartitionLedger& ledger, SentBatches& sends);
 
@@ -30,6 +35,7 @@ private:
     void delete_range(Mirror const& log, Offset from, Offset to, Marks cause,
                       PartitionLedger& ledger, SentBatches& sends);
 
+    OffsetRanges lost_;
     bool compacted_{false};
     bool cleaner_unobserved_{false};  // A real broker does not report the records that it drops.
     Offset retained_from_{0};

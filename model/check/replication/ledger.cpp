@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/observations/controller.h"
+#include "model/observations/replica_moves.h"
 #include "model/record/search_near.h"
 
 namespace odradek::kafka::check {
@@ -185,7 +186,7 @@ void Ledger::see(Fact const& fact)
         bool const anew = truncated->to > truncated->from;
         cut(truncated->partition, truncated->broker, truncated->to, at,
             anew ? Loss::begun_anew : Loss::truncated);
-    } else if (auto const* recovered = get_if<LogRecovered>(&fact.is))
+    } else if (auto const* recovered = loaded_log(fact.is))
         recover(*recovered, at);
     else if (auto const* deleted = get_if<ReplicaDeleted>(&fact.is))
         cut(deleted->partition, deleted->broker, Offset{0}, at, Loss::deleted);
@@ -303,6 +304,9 @@ std::vector<Proof> Ledger::life_of(RecordBatch const& batch, TopicPartition part
              : ledger.compacted
                  ? "the replicas that had the record are unknown because the log was compacted"
                  : "no broker has appended the record")});
+    for (TieredLoss const& loss : ledger.tiered_losses)
+        if (loss.from < offset + batch.record_count && offset < loss.to)
+            life.insert(life.end(), loss.proofs.begin(), loss.proofs.end());
     // Who was deposed and does not know it takes what nobody will keep.
     auto const ruling =
         std::find_if(ledger.eras.rbegin(), ledger.eras.rend(),

@@ -76,10 +76,18 @@ struct Mirror {
     Offset kept{0};
 };
 
+// A step by which tiered storage lost the offsets in [from, to).
+struct TieredLoss {
+    Offset from;
+    Offset to;
+    std::vector<Proof> proofs;
+};
+
 struct PartitionLedger {
     std::vector<Mirror> mirrors;  // By broker id.
     std::vector<LeaderEra> eras;  // In order.
     std::vector<Cut> cuts;
+    std::vector<TieredLoss> tiered_losses;
     // The controller elected from outside the ISR in that epoch; the leader has yet to say so.
     bool unclean_pending{false};
     Epoch unclean_epoch;

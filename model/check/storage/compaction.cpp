@@ -9,6 +9,7 @@
 
 #include "model/coordinator/coordinator_record.h"
 #include "model/log/offset_map.h"
+#include "model/observations/replica_moves.h"
 #include "model/observations/replicas.h"
 #include "model/record_bytes/control_record.h"
 
@@ -115,7 +116,7 @@ void CompactionLaws::track_replica(Fact const& fact)
         Replica& replica = replicas_[{truncated->partition, truncated->broker}];
         replica = {std::min(replica.peak, truncated->to), std::min(replica.first, truncated->to),
                    std::min(replica.start, truncated->to)};
-    } else if (auto const* recovered = get_if<LogRecovered>(&fact.is)) {
+    } else if (auto const* recovered = loaded_log(fact.is)) {
         replicas_[{recovered->partition, recovered->broker}] = {
             Offset{0},
             recovered->batches.empty() ? recovered->log_end

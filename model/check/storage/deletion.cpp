@@ -68,6 +68,14 @@ void DeletionLaws::raised(Fact const& fact, LogStartRaised const& raised, Names 
     Partition& partition = partitions_[raised.partition];
     if (partition.all_asked && raised.reason == LogStartReason::client_record_deletion)
         partition.explained = std::max(partition.explained, raised.high_watermark);
+    // The invariant tiered-log-start covers the other reasons.
+    if (raised.reason != LogStartReason::client_record_deletion &&
+        raised.reason != LogStartReason::leader_offset_incremented)
+        partition.explained = std::max(partition.explained, raised.to);
+    // The share coordinator prunes its own log, which share-state-replay checks.
+    if (raised.reason == LogStartReason::client_record_deletion &&
+        names.topic(raised.partition.topic) == "__share_group_state")
+        partition.explained = std::max(partition.explained, raised.to);
     verdicts.exercised(law("log-start-asked"));
     if (raised.to <= partition.explained && raised.to <= raised.high_watermark)
         return;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/check/batch_words.h"
+#include "model/observations/replica_moves.h"
 
 namespace odradek::kafka::check {
 
@@ -39,6 +40,13 @@ void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         refused_.erase({log->broker, log->partition});
         recovered(fact, *log, names, verdicts);
         check_epochs(fact, *log, names, verdicts);
+    } else if (auto const* moved = get_if<ReplicaMoveChanged>(&fact.is)) {
+        // The earlier flushes were of other files. Kafka does not flush a log to promote it.
+        if (moved->state == MoveState::completed || moved->state == MoveState::recovered) {
+            Durable& durable = durable_[{moved->broker, moved->partition}];
+            durable.end = moved->logs.empty() ? Offset{0} : moved->logs.back().recovery_point;
+            durable.at = {fact.time, fact.event};
+        }
     } else if (auto const* refused = get_if<AppendFailed>(&fact.is)) {
         verdicts.exercised(law("nothing-behind-failed-append"));
         refused_.emplace(std::pair(refused->broker, refused->partition),

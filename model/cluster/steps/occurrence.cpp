@@ -12,10 +12,11 @@ namespace odradek::kafka {
 
 namespace {
 
-constexpr std::array<std::string_view, 17> field_names{
+constexpr std::array<std::string_view, 19> field_names{
     "topic",  "partition", "broker",          "leader", "epoch",   "error",
     "client", "reason",    "transactionalId", "result", "group",   "generation",
-    "state",  "key",       "value",           "api",    "clientId"};
+    "state",  "key",       "value",           "api",    "clientId", "offsets",
+    "deliveryCount"};
 
 constexpr std::array<std::string_view, 3> world_event_names{"ProcessCrashed", "ProcessStarted",
                                                             "PowerLost"};
@@ -40,7 +41,51 @@ bool ended_as(Observation const& fact)
            outcome;
 }
 
-constexpr std::array<EventName, 19> event_names{{
+template <RemoteSegmentChanged::Step step>
+bool is_remote_step(Observation const& fact)
+{
+    return get<RemoteSegmentChanged>(fact).step == step;
+}
+
+template <class Fact, typename Fact::Kind kind>
+bool has_tiered_kind(Observation const& fact)
+{
+    return get<Fact>(fact).kind == kind;
+}
+
+template <ShareConsumerEvent::Kind kind>
+bool is_share_event(Observation const& fact)
+{
+    return get<ShareConsumerEvent>(fact).kind == kind;
+}
+
+constexpr std::array<EventName, 32> event_names{{
+    {"ShareRecordsDelivered", sim::kind_id<ShareConsumerEvent>,
+     is_share_event<ShareConsumerEvent::Kind::delivered>},
+    {"ShareAcknowledgementCompleted", sim::kind_id<ShareConsumerEvent>,
+     is_share_event<ShareConsumerEvent::Kind::completed>},
+    {"RemoteCopyStarted", sim::kind_id<RemoteSegmentChanged>,
+     is_remote_step<RemoteSegmentChanged::Step::copy_started>},
+    {"RemoteSegmentStored", sim::kind_id<RemoteSegmentChanged>,
+     is_remote_step<RemoteSegmentChanged::Step::stored>},
+    {"RemoteCopyFailed", sim::kind_id<RemoteSegmentChanged>,
+     is_remote_step<RemoteSegmentChanged::Step::copy_failed>},
+    {"RemoteSegmentExpired", sim::kind_id<RemoteSegmentChanged>,
+     is_remote_step<RemoteSegmentChanged::Step::expired>},
+    {"RemoteSegmentDeleted", sim::kind_id<RemoteSegmentChanged>,
+     is_remote_step<RemoteSegmentChanged::Step::removed>},
+    {"LocalSegmentDeleted", sim::kind_id<TieredLogChanged>,
+     has_tiered_kind<TieredLogChanged, TieredLogChanged::Kind::local_segment_deleted>},
+    {"ReplicaRebuildStarted", sim::kind_id<TieredLogChanged>,
+     has_tiered_kind<TieredLogChanged, TieredLogChanged::Kind::rebuild_started>},
+    {"ReplicaRebuildFailed", sim::kind_id<TieredLogChanged>,
+     has_tiered_kind<TieredLogChanged, TieredLogChanged::Kind::rebuild_failed>},
+    {"ReplicaRebuilt", sim::kind_id<TieredLogChanged>,
+     has_tiered_kind<TieredLogChanged, TieredLogChanged::Kind::rebuild_finished>},
+    {"RemoteReadServed", sim::kind_id<RemoteRead>,
+     has_tiered_kind<RemoteRead, RemoteRead::Kind::served>},
+    {"RemoteReadTimedOut", sim::kind_id<RemoteRead>,
+     has_tiered_kind<RemoteRead, RemoteRead::Kind::timed_out>},
     {"LeaderElected", sim::kind_id<PartitionChanged>,
      [](Observation const& fact) {
          auto const& change = get<PartitionChanged>(fact);
@@ -200,6 +245,8 @@ bool Occurrence::agrees(Fact const& fact, Wanted const& wanted, Names const& nam
             return to_string(fact.reason) == wanted.text;
         else if constexpr (requires { fact.reason; })
             return fact.reason == wanted.text;
+        else if constexpr (std::is_same_v<Fact, SharePartitionChanged>)
+            return to_string(fact.change) == wanted.text;
         break;
     case Field::transactional_id:
         if constexpr (requires { fact.transactional_id; })
@@ -225,6 +272,8 @@ bool Occurrence::agrees(Fact const& fact, Wanted const& wanted, Names const& nam
                           name_of(fact.to);
                       })
             return name_of(fact.to) == wanted.text;
+        else if constexpr (requires { fact.logs; })
+            return to_string(fact.state) == wanted.text;
         break;
     case Field::key:
         if constexpr (requires { fact.resource; })
@@ -237,6 +286,15 @@ bool Occurrence::agrees(Fact const& fact, Wanted const& wanted, Names const& nam
             return fact.value == wanted.text;
         else if constexpr (requires { fact.feature; })
             return is_number(fact.level);
+        break;
+    case Field::offsets:
+        if constexpr (std::is_same_v<Fact, ShareConsumerEvent>)
+            return (fact.first == fact.last && is_number(fact.first.value)) ||
+                   to_string(fact.first) + '-' + to_string(fact.last) == wanted.text;
+        break;
+    case Field::delivery_count:
+        if constexpr (std::is_same_v<Fact, ShareConsumerEvent>)
+            return is_number(fact.delivery_count);
         break;
     case Field::api:
     case Field::client_id:

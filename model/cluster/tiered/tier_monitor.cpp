@@ -1,0 +1,196 @@
+// Dispatches observations to the checker and the statistics of their partition.
+#include <algorithm>
+#include <memory>
+
+#include "model/check/tiered/tier_checker.h"
+#include "model/cluster/extension_monitor.h"
+#include "model/cluster/process.h"
+#include "model/cluster/tiered/tier_results.h"
+
+namespace odradek::kafka::tiered {
+
+namespace {
+
+ReplicaLookup lookup_in(Situation const& cluster)
+{
+    return [&cluster](BrokerId broker, TopicPartition id) {
+        return view_replica(cluster, broker, id);
+    };
+}
+
+// Two rounds of the slowest task. After a process or network fault, a request of the metadata
+// clients may first have to time out.
+sim::Duration task_grace(Situation const& cluster)
+{
+    constexpr sim::Duration second{1'000'000'000};
+    sim::Duration interval;
+    for (NodeId const node : cluster.roster.brokers())
+        interval = std::max(interval, cluster.engine.process(node)
+                                          .as<Broker>()
+                                          ->config()
+                                          .broker->remote_log_manager_task_interval);
+    auto const& steps = cluster.scenario.timeline;
+    bool const disrupted =
+        cluster.scenario.chaos || std::any_of(steps.begin(), steps.end(), [](Step const& step) {
+            return step.action.verb != Verb::remote_store &&
+                   (step.action.target != Selector{} || !step.action.between.empty());
+        });
+    return std::min(interval, cluster.scenario.run.settle) * 2 + second * (disrupted ? 40 : 10);
+}
+
+class TierMonitor final : public ExtensionMonitor {
+public:
+    std::unique_ptr<ExtensionMonitor> clone() const override
+    {
+        return std::make_unique<TierMonitor>(*this);
+    }
+
+    void see(check::Fact const& fact, NodeId /*node*/, Situation const& cluster,
+             check::Judges& checkers) override
+    {
+        checkers.verdicts().enable(Law::Judged::with_tiering);
+        // The settle phase drains every backlog, so the state before it is the informative one.
+        if (!local_segments_ && fact.time >= sim::Instant{} + cluster.scenario.run.duration)
+            local_segments_ = local_segment_table(partitions_, cluster);
+        dispatch<RecordsAppended, HighWatermarkAdvanced, LogTruncated, LogRecovered, BecameFollower,
+                 BecameLeader, PartitionChanged, TieredLogChanged, RemoteSegmentChanged,
+                 LogStartRaised, SegmentDeleted, RemoteRead>(fact, cluster, checkers);
+        if (auto const* segment = get_if<RemoteSegmentChanged>(&fact.is)) {
+            on_segment(*segment, cluster);
+        } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
+            on_config(*config, fact, cluster, checkers);
+        } else if (auto const* topic = get_if<TopicDeleted>(&fact.is)) {
+            for (auto& [id, partition] : partitions_)
+                partition.tiers.deleted |= id.topic == topic->topic;
+            reconfigured_ = fact.time;
+        } else if (holds_alternative<PartitionChanged>(fact.is) ||
+                   holds_alternative<BecameLeader>(fact.is) ||
+                   holds_alternative<BecameFollower>(fact.is)) {
+            reconfigured_ = fact.time;
+        }
+    }
+
+    bool has_metric(std::string_view name) const override { return name.starts_with("tiered."); }
+    std::optional<std::int64_t> metric(std::string_view name, Labels const& labels,
+                                       Situation const& cluster) const override
+    {
+        return tier_metric(name, labels, partitions_, cluster);
+    }
+
+    void complete(check::ClusterEnd& end, Situation const& cluster) const override
+    {
+        auto const extend = [&](check::ReplicaEnd& replica) {
+            auto const found = partitions_.find(replica.partition);
+            if (found == partitions_.end() || found->second.tiers.segments().empty())
+                return;
+            auto const view = view_replica(cluster, replica.broker, replica.partition);
+            add_remote_records(replica, found->second.tiers, view ? &*view : nullptr);
+        };
+        for (check::ReplicaEnd& replica : end.replicas)
+            extend(replica);
+        for (auto& [id, replica] : end.unloaded) {
+            auto const found = partitions_.find(id);
+            if (replica.batches.empty() && found != partitions_.end())
+                replica.log_end = replica.high_watermark =
+                    found->second.tiers.history(replica.broker).end();
+            extend(replica);
+        }
+    }
+
+    void finish(check::ClusterEnd const& end, Situation const& cluster,
+                check::Judges& checkers) override
+    {
+        QuietPeriod quiet{std::min(end.settled_for, end.time - reconfigured_),
+                          end.time - last_deletion_, task_grace(cluster)};
+        // The errors of cluster.remoteStore are never healed.
+        if (cluster.scenario.cluster.remote_store.errors.value_or(Probability{}) != Probability{})
+            quiet.length = {};
+        ReplicaLookup const lookup = lookup_in(cluster);
+        std::map<TopicPartition, check::PartitionEnd const*> states;
+        for (check::PartitionEnd const& state : end.partitions)
+            states[state.partition] = &state;
+        for (auto& [id, partition] : partitions_)
+            if (partition.tiers.ever_tiered)
+                TierChecker{id, partition.tiers, {end.time, 0}, lookup, cluster.names, checkers}
+                    .finish(states[id], quiet);
+    }
+
+    void report(check::ClusterEnd const& /*end*/, Situation const& cluster,
+                check::Judges const& /*checkers*/, RunResult& result) const override
+    {
+        add_tier_results(partitions_,
+                         local_segments_ ? *local_segments_
+                                         : local_segment_table(partitions_, cluster),
+                         cluster, result);
+    }
+
+private:
+    template <class Kind>
+    bool deliver(check::Fact const& fact, Situation const& cluster, check::Judges& checkers)
+    {
+        Kind const* const observed = get_if<Kind>(&fact.is);
+        if (observed == nullptr)
+            return false;
+        MonitoredPartition& partition = partitions_[observed->partition];
+        ReplicaLookup const lookup = lookup_in(cluster);
+        TierChecker{observed->partition, partition.tiers, {fact.time, fact.event}, lookup,
+                    cluster.names,       checkers}
+            .see(*observed);
+        if constexpr (requires { partition.statistics.see(*observed, fact.time); })
+            partition.statistics.see(*observed, fact.time);
+        return true;
+    }
+    template <class... Kinds>
+    bool dispatch(check::Fact const& fact, Situation const& cluster, check::Judges& checkers)
+    {
+        return (deliver<Kinds>(fact, cluster, checkers) || ...);
+    }
+
+    void on_segment(RemoteSegmentChanged const& change, Situation const& cluster)
+    {
+        if (change.step == RemoteSegmentChanged::Step::removed)
+            last_deletion_ = cluster.now();
+        auto const leader = view_leader(cluster, change.partition);
+        if (leader && leader->uploads() &&
+            (change.step == RemoteSegmentChanged::Step::copy_started ||
+             leader->log.highest_remote_offset() != no_offset))
+            partitions_[change.partition].statistics.sample_backlog(*leader, cluster.now());
+    }
+
+    void on_config(ConfigChanged const& change, check::Fact const& fact, Situation const& cluster,
+                   check::Judges& checkers)
+    {
+        reconfigured_ = fact.time;
+        if (change.key != "remote.storage.enable")
+            return;
+        ReplicaLookup const lookup = lookup_in(cluster);
+        for (auto& [id, partition] : partitions_) {
+            if (change.resource != "topic " + cluster.names.topic(id.topic))
+                continue;
+            // Kafka accepts "true" in any case and with spaces; a removed key is empty.
+            partition.tiers.disabled = change.value.find_first_of("tT") == std::string::npos;
+            if (partition.tiers.disabled)
+                TierChecker{id,     partition.tiers, {fact.time, fact.event},
+                            lookup, cluster.names,   checkers}
+                    .release_remote_tier();
+        }
+    }
+
+    MonitoredPartitions partitions_;  // Any topic can become tiered later.
+    std::optional<ResultTable> local_segments_;
+    sim::Instant reconfigured_;
+    sim::Instant last_deletion_;
+};
+
+}  // namespace
+
+}  // namespace odradek::kafka::tiered
+
+namespace odradek::kafka {
+
+std::unique_ptr<ExtensionMonitor> make_tiered_monitor(Situation const& /*cluster*/)
+{
+    return std::make_unique<tiered::TierMonitor>();
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,232 @@
+#include "model/cluster/tiered/tier_results.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/check/tiered/tier_checker.h"
+#include "model/cluster/process.h"
+#include "model/tiered/remote_store.h"
+
+namespace odradek::kafka::tiered {
+
+namespace {
+
+ResultTable tier_offset_table(MonitoredPartitions const& partitions, Situation const& cluster)
+{
+    ResultTable table{"partitions",
+                      "Partitions at the end of the run",
+                      {{"partition", "partition"},
+                       {"logStartOffset", "log start"},
+                       {"localStartOffset", "local start"},
+                       {"highestRemoteOffset", "uploaded to"},
+                       {"logEndOffset", "log end"},
+                       {"localBytes", "local"},
+                       {"copyLagBytes", ""},
+                       {"remoteSegments", ""},
+                       {"remoteBytes", "remote"},
+                       {"peakCopyLagBytes", "peak copy lag"},
+                       {"catchUpNs", "catch-up"}}};
+    for (auto const& [id, partition] : partitions) {
+        if (!partition.tiers.ever_tiered)
+            continue;
+        std::vector<ResultCell> row{cluster.names.partition(id), {}, {}, {}, {}, {}, {}};
+        std::int64_t lag = 0;
+        if (auto const leader = view_leader(cluster, id)) {
+            Log const& log = leader->log;
+            lag = leader->uploads() ? leader->copy_lag().bytes : 0;
+            row = {row.front(),
+                   log.start().value,
+                   log.local_start().value,
+                   log.highest_remote_offset().value,
+                   log.end().value,
+                   ResultBytes{static_cast<std::int64_t>(log.size_bytes())},
+                   ResultBytes{lag}};
+        }
+        SegmentTotals const remote = partition.remote_totals();
+        auto const& catch_up = partition.statistics.catch_up;
+        row.insert(row.end(), {remote.segments, ResultBytes{remote.bytes},
+                               ResultBytes{std::max(lag, partition.statistics.peak_copy_lag)},
+                               catch_up ? ResultCell{*catch_up} : ResultCell{}});
+        table.rows.push_back(std::move(row));
+    }
+    return table;
+}
+
+ResultTable rebuild_table(MonitoredPartitions const& partitions, Situation const& cluster)
+{
+    ResultTable table{"rebuilds",
+                      "Replicas rebuilt from remote storage",
+                      {{"partition", "partition"},
+                       {"broker", "broker"},
+                       {"startNs", "start"},
+                       {"inSyncAfterNs", "in sync after"},
+                       {"copiedRecords", "records copied"},
+                       {"copiedBytes", "size"},
+                       {"remoteOffsets", "left remote"},
+                       {"failedAttempts", "failures"}}};
+    for (auto const& [id, partition] : partitions)
+        for (ReplicaCatchUp const& rebuild : partition.statistics.rebuilds())
+            table.rows.push_back(
+                {cluster.names.partition(id), std::int64_t{rebuild.broker.value},
+                 rebuild.began - sim::Instant{},
+                 rebuild.joined ? ResultCell{*rebuild.joined - rebuild.began} : ResultCell{},
+                 rebuild.records, ResultBytes{rebuild.bytes}, rebuild.skipped, rebuild.failures});
+    return table;
+}
+
+ResultTable remote_read_table(MonitoredPartitions const& partitions, Situation const& cluster)
+{
+    ResultTable table{"reads",
+                      "Remote reads",
+                      {{"partition", "partition"},
+                       {"broker", "broker"},
+                       {"served", "served"},
+                       {"bytes", "size"},
+                       {"slowestNs", "slowest"},
+                       {"timedOut", "timed out"},
+                       {"throttled", "throttled"},
+                       {"failed", "failed"}}};
+    for (auto const& [id, partition] : partitions)
+        for (auto const& [broker, counts] : partition.statistics.traffic)
+            if (counts.reads + counts.timed_out + counts.throttled + counts.read_errors > 0)
+                table.rows.push_back({cluster.names.partition(id), std::int64_t{broker.value},
+                                      counts.reads, ResultBytes{counts.read_bytes},
+                                      counts.slowest_read, counts.timed_out, counts.throttled,
+                                      counts.read_errors});
+    return table;
+}
+
+ResultTable unneeded_segment_table(MonitoredPartitions const& partitions, Situation const& cluster)
+{
+    ResultTable table{"unneededSegments",
+                      "Remote segments that are no longer needed",
+                      {{"partition", "partition"},
+                       {"segments", "segments"},
+                       {"bytes", "size"},
+                       {"reason", "reason"}}};
+    for (auto const& [id, partition] : partitions) {
+        PartitionTiers const& tiers = partition.tiers;
+        auto const leader = view_leader(cluster, id);
+        std::map<std::string, SegmentTotals> by_reason;
+        for (auto const& [key, segment] : tiers.segments()) {
+            if (!segment.stored)
+                continue;
+            RemoteSegment const& metadata = *segment.metadata;
+            if (char const* const reason =
+                    garbage_reason(segment, tiers, leader ? &*leader : nullptr, {}))
+                by_reason[reason].add(metadata.bytes);
+            else if (!segment.readable())
+                by_reason["upload unfinished"].add(metadata.bytes);
+            else if (segment.shared_end(tiers.newest, metadata.from) == metadata.from)
+                by_reason["discarded by an election"].add(metadata.bytes);
+        }
+        for (auto const& [reason, totals] : by_reason)
+            table.rows.push_back(
+                {cluster.names.partition(id), totals.segments, ResultBytes{totals.bytes}, reason});
+    }
+    return table;
+}
+
+ResultTable metadata_load_table(Situation const& cluster)
+{
+    ResultTable table{
+        "metadata",
+        "Remote log metadata since each broker's last start",
+        {{"broker", "broker"}, {"recordsReplayed", "records replayed"}, {"longestLoadNs", "longest load"}}};
+    for (NodeId const node : cluster.roster.brokers()) {
+        Broker const& broker = *cluster.engine.process(node).as<Broker>();
+        auto const* const manager =
+            static_cast<RemoteLogManager const*>(broker.service(Owner::tiered));
+        if (manager != nullptr && manager->metadata().records_replayed() > 0)
+            table.rows.push_back({std::int64_t{broker.id().value},
+                                  static_cast<std::int64_t>(manager->metadata().records_replayed()),
+                                  manager->metadata().longest_load()});
+    }
+    return table;
+}
+
+ResultTable store_request_table(Situation const& cluster)
+{
+    auto const& counts =
+        cluster.engine.process(*cluster.roster.remote_store()).as<RemoteStore>()->counters();
+    auto const number = [](auto count) { return static_cast<std::int64_t>(count); };
+    return {"store",
+            "Requests to the remote store",
+            {{"uploads", "uploads"},
+             {"uploadedBytes", "uploaded"},
+             {"downloads", "downloads"},
+             {"downloadedBytes", "downloaded"},
+             {"deletions", "deletions"},
+             {"failures", "failures"}},
+            {{number(counts.uploads), ResultBytes{number(counts.bytes_uploaded)},
+              number(counts.reads), ResultBytes{number(counts.bytes_read)},
+              number(counts.deletions), number(counts.failures)}}};
+}
+
+std::string reason_for_no_upload(std::optional<ReplicaView> const& leader)
+{
+    if (!leader)
+        return "it has no leader";
+    if (!leader->uploads())
+        return "uploads are disabled";
+    if (leader->log.segments().size() == 1)
+        return "no segment was closed; lower segment.bytes or segment.ms, or write more records";
+    if (leader->log.segments()[1].base() > leader->log.last_stable_offset())
+        return "its first segment ends above the last stable offset";
+    return std::string{upload_obstacle(leader->copy_status())};
+}
+
+void add_tier_notices(MonitoredPartitions const& partitions, Situation const& cluster,
+                      std::vector<Notice>& notices)
+{
+    std::map<TopicId, RemoteTraffic> topics;
+    for (auto const& [id, partition] : partitions) {
+        if (!partition.tiers.ever_tiered)
+            continue;
+        RemoteTraffic& total = topics[id.topic];
+        for (auto const& [broker, counts] : partition.statistics.traffic) {
+            total.uploads += counts.uploads;
+            total.reads += counts.reads;
+            total.timed_out += counts.timed_out;
+        }
+    }
+    if (topics.empty())
+        notices.push_back(
+            {"nothing-uploaded", "",
+             "tiered storage is enabled on the brokers, but no topic has remote.storage.enable"});
+    for (auto const& [id, total] : topics) {
+        std::string const name = cluster.names.topic(id);
+        if (total.uploads == 0)
+            notices.push_back(
+                {"nothing-uploaded", name,
+                 fmt::format("topic {} uploaded no segment to remote storage: {}", name,
+                             reason_for_no_upload(view_leader(cluster, {id, 0})))});
+        if (total.timed_out > total.reads)
+            notices.push_back({"remote-reads-timed-out", name,
+                               fmt::format("{} of {} remote reads of topic {} took longer than "
+                                           "remote.fetch.max.wait.ms and returned no records",
+                                           total.timed_out, total.timed_out + total.reads, name)});
+    }
+}
+
+}  // namespace
+
+void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,
+                      Situation const& cluster, RunResult& result)
+{
+    add_tier_notices(partitions, cluster, result.notices);
+    result.sections.push_back(
+        {"tieredStorage",
+         "Tiered storage",
+         {},
+         {tier_offset_table(partitions, cluster), std::move(local_segments),
+          outage_tolerance_table(partitions, cluster), rebuild_table(partitions, cluster),
+          remote_read_table(partitions, cluster), unneeded_segment_table(partitions, cluster),
+          store_request_table(cluster), metadata_load_table(cluster)}});
+}
+
+}  // namespace odradek::kafka::tiered
