@@ -52,7 +52,7 @@ void add_tiered_switches(std::vector<Switch>& switches)
          .read_in = "RemoteLogManager.read",
          .off = "the read returns no records",
          .on = "the read continues in the next remote segment",
-         .judge = "tiering-progress: a consumer of a formerly compacted topic stops advancing"}));
+         .judge = "lag-zero: a consumer of a formerly compacted topic stops advancing"}));
     switches.push_back(row<&S::copy_task_follows_log_directory>(
         {.name = "copy-task-follows-log-directory",
          .doc = "Whether a leader restores its highest remote offset after its log has moved to "
@@ -80,7 +80,8 @@ void add_tiered_switches(std::vector<Switch>& switches)
          .off = "the cleanup is tried once, and the attempt stays in COPY_SEGMENT_STARTED",
          .on = "the attempt moves to DELETE_SEGMENT_STARTED, and the expiration task retries its "
                "deletion",
-         .judge = "remote-garbage: the objects of a failed upload stay in the remote store"}));
+         .judge =
+             "tiered.remote.segments: the objects of a failed upload stay in the remote store"}));
     switches.push_back(row<&S::metadata_manager_failure_exits>(
         {.name = "metadata-manager-failure-exits",
          .doc = "Whether a broker exits if its remote log metadata manager cannot start.",
