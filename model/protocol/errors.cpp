@@ -66,6 +66,7 @@ constexpr ErrorRow error_rows[] = {
     {Error::invalid_producer_epoch, "INVALID_PRODUCER_EPOCH", false, false},
     {Error::operation_not_attempted, "OPERATION_NOT_ATTEMPTED", false, false},
     {Error::kafka_storage_error, "KAFKA_STORAGE_ERROR", true, true},
+    {Error::log_dir_not_found, "LOG_DIR_NOT_FOUND", false, false},
     {Error::unknown_producer_id, "UNKNOWN_PRODUCER_ID", false, false},
     {Error::non_empty_group, "NON_EMPTY_GROUP", false, false},
     {Error::group_id_not_found, "GROUP_ID_NOT_FOUND", false, false},
@@ -97,6 +98,7 @@ constexpr ErrorRow error_rows[] = {
     {Error::fetch_session_topic_id_error, "FETCH_SESSION_TOPIC_ID_ERROR", true, false},
     {Error::ineligible_replica, "INELIGIBLE_REPLICA", false, false},
     {Error::new_leader_elected, "NEW_LEADER_ELECTED", false, false},
+    {Error::offset_moved_to_tiered_storage, "OFFSET_MOVED_TO_TIERED_STORAGE", false, false},
     {Error::fenced_member_epoch, "FENCED_MEMBER_EPOCH", false, false},
     {Error::unreleased_instance_id, "UNRELEASED_INSTANCE_ID", false, false},
     {Error::unsupported_assignor, "UNSUPPORTED_ASSIGNOR", false, false},
@@ -123,6 +125,11 @@ constexpr ErrorRow error_rows[] = {
      false},
     {Error::listener_not_found, "LISTENER_NOT_FOUND", true, true},
     {Error::rebootstrap_required, "REBOOTSTRAP_REQUIRED", false, false},
+    {Error::invalid_record_state, "INVALID_RECORD_STATE", false, false},
+    {Error::share_session_not_found, "SHARE_SESSION_NOT_FOUND", true, false},
+    {Error::invalid_share_session_epoch, "INVALID_SHARE_SESSION_EPOCH", true, false},
+    {Error::fenced_state_epoch, "FENCED_STATE_EPOCH", false, false},
+    {Error::share_session_limit_reached, "SHARE_SESSION_LIMIT_REACHED", true, false},
 };
 
 ErrorRow const* find(Error error)

@@ -57,6 +57,7 @@ enum class Error : std::int16_t {
     transaction_coordinator_fenced = 52,
     operation_not_attempted = 55,
     kafka_storage_error = 56,
+    log_dir_not_found = 57,
     unknown_producer_id = 59,
     reassignment_in_progress = 60,
     non_empty_group = 68,
@@ -87,6 +88,7 @@ enum class Error : std::int16_t {
     fetch_session_topic_id_error = 106,
     ineligible_replica = 107,
     new_leader_elected = 108,
+    offset_moved_to_tiered_storage = 109,
     transactional_id_not_found = 105,
     fenced_member_epoch = 110,
     unreleased_instance_id = 111,
@@ -115,6 +117,11 @@ enum class Error : std::int16_t {
     transactional_id_authorization_failed = 53,
     listener_not_found = 72,
     rebootstrap_required = 129,
+    invalid_record_state = 121,
+    share_session_not_found = 122,
+    invalid_share_session_epoch = 123,
+    fenced_state_epoch = 124,
+    share_session_limit_reached = 133,
 };
 
 // Kafka's name: "NOT_LEADER_OR_FOLLOWER".
