@@ -151,23 +151,32 @@ void CoordinatorRuntime::reply(CoordinatorContext const& at, DeferredAnswer cons
 
 void CoordinatorRuntime::answer(CoordinatorContext const& at, Partition& of, DeferredAnswer answer)
 {
+    if (!of.gathered && of.unreplicated.empty())
+        reply(at, answer, Error::none);
+    else
+        defer(at, of, deferred(std::move(answer)));
+}
+
+void CoordinatorRuntime::defer(CoordinatorContext const& at, Partition& of,
+                               sim::Ref<DeferredEvent> then)
+{
     if (of.gathered) {
-        of.gathered->then.push_back(deferred(std::move(answer)));
+        of.gathered->then.push_back(std::move(then));
         return;
     }
     look_at_log(at, of);
     if (of.unreplicated.empty())
-        return reply(at, answer, Error::none);
+        return complete(at, &of, {then}, Error::none);
     // With what was written last.
     for (auto append = appends_.rbegin(); append != appends_.rend(); ++append)
         if (append->second.partition == of.partition && append->second.epoch == of.epoch) {
-            append->second.then.push_back(deferred(std::move(answer)));
+            append->second.then.push_back(std::move(then));
             return;
         }
     if (patient_.empty())
         plan(at, {at.env.now + patience, of.partition, patience_due, {}, {}});
     patient_.push_back(
-        {of.partition, of.epoch, at.env.now + pace(at.config).timeout, std::move(answer)});
+        {of.partition, of.epoch, at.env.now + pace(at.config).timeout, std::move(then)});
 }
 
 void CoordinatorRuntime::look_at_patient(CoordinatorContext const& at)
@@ -187,9 +196,9 @@ void CoordinatorRuntime::look_at_patient(CoordinatorContext const& at)
             if (!in->unreplicated.empty())
                 error = Error::coordinator_not_available;
         }
-        reply(at, one.answer, error);
+        complete(at, error == Error::not_coordinator ? nullptr : in, {one.then}, error);
     }
-    patient_ = std::move(still);
+    patient_.insert(patient_.begin(), still.begin(), still.end());
     if (!patient_.empty())
         plan(at, {at.env.now + patience, patient_.front().partition, patience_due, {}, {}});
 }

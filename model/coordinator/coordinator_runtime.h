@@ -86,6 +86,8 @@ protected:
                                ProducerId producer, std::int16_t producer_epoch);
     // When all that was decided is replicated: mostly at once.
     void answer(CoordinatorContext const& at, Partition& of, DeferredAnswer answer);
+    // Like answer(), but completes the event with on_decided().
+    void defer(CoordinatorContext const& at, Partition& of, sim::Ref<DeferredEvent> then);
     // How far is it replicated?
     void look_at_log(CoordinatorContext const& at, Partition& of);
     void plan(CoordinatorContext const& at, Due due);
@@ -119,7 +121,7 @@ private:
         std::int32_t partition{0};
         Epoch epoch;
         Instant until;
-        DeferredAnswer answer;
+        sim::Ref<DeferredEvent> then;
     };
 
     void flush(CoordinatorContext const& at, Partition& of);

@@ -69,6 +69,8 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
         return refuse_join(request, Error::invalid_group_id, message.member_id);
     if (refuses_session_timeout(request, message))
         return;
+    if (entry->shard.find_share(message.group) != nullptr)
+        return refuse_join(request, Error::inconsistent_group_protocol);
     bool const unknown = message.member_id.empty();
     bool const is_new = entry->shard.find(message.group) == nullptr;
     if (is_new && !unknown)

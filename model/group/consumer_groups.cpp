@@ -136,7 +136,7 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
     ConsumerGroup made(message.group);
     std::vector<CoordinatorRecord> first;
     ConsumerGroup const* group = entry.shard.find_consumer(message.group);
-    if (group == nullptr && !joins)
+    if (group == nullptr && (!joins || entry.shard.find_share(message.group) != nullptr))
         return refuse(Error::group_id_not_found);
     if (Error const error = create(entry, message, made, first); error != Error::none)
         return refuse(error);

@@ -26,6 +26,8 @@ GroupCoordinator::GroupCoordinator()
 void GroupCoordinator::on_elected(CoordinatorContext const& at, CoordinatedPartition& to)
 {
     shard_of(to).latest_wins = at.switches.later_commit_wins;
+    if (extension_)
+        shard_of(to).share = extension_->new_shard(at.version);
 }
 
 void GroupCoordinator::on_resigning(CoordinatorContext const& at, CoordinatedPartition& from)
@@ -53,6 +55,8 @@ void GroupCoordinator::on_loaded(CoordinatorContext const& at, CoordinatedPartit
     auto& entry = entry_of(now);
     entry.shard.loaded = entry.position;
     for_each_kind(*this, at, [&](GroupKind& kind) { kind.on_loaded(entry); });
+    if (extension_)
+        extension_->on_loaded(*this, at, now);
     if (!std::exchange(expiring_, true))
         at.out.arm(timer(TimerKind::offset_expiration), at.config.offsets_retention_check_interval);
 }
@@ -109,6 +113,8 @@ void GroupCoordinator::on_answered(CoordinatorContext const& at, DeferredAnswer 
 void GroupCoordinator::on_decided(CoordinatorContext const& at, CoordinatedPartition* in,
                                   DeferredEvent const& what, Error error)
 {
+    if (extension_)
+        extension_->on_decided(*this, at, what, error);
     if (in != nullptr)
         for_each_kind(*this, at,
                       [&](GroupKind& kind) { kind.on_decided(entry_of(*in), what, error); });
@@ -117,6 +123,8 @@ void GroupCoordinator::on_decided(CoordinatorContext const& at, CoordinatedParti
 // -- Time ---------------------------------------------------------------------------------------
 void GroupCoordinator::on_due(CoordinatorContext const& at, Partition& in, Due const& due)
 {
+    if (due.kind == share_member)
+        return extension_->on_session_due(*this, at, due.of, due.member);
     for_each_kind(*this, at, [&](GroupKind& kind) { kind.on_due(entry_of(in), due); });
 }
 

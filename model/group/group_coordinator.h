@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "model/coordinator/coordinator_runtime.h"
@@ -40,6 +41,10 @@ public:
                    bool committed);
     void on_timer(CoordinatorContext const& at, Timer timer) override;
 
+    // Enables share groups. Call it before the first election.
+    void extend(sim::Cloned<GroupExtension> extension) { extension_ = std::move(extension); }
+    GroupExtension* extension() { return extension_.get(); }
+
     // -- For judges, tools and tests ------------------------------------------------------------
     // Between what is known of a partition and its log, which is given; empty: none.
     std::string disagreement(std::int32_t partition, std::vector<BatchRef> const& log) const;
@@ -48,7 +53,14 @@ private:
     friend class GroupPart;
     // What is due: of a classic group or its member; or something of a group that knows itself
     // what.
-    enum DueKind : std::uint8_t { pending_join = first_kind, session, join, sync, group };
+    enum DueKind : std::uint8_t {
+        pending_join = first_kind,
+        session,
+        join,
+        sync,
+        group,
+        share_member,
+    };
 
     struct Answers;  // group_requests.cpp
     void list(CoordinatorContext const& at, RequestId request) const;
@@ -74,6 +86,7 @@ private:
     void on_due(CoordinatorContext const& at, Partition& in, Due const& due) override;
 
     bool expiring_{false};  // The timer for it runs.
+    sim::Cloned<GroupExtension> extension_;
 };
 
 }  // namespace odradek::kafka

@@ -44,6 +44,13 @@ bool has_consumer_protocol(KafkaVersion version, BrokerConfig const& config,
            (version < KafkaVersion{4, 0} || image.feature(group_version_feature) > 0);
 }
 
+bool has_share_groups(KafkaVersion version, BrokerConfig const& config, MetadataImage const& image)
+{
+    return version >= KafkaVersion{4, 1} &&
+           (image.feature(share_version_feature) > 0 ||
+            (version < KafkaVersion{4, 3} && config.group_share_enable));
+}
+
 GroupConfig group_config(CoordinatorContext const& at, std::string const& group)
 {
     return resolve_group_config(at.image.configs("group " + group), at.config);

@@ -13,6 +13,7 @@ namespace odradek::kafka {
 // May members speak the protocol of KIP-848?
 bool has_consumer_protocol(KafkaVersion version, BrokerConfig const& config,
                            MetadataImage const& image);
+bool has_share_groups(KafkaVersion version, BrokerConfig const& config, MetadataImage const& image);
 // Whether Kafka would run kafka.coordinator.group.GroupCoordinator, which 4.0 removed.
 inline bool has_legacy_coordinator(KafkaVersion version, BrokerConfig const& config)
 {

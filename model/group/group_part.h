@@ -52,6 +52,11 @@ protected:
     {
         coordinator_.answer(at_, entry, std::move(answer));
     }
+    void defer(Entry& entry, sim::Ref<DeferredEvent> then)
+    {
+        coordinator_.defer(at_, entry, std::move(then));
+    }
+    std::vector<Entry>& entries() { return coordinator_.shards_.entries(); }
     void look_at_log(Entry& entry) { coordinator_.look_at_log(at_, entry); }
     void plan(Instant when, DueKind kind, std::string const& group, std::string const& member = {})
     {

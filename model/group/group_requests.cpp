@@ -84,6 +84,9 @@ void GroupCoordinator::list(CoordinatorContext const& at, RequestId request) con
         }
         entry.shard.for_each(
             [&response](Group const& group) { response.groups.push_back(group.listed()); });
+        if (entry.shard.share)
+            for (ListedGroup& listed : entry.shard.share->list())
+                response.groups.push_back(std::move(listed));
     }
     at.out.reply(request, std::move(response));
 }

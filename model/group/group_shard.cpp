@@ -19,6 +19,11 @@ void GroupShard::replay(RecordBatch const& batch, std::uint64_t position)
             // Whoever keeps only offsets here has a group by it.
             if (record.value && !consumer_groups.contains(record.name))
                 groups.try_emplace(record.name, record.name);
+        } else if (is_of_share_group(record)) {
+            if (share)
+                share->apply(record);
+            if (record.value)
+                groups.erase(record.name);
         } else if (is_of_consumer_group(record)) {
             kafka::replay(consumer_groups, record);
             if (record.value)
@@ -49,7 +54,9 @@ void GroupShard::apply(CoordinatorRecord const& record, std::uint64_t position,
 {
     if (offsets.apply(record, position, transaction))
         return;
-    if (is_of_consumer_group(record)) {
+    if (is_of_share_group(record)) {
+        share->apply(record);
+    } else if (is_of_consumer_group(record)) {
         if (!before_.contains(record.name)) {
             ConsumerGroup const* const group = find_consumer(record.name);
             before_.emplace(record.name, group == nullptr ? std::nullopt : std::optional(*group));
@@ -77,12 +84,14 @@ Group* GroupShard::any(std::string const& group)
 {
     if (ConsumerGroup* const modern = find_consumer(group))
         return modern;
+    if (Group* const shared = find_share(group))
+        return shared;
     return find(group);
 }
 
 std::size_t GroupShard::entries() const
 {
-    std::size_t count = groups.size() + consumer_groups.size();
+    std::size_t count = groups.size() + consumer_groups.size() + (share ? share->list().size() : 0);
     for (auto const& [group, committed] : offsets.all())
         count += committed.size();
     return count;
@@ -90,12 +99,16 @@ std::size_t GroupShard::entries() const
 
 void GroupShard::keep()
 {
+    if (share)
+        share->keep();
     removed_.clear();
     before_.clear();
 }
 
 std::vector<std::string> GroupShard::undo()
 {
+    if (share)
+        share->undo();
     std::vector<std::string> back;
     for (auto& [id, group] : std::exchange(before_, {})) {
         if (!group) {

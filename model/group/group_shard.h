@@ -12,8 +12,10 @@
 
 #include "model/group/classic_group.h"
 #include "model/group/consumer_group.h"
+#include "model/group/group_extension.h"
 #include "model/group/offset_store.h"
 #include "model/record/record.h"
+#include "sim/containers/cloned.h"
 
 namespace odradek::kafka {
 
@@ -25,6 +27,8 @@ public:
     OffsetStore replicated;   // Of it as far as it is replicated.
     std::uint64_t loaded{0};  // How many batches this coordinator has found in the log.
     bool latest_wins{true};   // KAFKA-5247
+    // Null without share groups. for_each() omits them, because they have no committed offsets.
+    sim::Cloned<ShardExtension> share;
 
     // -- Of whatever kind. Null: there is no such group.
     Group* any(std::string const& group);
@@ -41,6 +45,7 @@ public:
     // -- Of one kind
     ClassicGroup* find(std::string const& group);
     ConsumerGroup* find_consumer(std::string const& group);
+    Group* find_share(std::string const& group) { return share ? share->find(group) : nullptr; }
 
     // What the log says at that position, in order.
     void replay(RecordBatch const& batch, std::uint64_t position);

@@ -20,6 +20,7 @@ struct ListedGroup {
     GroupState state{GroupState::empty};
     bool classic{true};  // Its kind (KIP-848): Classic, or Consumer.
 
+    bool is_share_group() const { return !classic && protocol_type == "share"; }
     bool operator==(ListedGroup const&) const = default;
 };
 DESCRIBE(ListedGroup, group, protocol_type, state, classic)

@@ -13,9 +13,11 @@
 
 namespace odradek::kafka {
 
-enum class CoordinatorType : std::uint8_t { group = 0, transaction = 1 };
+enum class CoordinatorType : std::uint8_t { group = 0, transaction = 1, share = 2 };
 constexpr char const* to_string(CoordinatorType type)
 {
+    if (type == CoordinatorType::share)
+        return "share";
     return type == CoordinatorType::group ? "group" : "transaction";
 }
 

@@ -65,6 +65,7 @@ std::string records_of(RecordBatch const& batch)
             KeyAndValue content = batch.contents->record(batch.offset_delta(place));
             key = std::move(content.key);
             value = std::move(content.value);
+            headers = batch.contents->headers(batch.offset_delta(place));
         }
         write_record(batch.offset_delta(place), batch.create_time_ms(place) - base_ms, key, value,
                      headers, bytes);

@@ -137,6 +137,21 @@ constexpr std::array transaction_rows = {
         1, 1},
 };
 
+constexpr char const* share_key_schema = "groupId string; topicId uuid; partition int32";
+constexpr std::array share_state_rows = {
+    CoordinatorRow{0, share_key_schema,
+                   "snapshotEpoch int32; stateEpoch int32; leaderEpoch int32; startOffset int64;"
+                   "deliveryCompleteCount int32 0+ tag 0 -1; createTimestamp int64;"
+                   "writeTimestamp int64; stateBatches []{ firstOffset int64; lastOffset int64;"
+                   "deliveryState int8; deliveryCount int16 }",
+                   0, 0},
+    CoordinatorRow{1, share_key_schema,
+                   "snapshotEpoch int32; leaderEpoch int32; startOffset int64;"
+                   "deliveryCompleteCount int32 0+ tag 0 -1; stateBatches []{ firstOffset int64;"
+                   "lastOffset int64; deliveryState int8; deliveryCount int16 }",
+                   0, 0},
+};
+
 }  // namespace
 
 CoordinatorRecordInFile read_coordinator_record(CoordinatorTopic topic, std::string_view key,
@@ -145,10 +160,11 @@ CoordinatorRecordInFile read_coordinator_record(CoordinatorTopic topic, std::str
     CoordinatorRecordInFile record;
     ByteReader in(key);
     record.type = in.i16();
-    std::span<CoordinatorRow const> const rows =
-        topic == CoordinatorTopic::consumer_offsets
-            ? std::span<CoordinatorRow const>(group_rows)
-            : std::span<CoordinatorRow const>(transaction_rows);
+    std::span<CoordinatorRow const> rows = group_rows;
+    if (topic == CoordinatorTopic::transaction_state)
+        rows = transaction_rows;
+    else if (topic == CoordinatorTopic::share_state)
+        rows = share_state_rows;
     auto const row = std::find_if(rows.begin(), rows.end(), [&](CoordinatorRow const& one) {
         return one.type == record.type;
     });

@@ -12,7 +12,7 @@
 
 namespace odradek::kafka {
 
-enum class CoordinatorTopic : std::uint8_t { consumer_offsets, transaction_state };
+enum class CoordinatorTopic : std::uint8_t { consumer_offsets, transaction_state, share_state };
 
 struct CoordinatorRecordInFile {
     // "1": the version of its key, by which Kafka knows it. -1: there are no bytes for it.

@@ -23,6 +23,8 @@ std::string describe(BrokerOrder const& order)
         return fmt::format("list offsets of {} partitions", listing->partitions.size());
     if (auto const* groups = std::get_if<ListGroupsOrder>(&order))
         return fmt::format("list groups of {} brokers", groups->brokers.size());
+    if (auto const* moving = std::get_if<AlterReplicaLogDirsOrder>(&order))
+        return fmt::format("alter the log directories of {} replicas", moving->replicas.size());
     return fmt::format("describe log directories of {} brokers",
                        std::get<DescribeLogDirsOrder>(order).brokers.size());
 }
@@ -49,6 +51,14 @@ BrokerCall::BrokerCall(std::uint32_t client, BrokerOrder const& order,
             answer.topic = one.topic;
             answer.partition = one.partition;
             add(answer, one.timestamp);
+        }
+    } else if (auto const* moving = std::get_if<AlterReplicaLogDirsOrder>(&order)) {
+        moves_ = *moving;
+        for (AlterReplicaLogDirsOrder::Replica const& one : moves_.replicas) {
+            answer.broker = one.broker;
+            answer.topic = one.move.topic;
+            answer.partition = one.move.partition;
+            add(answer, 0);
         }
     } else {
         auto const* groups = std::get_if<ListGroupsOrder>(&order);
@@ -165,6 +175,12 @@ void BrokerCall::send(AdminTurn const& at, NodeId node, std::vector<std::size_t>
         for (std::size_t const k : keys)
             request.partitions.push_back({keys_[k].partition, no_epoch, keys_[k].wanted});
         return at.send(node, std::move(request), asked::OffsetsOfTimes{at.call, std::move(keys)});
+    }
+    case Kind::move_replicas: {
+        AlterReplicaLogDirsRequest request;
+        for (std::size_t const k : keys)
+            request.replicas.push_back(moves_.replicas[k].move);
+        return at.send(node, std::move(request), asked::MoveReplicas{at.call, std::move(keys)});
     }
     case Kind::delete_records:
         break;
@@ -284,6 +300,21 @@ void BrokerCall::on_answer(AdminTurn const& at, asked::ListGroups const& asked,
     for (std::size_t const key : asked.keys) {
         answers_[key].groups = answer.groups;
         settle(at, key, answer.error);
+    }
+}
+
+// KafkaAdminClient retries none of these errors.
+void BrokerCall::on_answer(AdminTurn const& at, asked::MoveReplicas const& asked,
+                           AlterReplicaLogDirsResponse const& answer)
+{
+    for (std::size_t i = 0; i < asked.keys.size(); ++i) {
+        std::size_t const key = asked.keys[i];
+        if (moves_.awaits_replicas && answer.errors[i] == Error::replica_not_available) {
+            again(at, key, Stage::ask, answer.errors[i]);
+        } else {
+            keys_[key].stage = Stage::done;
+            answers_[key].error = answer.errors[i];
+        }
     }
 }
 

@@ -47,8 +47,18 @@ struct ListGroupsOrder {
     std::vector<BrokerId> brokers;
 };
 
-using BrokerOrder =
-    std::variant<DeleteRecordsOrder, ListOffsetsOrder, DescribeLogDirsOrder, ListGroupsOrder>;
+// Moves replicas between the log directories of their brokers (KIP-113).
+struct AlterReplicaLogDirsOrder {
+    struct Replica {
+        BrokerId broker;
+        ReplicaLogDir move;
+    };
+    std::vector<Replica> replicas;
+    bool awaits_replicas{false};  // Retries REPLICA_NOT_AVAILABLE, like kafka-reassign-partitions.
+};
+
+using BrokerOrder = std::variant<DeleteRecordsOrder, ListOffsetsOrder, DescribeLogDirsOrder,
+                                 ListGroupsOrder, AlterReplicaLogDirsOrder>;
 
 // What has come of it for one partition, or for one broker.
 struct BrokerAnswer {
@@ -83,6 +93,8 @@ public:
                    DescribeLogDirsResponse const& answer);
     void on_answer(AdminTurn const& at, asked::ListGroups const& asked,
                    ListGroupsResponse const& answer);
+    void on_answer(AdminTurn const& at, asked::MoveReplicas const& asked,
+                   AlterReplicaLogDirsResponse const& answer);
     void on_lookup_lost() { lookup_ = Lookup::lost; }
     void on_lost(AdminTurn const& at, std::vector<std::size_t> const& keys, Error error);
     // A connection that broke, or was never made; what was under way there is lost already.
@@ -120,10 +132,12 @@ private:
         list_offsets,
         describe_log_dirs,
         list_groups,
+        move_replicas,
     };
     std::uint32_t client_;
     Kind kind_;
     bool read_committed_{false};
+    AlterReplicaLogDirsOrder moves_;
     std::vector<NodeId> bootstrap_;
     Duration timeout_;
     std::vector<Key> keys_;

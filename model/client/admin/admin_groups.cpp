@@ -1,5 +1,6 @@
 #include "model/client/admin/admin_groups.h"
 
+#include <array>
 #include <utility>
 
 #include "model/words/admin.h"
@@ -37,6 +38,17 @@ struct AboutOrder {
     Is operator()(OffsetCommitRequest const&) const
     {
         return {"reset offsets of group", error_of<OffsetCommitResponse>()};
+    }
+    Is operator()(ShareGroupAdminRequest const& request) const
+    {
+        constexpr std::array names{"describe share group", "list offsets of share group",
+                                   "reset offsets of share group", "delete offsets of share group"};
+        Error error = error_of<ShareGroupAdminResponse>();
+        if (answer != nullptr)
+            for (ShareGroupOffset const& one : get<ShareGroupAdminResponse>(*answer).offsets)
+                if (error == Error::none)
+                    error = one.error;
+        return {names[static_cast<std::size_t>(request.operation)], error};
     }
 
 private:

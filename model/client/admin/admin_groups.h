@@ -15,13 +15,14 @@
 #include "model/messages/describe_groups.h"
 #include "model/messages/offset_commit.h"
 #include "model/messages/offset_fetch.h"
+#include "model/messages/share_group.h"
 
 namespace odradek::kafka {
 
 struct GroupOrder {
     std::string group;
     std::variant<DescribeGroupsRequest, OffsetFetchRequest, OffsetCommitRequest,
-                 OffsetDeleteRequest, DeleteGroupsRequest>
+                 OffsetDeleteRequest, DeleteGroupsRequest, ShareGroupAdminRequest>
         request;
 };
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/client/under_way.h"
+#include "model/messages/alter_replica_log_dirs.h"
 #include "model/messages/delete_records.h"
 #include "model/messages/describe_groups.h"
 #include "model/messages/describe_log_dirs.h"
@@ -49,6 +50,11 @@ struct DescribeLogDirs {
     std::uint32_t call{0};
     std::vector<std::size_t> keys;
 };
+struct MoveReplicas {
+    using Request = AlterReplicaLogDirsRequest;
+    std::uint32_t call{0};
+    std::vector<std::size_t> keys;
+};
 struct ListGroups {
     using Request = ListGroupsRequest;
     std::uint32_t call{0};
@@ -69,7 +75,7 @@ struct OfCoordinator {
 
 using AdminRequests = UnderWay<asked::OfOne, asked::WhoLeads, asked::DeleteRecords,
                                asked::OffsetsOfTimes, asked::DescribeLogDirs, asked::ListGroups,
-                               asked::WhoCoordinates, asked::OfCoordinator>;
+                               asked::WhoCoordinates, asked::OfCoordinator, asked::MoveReplicas>;
 
 struct AdminTurn {
     Env const& env;

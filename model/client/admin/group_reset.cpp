@@ -57,8 +57,35 @@ void GroupReset::go_to(Step step)
     }
 }
 
+ShareGroupAdminRequest GroupReset::share_request() const
+{
+    if (step_ == Step::describe)
+        return {ShareAdminOperation::describe, group_};
+    if (step_ == Step::committed)
+        return {ShareAdminOperation::describe_offsets, group_, {}, true};
+    ShareGroupAdminRequest request{ShareAdminOperation::alter_offsets, group_};
+    for (Partition const& one : partitions_)
+        request.offsets.push_back({one.topic, one.id.partition, Offset{*one.offset}});
+    return request;
+}
+
+// Share requests identify topics by name, so partitions that are added here have no topic ID.
+void GroupReset::take_share_offsets(ShareGroupAdminResponse const& response)
+{
+    for (ShareGroupOffset const& one : response.offsets) {
+        if (all_)
+            partitions_.push_back({one.topic, {{}, one.partition}});
+        for (Partition& known : partitions_)
+            if (known.id.partition == one.partition && known.topic == one.topic &&
+                one.start != no_offset)
+                known.committed = one.start.value;
+    }
+}
+
 std::optional<AdminRequest> GroupReset::next() const
 {
+    if (share_ && (step_ <= Step::committed || step_ == Step::commit))
+        return AdminRequest(GroupOrder{group_, share_request()});
     auto const offsets_at = [this](std::int64_t timestamp) {
         ListOffsetsOrder order;
         for (Partition const& one : partitions_)
@@ -106,7 +133,14 @@ void GroupReset::take(AdminResult const& result, NameOf name_of, void const* nam
     };
     if (result.error != Error::none && step_ != Step::describe)
         return stop(fmt::format("{}: {}", result.what, to_string(result.error)));
-    if (step_ == Step::describe) {
+    if (share_ && step_ <= Step::committed) {
+        if (result.error != Error::none && result.error != Error::group_id_not_found)
+            return stop(fmt::format("{}: {}", result.what, to_string(result.error)));
+        auto const& response = get<ShareGroupAdminResponse>(*result.group);
+        if (response.description && !response.description->members.empty())
+            return stop(fmt::format("Share group '{}' is not empty.", group_));
+        take_share_offsets(response);
+    } else if (step_ == Step::describe) {
         auto const* told = result.group ? get_if<DescribeGroupsResponse>(&*result.group) : nullptr;
         if (told == nullptr)
             return stop(fmt::format("{}: {}", result.what, to_string(result.error)));

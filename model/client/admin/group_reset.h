@@ -30,6 +30,9 @@ public:
     GroupReset(std::string group, NewOffsets to, std::vector<Partition> partitions, bool execute,
                std::int64_t now_ms);
 
+    // Uses the requests of kafka-share-groups instead. Call it before next().
+    void for_share_group() { share_ = true; }
+
     // Nothing: it is over.
     std::optional<AdminRequest> next() const;
     // Names a topic's id; for what the group has committed.
@@ -48,6 +51,8 @@ private:
     void go_to(Step step);
     bool needs(Step step) const;
     void settle();
+    ShareGroupAdminRequest share_request() const;
+    void take_share_offsets(ShareGroupAdminResponse const& response);
 
     std::string group_;
     NewOffsets to_;
@@ -55,6 +60,7 @@ private:
     bool all_{false};
     bool given_{false};  // A file says the offsets.
     bool execute_{false};
+    bool share_{false};
     std::int64_t now_ms_{0};
     Step step_{Step::describe};
     std::string refusal_;
