@@ -135,7 +135,10 @@ void DirectoryAssignments::on_response(Env const& env, AssignReplicasToDirsRespo
         auto const answer = std::find_if(
             response.replicas.begin(), response.replicas.end(),
             [&](AssignedReplicaResponse const& a) { return a.partition == sent.partition; });
-        return answer != response.replicas.end() && answer->error == Error::none;
+        bool const accepted = answer != response.replicas.end() && answer->error == Error::none;
+        if (accepted && reports_)
+            accepted_.push_back(sent);
+        return accepted;
     });
     // Kafka sends what was refused again at once, as fast as the answers come; so it is here, but
     // with the pause that a failed request has.

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "model/messages/assign_replicas_to_dirs.h"
@@ -33,6 +34,10 @@ public:
     // assign_replicas: what failed goes again.
     void on_timer(Env const& env, MetadataImage const& image, Out& out);
 
+    // From now on, take_accepted() returns the assignments that the controller has accepted.
+    void report_accepted() { reports_ = true; }
+    std::vector<AssignedReplica> take_accepted() { return std::exchange(accepted_, {}); }
+
     std::size_t waiting() const { return ready_.size() + in_flight_.size(); }
 
 private:
@@ -44,6 +49,8 @@ private:
     ControllerChannel channel_;
     std::map<TopicPartition, DirectoryId> ready_;
     std::vector<AssignedReplica> in_flight_;
+    std::vector<AssignedReplica> accepted_;
+    bool reports_{false};
     int failures_{0};     // Of whole requests, in a row.
     bool paused_{false};  // Waits before it tries again.
 };

@@ -39,6 +39,21 @@ void take_offline_directories(ControllerView const& cluster, BrokerHeartbeatRequ
     records.push_back(std::move(change));
 }
 
+// Unlike Kafka: no record is written for the empty list that most brokers report first.
+void take_cordoned_directories(ControllerView const& cluster, BrokerHeartbeatRequest const& request,
+                               std::vector<MetadataRecord>& records)
+{
+    BrokerRegistration const& registration = *cluster.image.broker(request.broker);
+    if (request.cordoned_log_dirs.value == registration.cordoned ||
+        !cluster.metadata_version().cordoned_log_dirs())
+        return;
+    BrokerRegistrationChangeRecord change;
+    change.broker = request.broker;
+    change.broker_epoch = registration.epoch;
+    change.cordoned_log_dirs.value = request.cordoned_log_dirs.value;
+    records.push_back(std::move(change));
+}
+
 Decision<AssignReplicasToDirsResponse>
 decide_assign_replicas(ControllerView const& cluster, AssignReplicasToDirsRequest const& request,
                        Out& out)

@@ -21,4 +21,8 @@ Decision<AssignReplicasToDirsResponse>
 decide_assign_replicas(ControllerView const& cluster, AssignReplicasToDirsRequest const& request,
                        Out& out);
 
+// Records the directories that a heartbeat reports as cordoned (KIP-1066).
+void take_cordoned_directories(ControllerView const& cluster, BrokerHeartbeatRequest const& request,
+                               std::vector<MetadataRecord>& records);
+
 }  // namespace odradek::kafka

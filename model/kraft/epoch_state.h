@@ -100,6 +100,8 @@ struct Follower {
     Instant update_voter_deadline;
     bool has_fetched{false};  // From this leader, with success.
     std::optional<Fetching> fetching;
+    // When an observer next asks to become a voter.
+    Instant join_at{fetch_deadline};
 };
 
 struct Resigned {

@@ -41,6 +41,9 @@ public:
         Voter voter;
         std::optional<Offset> offset;  // Of its VotersRecord, once appended.
         Instant deadline;
+        bool responds_early{false};  // When the record is appended, not committed.
+
+        bool has_responded() const { return responds_early && offset; }
     };
     struct PendingRemove {
         RequestId request;

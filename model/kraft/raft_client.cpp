@@ -245,6 +245,10 @@ bool RaftClient::handle_response(Env const& env, NodeId source, Message const& m
         return on_fetch_snapshot_response(env, *piece, out);
     if (auto const* versions = get_if<ApiVersionsResponse>(&message))
         return on_api_versions_response(env, source, *versions, out);
+    if (auto const* added = get_if<AddRaftVoterResponse>(&message))
+        return on_auto_join_response(env, added->error);
+    if (auto const* removed = get_if<RemoveRaftVoterResponse>(&message))
+        return on_auto_join_response(env, removed->error);
     if (auto const* update = get_if<UpdateRaftVoterResponse>(&message)) {
         LeaderClaim const claim{update->leader, update->leader_epoch, update->leader_node};
         return common_response(env, update->error, claim, out).value_or(true);

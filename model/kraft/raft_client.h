@@ -240,6 +240,9 @@ private:
     void finish_changes(Env const& env, Out& out);
     void abort_changes(LeaderState& leader, Error error, Out& out);
     Voter self_as_voter() const;
+    // True: a request to join is due, and takes the place of the next fetch.
+    bool poll_auto_join(Env const& env, Follower& follower, Out& out);
+    bool on_auto_join_response(Env const& env, Error error);
 
     // -- raft_poll.cpp: what is due -----------------------------------------------------------
     void poll(Env const& env, Out& out);

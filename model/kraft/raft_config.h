@@ -27,6 +27,7 @@ struct RaftConfig {
     // their directories); empty for who is formatted without and learns them from the log.
     std::int16_t kraft_version{0};
     std::vector<Voter> voters;
+    bool auto_join{false};  // controller.quorum.auto.join.enable (KIP-1186)
     // controller.quorum.bootstrap.servers; empty: the voters.
     std::vector<NodeId> bootstrap_servers;
 

@@ -170,6 +170,8 @@ void RaftClient::poll_follower(Env const& env, Out& out)
         }
         due(follower.fetch_deadline);
         bool const update_is_due = env.now >= follower.update_voter_deadline;
+        if (env.now >= follower.join_at)  // Kafka restarts this timer on a voter, too.
+            follower.join_at = env.now + config_.fetch_timeout;
         if (update_is_due) {
             follower.update_voter_deadline = env.now + 3 * config_.fetch_timeout;
             if (kraft_version() > 0 && voters().needs_update(self_as_voter()) &&
@@ -187,6 +189,8 @@ void RaftClient::poll_follower(Env const& env, Out& out)
         fetch_from_best(env, follower, out);
         return;
     }
+    if (config_.auto_join && poll_auto_join(env, follower, out))
+        return;
     if (env.now < follower.fetch_deadline)
         due(follower.fetch_deadline);
     else if (!config_.switches.observer_retries_leader)
@@ -256,7 +260,8 @@ void RaftClient::poll_leader(Env const& env, Out& out)
     }
     due(leader.check_quorum_deadline());
     if (leader.add && env.now >= leader.add->deadline) {
-        out.reply(leader.add->request, AddRaftVoterResponse{Error::request_timed_out, {}});
+        if (!leader.add->has_responded())
+            out.reply(leader.add->request, AddRaftVoterResponse{Error::request_timed_out, {}});
         leader.add.reset();
     }
     if (leader.remove && env.now >= leader.remove->deadline) {

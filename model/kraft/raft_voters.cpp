@@ -85,7 +85,8 @@ void RaftClient::on_add_voter(Env const& env, RequestId request, AddRaftVoterReq
     out.note(words::VoterChanges{words::VoterChanges::Step::asked, voter.key.id});
     requests_.send(env, node, ApiVersionsRequest{}, out);
     leading.add =
-        LeaderState::PendingAdd{request, voter, std::nullopt, env.now + config_.request_timeout};
+        LeaderState::PendingAdd{request, voter, std::nullopt, env.now + config_.request_timeout,
+                                message.responds_early.value};
 }
 
 bool RaftClient::failed_api_versions(NodeId node, Out& out)
@@ -145,6 +146,8 @@ bool RaftClient::on_api_versions_response(Env const& env, NodeId source,
     out.note(words::VoterChanges{words::VoterChanges::Step::added, add.voter.key.id, next->size(),
                                  next_offset()});
     add.offset = append_control(env, {VotersRecord{next->list()}}, out) - 1;
+    if (add.responds_early)
+        out.reply(add.request, AddRaftVoterResponse{});
     return true;
 }
 
@@ -208,13 +211,49 @@ UpdateRaftVoterResponse RaftClient::on_update_voter(Env const& env,
     return answer(Error::none);
 }
 
+// KIP-1186, KafkaRaftClient.pollFollowerAsObserver. A controller does not remember that it was
+// removed, so it joins again unless it is stopped first (KAFKA-19850).
+bool RaftClient::poll_auto_join(Env const& env, Follower& follower, Out& out)
+{
+    using Step = words::VoterChanges::Step;
+    if (!config_.voter_capable || kraft_version() == 0 || env.now < follower.join_at)
+        return false;
+    if (requests_.ready(env, follower.leader_node)) {
+        follower.join_at = env.now + config_.fetch_timeout;
+        ReplicaKey const self = quorum_.self();
+        if (Voter const* const previous = voters().find(self.id)) {
+            out.note(words::VoterChanges{Step::replaces, self.id});
+            requests_.send(env, follower.leader_node,
+                           RemoveRaftVoterRequest{config_.cluster, previous->key}, out);
+        } else {
+            out.note(words::VoterChanges{Step::joins, self.id});
+            AddRaftVoterRequest request{config_.cluster, config_.request_timeout, self,
+                                        quorum_.node()};
+            request.responds_early.value = true;
+            requests_.send(env, follower.leader_node, request, out);
+        }
+    }
+    due(requests_.ready_at(env, follower.leader_node));
+    return true;
+}
+
+bool RaftClient::on_auto_join_response(Env const& env, Error error)
+{
+    bool const expected = error == Error::none || error == Error::request_timed_out ||
+                          error == Error::duplicate_voter || error == Error::voter_not_found;
+    if (auto* const follower = quorum_.as<Follower>(); follower != nullptr && expected)
+        follower->join_at = env.now + config_.fetch_timeout;
+    return expected;
+}
+
 // What waited for the high watermark.
 void RaftClient::finish_changes(Env const&, Out& out)
 {
     auto& leading = quorum_.get<LeaderState>();
     Offset const committed = *high_watermark_;
     if (leading.add && leading.add->offset && committed > *leading.add->offset) {
-        out.reply(leading.add->request, AddRaftVoterResponse{});
+        if (!leading.add->has_responded())
+            out.reply(leading.add->request, AddRaftVoterResponse{});
         leading.add.reset();
     }
     if (leading.remove && committed > leading.remove->offset) {
@@ -227,7 +266,7 @@ void RaftClient::finish_changes(Env const&, Out& out)
 
 void RaftClient::abort_changes(LeaderState& leading, Error error, Out& out)
 {
-    if (leading.add)
+    if (leading.add && !leading.add->has_responded())
         out.reply(leading.add->request, AddRaftVoterResponse{error, {}});
     if (leading.remove)
         out.reply(leading.remove->request, RemoveRaftVoterResponse{error, {}});

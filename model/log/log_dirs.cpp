@@ -42,6 +42,12 @@ std::string LogDirectory::path_of(std::string_view file) const
     return path.empty() ? std::string(file) : path + "/" + std::string(file);
 }
 
+bool LogDirectory::is_cordoned(BrokerConfig const& config) const
+{
+    std::vector<std::string> const& cordoned = config.cordoned_log_dirs;
+    return std::find(cordoned.begin(), cordoned.end(), path) != cordoned.end();
+}
+
 LogDirs::LogDirs(BrokerId broker, std::vector<std::string> paths, std::string metadata_path)
     : broker_(broker), metadata_path_(std::move(metadata_path))
 {
@@ -141,11 +147,25 @@ bool LogDirs::holds_metadata(std::uint32_t index) const
     return dirs_[index].path == metadata_path_;
 }
 
-std::uint32_t LogDirs::next(std::vector<std::size_t> const& counts) const
+std::vector<DirectoryId> LogDirs::cordoned_ids(BrokerConfig const& config) const
 {
+    std::vector<DirectoryId> ids;
+    for (LogDirectory const& dir : dirs_)
+        if (dir.is_cordoned(config) && !dir.id.reserved())
+            ids.push_back(dir.id);
+    std::sort(ids.begin(), ids.end());
+    return ids;
+}
+
+std::uint32_t LogDirs::next(std::vector<std::size_t> const& counts,
+                            BrokerConfig const& config) const
+{
+    auto const load = [&](std::uint32_t i) {
+        return dirs_[i].is_cordoned(config) ? SIZE_MAX : counts[i];
+    };
     std::optional<std::uint32_t> best;
     for (std::uint32_t i = 0; i < dirs_.size(); ++i)
-        if (dirs_[i].online && (!best || counts[i] < counts[*best]))
+        if (dirs_[i].online && (!best || load(i) < load(*best)))
             best = i;
     ENSURE(best.has_value(), "a broker without a log directory has halted");
     return *best;

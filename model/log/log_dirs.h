@@ -43,6 +43,7 @@ struct LogDirectory {
 
     // "d0/orders-0/..." of "orders-0/...".
     std::string path_of(std::string_view file) const;
+    bool is_cordoned(BrokerConfig const& config) const;  // KIP-1066
     std::string clean_shutdown_path() const { return path_of(".kafka_cleanshutdown"); }
 };
 
@@ -72,8 +73,10 @@ public:
     bool holds_metadata(std::uint32_t index) const;
 
     // Where a new replica goes: the online directory with the fewest; the first in log.dirs of
-    // several (LogManager.nextLogDirs). `counts`: replicas by directory.
-    std::uint32_t next(std::vector<std::size_t> const& counts) const;
+    // several (LogManager.nextLogDirs). `counts`: replicas by directory. A cordoned directory is
+    // used only if there is no other.
+    std::uint32_t next(std::vector<std::size_t> const& counts, BrokerConfig const& config) const;
+    std::vector<DirectoryId> cordoned_ids(BrokerConfig const& config) const;  // Ascending.
 
     // What the clean-shutdown files say, if every directory is there and all say the same: the
     // broker epoch of the life before (KIP-966, LogManager.readBrokerEpochFromCleanShutdownFiles).

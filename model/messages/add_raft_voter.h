@@ -29,9 +29,11 @@ struct AddRaftVoterRequest {
     ReplicaKey voter;
     sim::NodeId node;  // Where it listens.
     Tagged<bool> lacks_node{};  // External clients cannot name a simulated node.
+    // AckWhenCommitted=false (KIP-1186): the sender cannot fetch while it waits for the response.
+    Tagged<bool> responds_early{};
 
     bool operator==(AddRaftVoterRequest const&) const = default;
 };
-DESCRIBE(AddRaftVoterRequest, cluster, timeout, voter, node, lacks_node)
+DESCRIBE(AddRaftVoterRequest, cluster, timeout, voter, node, lacks_node, responds_early)
 
 }  // namespace odradek::kafka

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "model/record/record.h"
@@ -33,11 +34,12 @@ struct BrokerHeartbeatRequest {
     Offset current_metadata_offset{no_offset};  // Last applied.
     bool want_fence{false};
     bool want_shut_down{false};
-    std::vector<DirectoryId> offline_log_dirs{};  // KIP-858
+    std::vector<DirectoryId> offline_log_dirs{};           // KIP-858
+    Tagged<std::vector<DirectoryId>> cordoned_log_dirs{};  // KIP-1066; ascending.
 
     bool operator==(BrokerHeartbeatRequest const&) const = default;
 };
 DESCRIBE(BrokerHeartbeatRequest, broker, broker_epoch, current_metadata_offset, want_fence,
-         want_shut_down, offline_log_dirs)
+         want_shut_down, offline_log_dirs, cordoned_log_dirs)
 
 }  // namespace odradek::kafka

@@ -37,9 +37,13 @@ void LogCheckpoints::write(Written& before, LogDirs const& dirs, PartitionTable 
         lines.reserve(partitions.size() / of_directory.size());
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
         if (Partition const* const partition = partitions.at(slot))
-            if (std::optional<Offset> const offset = offset_of(*partition))
+            if (std::optional<Offset> const offset = offset_of(*partition, partition->log()))
                 of_directory[partition->log().files().directory].push_back(
                     {partition->id(), *offset, &partition->log()});
+    for (auto const& [id, log] : partitions.future_logs())
+        if (Partition const* const partition = partitions.find(id))
+            if (std::optional<Offset> const offset = offset_of(*partition, log))
+                of_directory[log.files().directory].push_back({id, *offset, &log});
     auto const ascends = [](Line const& a, Line const& b) { return a.partition < b.partition; };
     auto const same = [](Line const& a, OffsetCheckpoint::Entry const& b) {
         return a.partition == b.partition && a.offset == b.offset;
@@ -69,12 +73,12 @@ void LogCheckpoints::write_high_watermarks(LogDirs const& dirs, PartitionTable c
 {
     if (!std::exchange(watermarks_moved_, false))
         return;
-    OffsetOf const of_all = [](Partition const& partition) {
-        return std::optional(partition.log().high_watermark());
+    OffsetOf const of_all = [](Partition const&, Log const& log) {
+        return std::optional(log.high_watermark());
     };
     // Before KAFKA-1647 a partition was not known before it had a leader.
-    OffsetOf const of_led = [](Partition const& partition) {
-        return partition.was_led() ? std::optional(partition.log().high_watermark()) : std::nullopt;
+    OffsetOf const of_led = [](Partition const& partition, Log const& log) {
+        return partition.was_led() ? std::optional(log.high_watermark()) : std::nullopt;
     };
     write(high_watermarks_, dirs, partitions,
           switches.high_watermark_without_leader ? of_all : of_led, out);
@@ -85,8 +89,7 @@ void LogCheckpoints::write_recovery_points(LogDirs const& dirs, PartitionTable c
 {
     write(
         recovery_points_, dirs, partitions,
-        [](Partition const& partition) { return std::optional(partition.log().recovery_point()); },
-        out);
+        [](Partition const&, Log const& log) { return std::optional(log.recovery_point()); }, out);
 }
 
 // Only of logs that do not start where their first segment does.
@@ -95,8 +98,9 @@ void LogCheckpoints::write_log_starts(LogDirs const& dirs, PartitionTable const&
 {
     write(
         log_starts_, dirs, partitions,
-        [](Partition const& partition) {
-            Log const& log = partition.log();
+        [](Partition const& partition, Log const& log) {
+            if (partition.tiered())
+                return std::optional(log.start());
             return log.start() > log.segments().front().base() ? std::optional(log.start())
                                                                : std::nullopt;
         },
@@ -107,7 +111,7 @@ void LogCheckpoints::write_cleaned(LogDirs const& dirs, PartitionTable const& pa
 {
     write(
         cleaned_, dirs, partitions,
-        [](Partition const& partition) { return partition.log().cleaned_to(); }, out);
+        [](Partition const&, Log const& log) { return log.cleaned_to(); }, out);
 }
 
 }  // namespace odradek::kafka

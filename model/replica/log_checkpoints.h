@@ -37,7 +37,7 @@ private:
         std::vector<sim::Ref<OffsetCheckpoint>> contents;  // Null: not yet.
     };
     // Nothing: the file says nothing of that replica.
-    using OffsetOf = std::optional<Offset> (*)(Partition const&);
+    using OffsetOf = std::optional<Offset> (*)(Partition const&, Log const&);
     static void write(Written& before, LogDirs const& dirs, PartitionTable const& partitions,
                       OffsetOf offset_of, Out& out);
 

@@ -158,7 +158,7 @@ bool LogCleaner::pick(ReplicaContext const& at, PartitionTable& partitions, Thre
             continue;
         any = true;
         if (cleans(partition->id()) || uncleanable_.contains(partition->id()) ||
-            partition->log().swapping())
+            partition->log().swapping() || partition->move().cleaning_paused)
             continue;
         Cleanable const found =
             cleanable(partition->log(), partition->topic(), at.env.wall, at.switches);

@@ -33,6 +33,7 @@ public:
     bool all_read() const;
     // What was found, to be opened one by one.
     std::vector<Opening> take();
+    std::vector<Opening>& found() { return opening_; }
     // Nothing if it cannot be opened: then its directory is no good.
     static std::optional<Log> open(ReplicaContext const& at, LogDirectory const& directory,
                                    Opening const& opening, TopicConfig const& topic);

@@ -41,18 +41,23 @@ void LogManager::set_loaded(ReplicaContext const& at)
 std::optional<std::uint32_t> LogManager::place(ReplicaContext const& at,
                                                PartitionState const& state) const
 {
-    if (auto const assigned = dirs_.online_with_id(state.directory))
-        return assigned;
-    if (dirs_.any_offline() && state.directory != unassigned_directory &&
+    std::optional<std::uint32_t> const assigned = dirs_.online_with_id(state.directory);
+    if (!assigned && dirs_.any_offline() && state.directory != unassigned_directory &&
         at.switches.no_recreate_while_dir_offline)
         return std::nullopt;
-    return dirs_.next(hosted_);
+    if (!preferred_.empty())
+        if (auto const wanted =
+                preferred_.find(state.topic_name + "-" + std::to_string(state.partition.partition));
+            wanted != preferred_.end())
+            return dirs_[wanted->second].online ? std::optional(wanted->second) : std::nullopt;
+    return assigned ? *assigned : dirs_.next(hosted_, at.config);
 }
 
 Log LogManager::begin_log(ReplicaContext const& at, PartitionState const& state,
                           std::string const& name, std::uint32_t directory, std::optional<Log> old)
 {
     LogDirectory const& dir = dirs_[directory];
+    preferred_.erase(name);
     if (old) {
         old->restart_as(state.partition, at.env, *state.topic, at.out);
     } else {
@@ -130,11 +135,17 @@ void LogManager::begin_checkpoints(ReplicaContext const& at)
 
 bool LogManager::retain(ReplicaContext const& at, Partition& partition) const
 {
+    if (partition.move().cleaning_paused)
+        return false;
     Offset const start = partition.log().start();
     Offset const high_watermark = partition.log().high_watermark();
     std::vector<Log::Deleted> const deleted =
         partition.log().delete_old_segments(at.env, partition.topic(), at.switches, at.out);
     for (Log::Deleted const& segment : deleted) {
+        if (segment.end > partition.log().start()) {
+            partition.report_local_deletion(at, segment);
+            continue;
+        }
         at.out.observe(SegmentDeleted{at.self, partition.id(), segment.reason, segment.base,
                                       segment.end, segment.largest_timestamp, at.env.wall,
                                       partition.topic().retention, high_watermark});
@@ -155,6 +166,10 @@ void LogManager::flush_old(ReplicaContext const& at, PartitionTable& partitions)
             partition && partition->log().dirty() &&
             at.env.now - partition->log().last_flush() >= partition->topic().flush)
             partition->log().flush(at.env, at.out);
+    for (auto& [id, log] : partitions.future_logs())
+        if (Partition const* const partition = partitions.find(id);
+            partition && log.dirty() && at.env.now - log.last_flush() >= partition->topic().flush)
+            log.flush(at.env, at.out);
 }
 
 bool LogManager::on_timer(ReplicaContext const& at, PartitionTable& partitions, Timer which)
@@ -203,6 +218,10 @@ void LogManager::close(Env const& env, PartitionTable& partitions, Out& out)
     for (std::uint32_t slot = 0; slot < partitions.slots(); ++slot)
         if (Partition* const partition = partitions.at(slot))
             if (auto const last = partition->log().close(env, out))
+                closing_.push_back(*last);
+    for (auto& [id, log] : partitions.future_logs())
+        if (dirs_[log.files().directory].online)
+            if (auto const last = log.close(env, out))
                 closing_.push_back(*last);
 }
 

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -35,6 +36,7 @@ public:
     void begin_load(Env const& env, BrokerConfig const& config, Out& out);
     bool may_load() const { return !loaded_at_ && loading_.all_read(); }
     std::vector<LogLoading::Opening> take_found() { return loading_.take(); }
+    std::vector<LogLoading::Opening>& found() { return loading_.found(); }
     void set_loaded(ReplicaContext const& at);
     bool loaded() const { return loaded_at_.has_value(); }
     bool loading(Env const& env) const { return !loaded_at_ || *loaded_at_ == env.now; }
@@ -46,6 +48,8 @@ public:
     // -- Replicas come and go
     // The directory of one that is there or is to be; nothing: it may be in one that is offline.
     std::optional<std::uint32_t> place(ReplicaContext const& at, PartitionState const& state) const;
+    // AlterReplicaLogDirs for a replica that does not exist yet. `name`: "orders-0".
+    void prefer(std::string const& name, std::uint32_t directory) { preferred_[name] = directory; }
     // A new, empty log; or that of an older topic of the same name, begun anew.
     Log begin_log(ReplicaContext const& at, PartitionState const& state, std::string const& name,
                   std::uint32_t directory, std::optional<Log> old);
@@ -97,6 +101,7 @@ private:
     std::vector<std::uint32_t> failed_;  // Directories, since the broker last looked.
     std::vector<std::uint32_t> suspects_;
     std::vector<AssignedReplica> assignments_;
+    std::map<std::string, std::uint32_t> preferred_;
     std::vector<sim::FileId> closing_;  // Logs that are flushed for the last time.
     std::vector<bool> unclean_;         // By directory: a last flush of it failed.
     struct Leaving {

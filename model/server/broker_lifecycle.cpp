@@ -77,6 +77,17 @@ void BrokerLifecycle::set_controller(Env const& env, std::optional<NodeId> contr
         pump(env, metadata_offset, out);
 }
 
+void BrokerLifecycle::set_cordoned(std::vector<DirectoryId> directories, Out& out)
+{
+    if (directories == cordoned_)
+        return;
+    cordoned_ = std::move(directories);
+    if (asking_)
+        next_is_immediate_ = true;
+    else if (registered_)
+        schedule({0}, out);
+}
+
 void BrokerLifecycle::on_log_dir_failed(DirectoryId directory, std::uint32_t place, Out& out)
 {
     auto const at = std::find_if(failed_dirs_.begin(), failed_dirs_.end(),
@@ -185,6 +196,7 @@ void BrokerLifecycle::pump(Env const& env, Offset metadata_offset, Out& out)
         request.current_metadata_offset = metadata_offset;
         request.want_fence = !ready_to_unfence_;
         request.want_shut_down = state_ == State::pending_controlled_shutdown;
+        request.cordoned_log_dirs.value = cordoned_;
         for (FailedDir& failed : failed_dirs_) {
             request.offline_log_dirs.push_back(failed.id);
             failed.sent = true;

@@ -57,6 +57,9 @@ public:
     void set_log_dirs(std::vector<DirectoryId> ids) { log_dirs_ = std::move(ids); }
     // The next heartbeat, sent at once, tells that a directory has failed. `place`: in log.dirs.
     void on_log_dir_failed(DirectoryId directory, std::uint32_t place, Out& out);
+    // A change is sent in an immediate heartbeat (KIP-1066).
+    void set_cordoned(std::vector<DirectoryId> directories, Out& out);
+    bool any_cordoned() const { return !cordoned_.empty(); }
     // The broker has recovered its logs and applied its metadata: the next heartbeat asks to be
     // unfenced.
     void set_ready_to_unfence(Env const& env, Out& out);
@@ -105,6 +108,7 @@ private:
     bool got_shutdown_response_{false};
     int failures_{0};  // In a row.
     std::vector<DirectoryId> log_dirs_;
+    std::vector<DirectoryId> cordoned_;
     struct FailedDir {
         DirectoryId id;
         std::uint32_t place{0};

@@ -303,6 +303,12 @@ sim::Note words_of(VoterChanges const& is, sim::Who const& who)
                         voter, is.voters));
     case VoterChanges::Step::told:
         return of_quorum("sends its listeners and supported versions to the leader", "");
+    case VoterChanges::Step::joins:
+        return of_quorum("auto-join: asks the leader to add it as a voter",
+                         "is not a voter, and asks to join the metadata quorum");
+    case VoterChanges::Step::replaces:
+        return of_quorum("auto-join: asks the leader to remove the voter with its old directory id",
+                         "has a new disk, and asks the leader to remove its old voter entry");
     case VoterChanges::Step::updated:
         break;
     }

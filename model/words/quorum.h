@@ -155,7 +155,9 @@ struct VoterChanges {
         added,    // It has caught up.
         removed,  // It is one of them no more.
         told,     // Its leader, by itself: where it listens and what it can do.
-        updated   // The leader writes that down.
+        updated,  // The leader writes that down.
+        joins,    // Auto-join: it asks to be added,
+        replaces  // or to remove the voter that had its previous disk.
     };
     Step step{};
     BrokerId voter;

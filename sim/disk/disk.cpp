@@ -33,17 +33,6 @@ Duration draw(Chance& chance, Site site, Actor actor, Distribution const& distri
     return {std::max<std::int64_t>(latency, 0)};
 }
 
-// Rounded up to the next nanosecond.
-Duration time_to_move(std::uint64_t bytes, std::uint64_t bandwidth)
-{
-    if (bandwidth == 0)
-        return {};
-    __extension__ using Wide = unsigned __int128;
-    Wide const ns = (Wide{bytes} * 1'000'000'000 + bandwidth - 1) / bandwidth;
-    Wide const most = static_cast<Wide>(Duration::forever().ns);
-    return {static_cast<std::int64_t>(std::min(ns, most))};
-}
-
 }  // namespace
 
 char const* to_string(DiskError error)
@@ -109,9 +98,9 @@ Disk::Disk(HostId host, DiskQuality quality)
 }
 
 Disk::Disk(HostId host, DiskQuality quality, std::unique_ptr<Backend> backend)
-    : host_(host), quality_(std::move(quality)), backend_(std::move(backend))
+    : host_(host), backend_(std::move(backend))
 {
-    refresh_conditions();
+    mount({}, std::move(quality));
 }
 
 CachedFile const& Disk::file(FileId id) const
@@ -169,35 +158,36 @@ std::uint64_t Disk::size(FileId id) const { return file(id).size(); }
 
 LongList<Extent> const& Disk::extents(FileId id) const { return file(id).extents(); }
 
-std::uint64_t Disk::used_bytes() const { return used_; }
-
 std::uint64_t Disk::durable_size(Instant now, FileId id) const
 {
+    Device const& device = device_of(id);
     CachedFile const& asked = file(id);
-    if ((flushes_.empty() || flushes_.front().at > now) &&
-        (dirty_->empty() || due(dirty_->front()) > now))
+    if ((device.flushes.empty() || device.flushes.front().at > now) &&
+        (device.dirty->empty() || device.due(device.dirty->front()) > now))
         return asked.durable_valid();
     // As settle_due() will do it, in the order in which it becomes due.
     CachedFile then = asked;
     std::size_t flush = 0;
     std::size_t dirty = 0;
-    std::uint64_t journal = journal_begin_;
+    std::uint64_t journal = device.journal_begin;
     for (;;) {
-        Instant const flushed = flush < flushes_.size() ? flushes_[flush].at : Instant::never();
-        Instant const aged = dirty < dirty_->size() ? due((*dirty_)[dirty]) : Instant::never();
+        Instant const flushed =
+            flush < device.flushes.size() ? device.flushes[flush].at : Instant::never();
+        Instant const aged =
+            dirty < device.dirty->size() ? device.due((*device.dirty)[dirty]) : Instant::never();
         if (std::min(flushed, aged) > now || std::min(flushed, aged) == Instant::never())
             return then.durable_valid();
         if (flushed <= aged) {
-            Flush const& done = flushes_[flush++];
+            Flush const& done = device.flushes[flush++];
             if (done.file == id)
                 then.make_durable(done.changes, nullptr, name_of(id));
             for (; journal < done.journal; ++journal) {
-                JournalEntry const& entry = journal_[journal - journal_begin_];
+                JournalEntry const& entry = device.journal[journal - device.journal_begin];
                 if (entry.file == id && !entry.renames)
                     then.commit(entry.change, nullptr, name_of(id));
             }
         } else {
-            Dirty const& old = (*dirty_)[dirty++];
+            Dirty const& old = (*device.dirty)[dirty++];
             if (old.file == id && !is_gone(id))
                 then.age(old.changes);
         }
@@ -230,38 +220,43 @@ Actor Disk::actor(FileId id) const { return Actor{host_.value} << 32 | id.value;
 // After a change of the file: it ages from now on.
 void Disk::changed(Instant now, FileId id)
 {
-    if (!dirty_->empty() && dirty_->back().file == id && dirty_->back().written == now) {
-        ++dirty_->back().changes;
-        dirty_->back().after = files_[id].mark();
+    Device& device = device_of(id);
+    if (!device.dirty->empty() && device.dirty->back().file == id &&
+        device.dirty->back().written == now) {
+        ++device.dirty->back().changes;
+        device.dirty->back().after = files_[id].mark();
     } else {
-        dirty_->push_back({now, id, 1, files_[id].mark()});
+        device.dirty->push_back({now, id, 1, files_[id].mark()});
     }
 }
 
 // The last change of the file goes to the journal.
 void Disk::enter(FileId id, bool renames)
 {
-    journal_.push({id, files_[id].changes() - 1, renames});
+    Device& device = device_of(id);
+    device.journal.push({id, files_[id].changes() - 1, renames});
 }
 
-void Disk::force_journal(std::uint64_t end)
+void Disk::force_journal(Device& device, std::uint64_t end)
 {
-    for (; journal_begin_ < end; ++journal_begin_) {
-        JournalEntry const& entry = journal_.front();
+    for (; device.journal_begin < end; ++device.journal_begin) {
+        JournalEntry const& entry = device.journal.front();
         if (!entry.renames)
             files_.change(entry.file).commit(entry.change, backend_.get(), name_of(entry.file));
-        journal_.pop();
+        device.journal.pop();
     }
 }
 
 DiskError Disk::error_of_write(Chance& chance, FileId id, std::uint64_t bytes)
 {
+    Device& device = device_of(id);
     Errors const errors = errors_of(id);
     if (errors.gone)
         return DiskError::gone;
     if (!errors.write.is_never() && chance.happens(write_error, actor(id), errors.write))
         return DiskError::io_error;
-    if (bytes > 0 && (used_ > conditions_.room || bytes > conditions_.room - used_))
+    if (bytes > 0 &&
+        (device.used > device.conditions.room || bytes > device.conditions.room - device.used))
         return DiskError::no_space;
     return DiskError::none;
 }
@@ -269,38 +264,42 @@ DiskError Disk::error_of_write(Chance& chance, FileId id, std::uint64_t bytes)
 // Mostly nothing is wrong, there is room, and nobody is told what becomes durable meanwhile.
 Completion Disk::append(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
 {
+    Device& device = device_of(id);
     constexpr std::uint32_t appends_at_once = 64;
-    if (!faults_.empty() || cache_ || quality_.capacity != 0 || backend_.get() != nullptr ||
-        ++appends_ % appends_at_once == 0)
+    if (!device.faults.empty() || device.cache || device.quality.capacity != 0 ||
+        backend_.get() != nullptr || ++appends_ % appends_at_once == 0)
         return append_with_care(now, chance, id, std::move(blob));
     put_off_ = now;
     CachedFile& file = existing(id);
     std::uint64_t const before = file.size();
     file.append(std::move(blob), CachedFile::ReadBack::perhaps);
-    used_ += file.size() - before;
+    device.used += file.size() - before;
     changed(now, id);
-    return {now + draw(chance, write_latency, actor(id), conditions_.write)};
+    return {now + draw(chance, write_latency, actor(id), device.conditions.write)};
 }
 
 Completion Disk::append_with_care(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
 {
+    Device& device = device_of(id);
     settle(now);
     CachedFile& file = existing(id);
     std::uint64_t const bytes = blob->size();
-    Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
+    Duration const latency = draw(chance, write_latency, actor(id), device.conditions.write);
     DiskError const error = error_of_write(chance, id, bytes);
     Duration stands;
     if (error == DiskError::none) {
-        if (cache_)
-            stands = cache_->write(now, id, file.size(), bytes, conditions_.bandwidth);
+        if (device.cache)
+            stands = device.cache->write(now, id, file.size(), bytes, device.conditions.bandwidth);
+        if (device.cache && device_index(id) != 0)
+            devices_.front().cache->insert(id, file.size(), bytes);
         file.append(std::move(blob), backend_.get() != nullptr ? CachedFile::ReadBack::soon
                                                                : CachedFile::ReadBack::perhaps);
-        used_ += bytes;
+        device.used += bytes;
         changed(now, id);
-    } else if (error == DiskError::no_space && conditions_.short_writes &&
-               used_ < conditions_.room) {
-        file.append(front_of(blob, conditions_.room - used_));
-        used_ = conditions_.room;
+    } else if (error == DiskError::no_space && device.conditions.short_writes &&
+               device.used < device.conditions.room) {
+        file.append(front_of(blob, device.conditions.room - device.used));
+        device.used = device.conditions.room;
         changed(now, id);
     }
     return begin(
@@ -310,17 +309,18 @@ Completion Disk::append_with_care(Instant now, Chance& chance, FileId id, Ref<Bl
 
 Completion Disk::truncate(Instant now, Chance& chance, FileId id, std::size_t extents)
 {
+    Device& device = device_of(id);
     settle(now);
     ENSURE(file(id).exists(), "a file must exist to be modified");
     std::size_t const had = file(id).extents().size();
     ENSURE(extents <= had, "a file must not be truncated beyond its last extent");
-    Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
+    Duration const latency = draw(chance, write_latency, actor(id), device.conditions.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none && extents < had) {
         CachedFile& file = files_.change(id);
-        used_ -= file.size();
+        device.release(file.size());
         file.cut(extents);
-        used_ += file.size();
+        device.used += file.size();
         changed(now, id);
         enter(id, false);
     }
@@ -330,12 +330,13 @@ Completion Disk::truncate(Instant now, Chance& chance, FileId id, std::size_t ex
 
 Completion Disk::remove(Instant now, Chance& chance, FileId id)
 {
+    Device& device = device_of(id);
     settle(now);
     CachedFile& file = existing(id);
-    Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
+    Duration const latency = draw(chance, write_latency, actor(id), device.conditions.write);
     DiskError const error = error_of_write(chance, id, 0);
     if (error == DiskError::none) {
-        used_ -= file.size();
+        device.release(file.size());
         file.remove();
         changed(now, id);
         enter(id, false);
@@ -346,10 +347,11 @@ Completion Disk::remove(Instant now, Chance& chance, FileId id)
 
 Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view path)
 {
+    Device& device = device_of(id);
     settle(now);
-    CachedFile& file = existing(id);
+    existing(id);
     ENSURE(!path.empty(), "a file path must not be empty");
-    Duration const latency = draw(chance, write_latency, actor(id), conditions_.write);
+    Duration const latency = draw(chance, write_latency, actor(id), device.conditions.write);
     DiskError error = error_of_write(chance, id, 0);
     if (std::optional<FileId> const occupant = find(path)) {
         // The caller may not know yet that its attempt to free the path has failed.
@@ -357,24 +359,19 @@ Completion Disk::rename(Instant now, Chance& chance, FileId id, std::string_view
         ENSURE(errors.gone || !errors.write.is_never(), "a file must be renamed to an unused path");
         error = errors.gone ? DiskError::gone : DiskError::io_error;
     }
-    if (error == DiskError::none) {
-        by_path_.erase(files_.path(id), files_);
-        file.rename(std::string(path));
-        by_path_.put(id, files_);  // Perhaps instead of one that was removed.
-        renamed_ = true;
-        changed(now, id);
-        enter(id, false);
-    }
+    if (error == DiskError::none)
+        set_path(now, id, std::string(path));
     return begin(now,
                  {.kind = Operation::Kind::cached, .file = id, .error = error, .before = latency});
 }
 
 Completion Disk::flush(Instant now, Chance& chance, FileId id)
 {
+    Device& device = device_of(id);
     settle(now);
     ENSURE(id.value < files_.size(), "the file id must refer to an opened file");
     Operation flush{.kind = Operation::Kind::flush, .file = id};
-    flush.latency = draw(chance, flush_latency, actor(id), conditions_.flush);
+    flush.latency = draw(chance, flush_latency, actor(id), device.conditions.flush);
     Errors const errors = errors_of(id);
     if (errors.gone) {
         flush.error = DiskError::gone;
@@ -388,24 +385,26 @@ Completion Disk::flush(Instant now, Chance& chance, FileId id)
     flush.from = taken.from;
     flush.to = taken.to;
     flush.bytes = taken.bytes;
-    if (cache_) {
-        flush.bytes = std::min(taken.bytes, cache_->dirty());  // Some of it may be half written.
-        cache_->flush(taken.bytes);
+    if (device.cache) {
+        flush.bytes =
+            std::min(taken.bytes, device.cache->dirty());  // Some of it may be half written.
+        device.cache->flush(taken.bytes);
     }
-    flush.journal = journal_end();
+    flush.journal = device.journal_end();
     return begin(now, flush);
 }
 
 Completion Disk::replace(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
 {
+    Device& device = device_of(id);
     settle(now);
     CachedFile& file = existing(id);
     std::uint64_t const bytes = blob->size();
     Operation replace{.kind = Operation::Kind::replacement, .file = id};
-    replace.before = draw(chance, write_latency, actor(id), conditions_.write);
+    replace.before = draw(chance, write_latency, actor(id), device.conditions.write);
     // One flush for the temporary file, one for the directory.
-    replace.latency = draw(chance, flush_latency, actor(id), conditions_.flush);
-    replace.second_latency = draw(chance, flush_latency, actor(id), conditions_.flush);
+    replace.latency = draw(chance, flush_latency, actor(id), device.conditions.flush);
+    replace.second_latency = draw(chance, flush_latency, actor(id), device.conditions.flush);
     replace.error = error_of_write(chance, id, bytes);
     if (replace.error == DiskError::none &&
         chance.happens(flush_error, actor(id), errors_of(id).flush))
@@ -413,15 +412,15 @@ Completion Disk::replace(Instant now, Chance& chance, FileId id, Ref<Blob> blob)
     if (replace.error == DiskError::none) {
         Ratio const lies = errors_of(id).lies;
         replace.lies = !lies.is_never() && chance.happens(flush_lie, actor(id), lies);
-        used_ -= file.size();
+        device.release(file.size());
         file.replace(std::move(blob));
-        used_ += file.size();
+        device.used += file.size();
         changed(now, id);
         enter(id, true);
         CachedFile::Taken const taken = file.take();
         replace.from = taken.from;
         replace.to = taken.to;
-        replace.journal = journal_end();
+        replace.journal = device.journal_end();
     }
     if (replace.error == DiskError::none || replace.error == DiskError::flush_failed)
         replace.bytes = bytes;
@@ -439,8 +438,9 @@ Completion Disk::read(Instant now, Chance& chance, FileId id, std::uint64_t byte
 
 Completion Disk::read_device(Instant now, Chance& chance, FileId id, std::uint64_t bytes)
 {
+    Device& device = device_of(id);
     Operation read{.kind = Operation::Kind::read, .file = id};
-    read.latency = draw(chance, read_latency, actor(id), conditions_.read);
+    read.latency = draw(chance, read_latency, actor(id), device.conditions.read);
     read.bytes = bytes;
     Errors const errors = errors_of(id);
     if (errors.gone)
@@ -453,24 +453,26 @@ Completion Disk::read_device(Instant now, Chance& chance, FileId id, std::uint64
 Completion Disk::load(Instant now, Chance& chance, FileId id, std::uint64_t from,
                       std::uint64_t bytes)
 {
-    if (!cache_)
+    if (!has_page_cache())
         return {now};
     settle(now);
-    std::uint64_t const missing = cache_->read(id, from, bytes);
+    std::uint64_t const missing = devices_.front().cache->read(id, from, bytes);
     return missing == 0 ? Completion{now} : read_device(now, chance, id, missing);
 }
 
 Completion Disk::begin(Instant now, Operation operation)
 {
-    if (!conditions_.stalled || operation.error == DiskError::gone)
+    Device& device = device_of(operation.file);
+    if (!device.conditions.stalled || operation.error == DiskError::gone)
         return carry_out(now, operation);
     operation.number = ++held_last_;
-    held_.push_back(operation);
+    device.held.push_back(operation);
     return {Instant::never(), operation.error, operation.number};
 }
 
 Completion Disk::carry_out(Instant now, Operation const& operation)
 {
+    Device& device = device_of(operation.file);
     Completion done{now + operation.before, operation.error, operation.number};
     if (is_gone(operation.file))
         return {now, DiskError::gone, operation.number};
@@ -478,131 +480,25 @@ Completion Disk::carry_out(Instant now, Operation const& operation)
     case Operation::Kind::cached:
         break;
     case Operation::Kind::read:
-        done.at = transfer(done.at, operation.bytes) + operation.latency;
+        done.at = device.transfer(done.at, operation.bytes) + operation.latency;
         break;
     case Operation::Kind::flush:
     case Operation::Kind::replacement:
-        done.at = commit(now, transfer(done.at, operation.bytes), operation.latency);
+        done.at = device.commit(now, device.transfer(done.at, operation.bytes), operation.latency);
         // The directory's own flush follows that of the temporary file.
         if (operation.kind == Operation::Kind::replacement)
-            done.at = commit(now, done.at, operation.second_latency);
-        if (!flushes_.empty())
-            done.at = std::max(done.at, flushes_.back().at);  // The journal is in order.
+            done.at = device.commit(now, done.at, operation.second_latency);
+        if (!device.flushes.empty())
+            done.at = std::max(done.at, device.flushes.back().at);  // The journal is in order.
         if (operation.lies)
             files_.change(operation.file).believe(operation.from, operation.to);
         else if (done.error == DiskError::none)
-            flushes_.push({done.at, operation.file, operation.to, operation.journal});
+            device.flushes.push({done.at, operation.file, operation.to, operation.journal});
         else
             files_.change(operation.file).lose(operation.from, operation.to);
         break;
     }
     return done;
-}
-
-// When a flush is done whose bytes have been moved at `ready`. What is asked for while the journal
-// is committed waits for the next commit, and all that wait are served by that one together.
-Instant Disk::commit(Instant now, Instant ready, Duration latency)
-{
-    while (commits_.size() > 1 && commits_[1].begins <= now)
-        commits_.erase(commits_.begin());
-    auto const next = std::find_if(commits_.begin(), commits_.end(),
-                                   [&](Commit const& one) { return ready < one.begins; });
-    if (next != commits_.end())
-        return next->ends;
-    Instant const begins = commits_.empty() ? ready : std::max(ready, commits_.back().ends);
-    commits_.push_back({begins, begins + latency});
-    committing_ += latency;
-    return commits_.back().ends;
-}
-
-// When the device has moved so many more bytes, from `start` on: it moves them in the order of
-// asking, while the flushes before are still waiting for each other.
-Instant Disk::transfer(Instant start, std::uint64_t bytes)
-{
-    Duration const length = time_to_move(bytes, conditions_.bandwidth);
-    moving_ += length;
-    moved_ = std::max(moved_, start) + length;
-    return moved_;
-}
-
-// -- Time -----------------------------------------------------------------------------------------
-
-Instant Disk::due(Dirty const& dirty) const
-{
-    if (frozen_)
-        return Instant::never();
-    if (cache_)
-        return dirty.written <= cache_->written_back() ? dirty.written : Instant::never();
-    return dirty.written + quality_.write_back;
-}
-
-void Disk::settle(Instant now)
-{
-    put_off_.reset();
-    if (cache_)
-        cache_->write_back(now, frozen_ ? Instant::never() : moved_, conditions_.bandwidth);
-    if ((!flushes_.empty() && flushes_.front().at <= now) ||
-        (!dirty_->empty() && due(dirty_->front()) <= now))
-        settle_due(now);
-}
-
-void Disk::settle_due(Instant now)
-{
-    Backend::Why why = Backend::Why::written_back;
-    for (;;) {
-        Instant const flushed = flushes_.empty() ? Instant::never() : flushes_.front().at;
-        Instant const aged = dirty_->empty() ? Instant::never() : due(dirty_->front());
-        if (std::min(flushed, aged) > now || std::min(flushed, aged) == Instant::never()) {
-            tell_settled(now, why);
-            return;
-        }
-        FileId id;
-        if (flushed <= aged) {
-            why = Backend::Why::flushed;
-            id = flushes_.front().file;
-            // The journal first: this file may have taken a path that another had to leave.
-            force_journal(flushes_.front().journal);
-            files_.change(id).make_durable(flushes_.front().changes, backend_.get(), name_of(id));
-            flushes_.pop();
-        } else {
-            id = dirty_->front().file;
-            if (is_gone(id)) {
-                parked_.push_back(dirty_->front());
-                dirty_->pop_front();
-                continue;
-            }
-            CachedFile& old = files_.change(id);
-            old.age(dirty_->front().changes);
-            if (backend_.get() == nullptr && old.written_back() == dirty_->front().after.changes)
-                old.skip_durable_to(dirty_->front().after);
-            dirty_->pop_front();
-        }
-        CachedFile& file = files_.change(id);
-        file.make_durable(file.written_back(), backend_.get(), name_of(id));
-    }
-}
-
-void Disk::process_died(Instant now) { settle(now); }
-
-void Disk::unmount(Instant now)
-{
-    settle(now);
-    if (frozen_)
-        return;
-    auto const write = [this](FileId id, std::uint64_t changes) {
-        if (!files_.is_untouched(id) && !is_gone(id))
-            files_.change(id).make_durable(changes, backend_.get(), name_of(id));
-    };
-    // In the journal's order, in which a path is free before another file takes it.
-    for (; !journal_.empty(); ++journal_begin_, journal_.pop())
-        if (!journal_.front().names)
-            write(journal_.front().file, journal_.front().change + 1);
-    for (std::uint32_t i = 0; i < files_.size(); ++i)
-        write(FileId{i}, files_[FileId{i}].changes());
-    flushes_.clear();
-    dirty_->clear();
-    new_names_.clear();
-    tell_settled(now, Backend::Why::flushed);
 }
 
 }  // namespace odradek::sim

@@ -9,6 +9,9 @@
 // old tail is there again, but never the old tail together with what was appended after the cut.
 // Files know no order among each other.
 //
+// A directory can be mounted from a separate device, with its own capacity, speed, queue and
+// journal.
+//
 // The disk decides what happens when; a Backend (sim/storage/backend.h) keeps the bytes that are
 // durable and is told in the order they become so. Content is lazy: an extent holds a reference to
 // an immutable Blob that is turned into bytes only when a backend or a torn write asks.
@@ -98,7 +101,7 @@ struct DiskQuality {
 // bandwidth and room the least; errors of several faults are independent of each other.
 struct DiskFault {
     // Only what lies below this directory, "d0", and whose path ends so, ".index"; empty: the whole
-    // disk. A part of it can be gone or have errors; the rest is the disk's.
+    // disk, with all its devices. Speed and capacity faults need a whole device.
     std::string under{};
     std::string ending{};
     bool of_part() const { return !under.empty() || !ending.empty(); }
@@ -174,6 +177,20 @@ public:
     // Null: over none. A disk knows by itself what is durable; see backend().
     Disk(HostId host, DiskQuality quality, std::unique_ptr<Backend> backend);
 
+    // Puts a directory on a separate device, before any file or fault exists. The power loss model
+    // and bit rot remain those of the host.
+    void mount(std::string directory, DiskQuality quality);
+    struct DeviceState {
+        bool mounted{false};  // False: the host's main device.
+        bool stalled{false};
+        std::uint64_t used{0};
+        std::uint64_t peak{0};
+        std::uint64_t capacity{0};  // Faults can reduce it. The largest value is unlimited.
+        Duration busy{};
+    };
+    // The device that has this file or directory.
+    DeviceState device_state(std::string_view path) const;
+
     // The file of that path, made (empty, its directory entry durable) if there is none. Opening
     // takes no time and does not fail, whatever fault there is. A path keeps its number until its
     // file is renamed.
@@ -198,8 +215,8 @@ public:
     }
     // What a power loss now surely keeps: bytes that are durable and are what was written.
     std::uint64_t durable_size(Instant now, FileId file) const;
-    std::uint64_t used_bytes() const;
-    std::uint64_t capacity_bytes() const { return conditions_.room; }  // Faults can reduce it.
+    std::uint64_t used_bytes() const;  // On all devices.
+    std::uint64_t capacity_bytes() const { return devices_.front().conditions.room; }
 
     // Appends to the page cache. With an error nothing of it was kept.
     Completion append(Instant now, Chance&, FileId file, Ref<Blob> blob);
@@ -222,6 +239,10 @@ public:
     // From here on the file is called `path`, which no other file may be; it keeps its number.
     // Durable when a cut would be: renamings, cuts and removals keep their order.
     Completion rename(Instant now, Chance&, FileId file, std::string_view path);
+    // Renames a directory within its device, and returns its files. Like open(), it takes no time,
+    // does not fail, and is durable at once. The contents of the files are not flushed.
+    std::vector<FileId> rename_directory(Instant now, std::string const& from,
+                                         std::string const& to);
 
     // Nothing written is lost; operations under way complete, held ones too.
     void process_died(Instant now);
@@ -231,8 +252,8 @@ public:
     std::vector<LostBytes> lose_power(Instant now, Chance&, std::optional<PowerLoss> model = {});
 
     // The device is exchanged for an empty one of its make while the host has no power. Paths keep
-    // their numbers; faults stay.
-    void wipe();
+    // their numbers; faults stay. `under`: only the device of this directory.
+    void wipe(std::string_view under = {});
 
     std::uint32_t add_fault(Instant now, DiskFault fault);
     // Answers, if this was the last stall, with the operations that were held, in the order in
@@ -241,17 +262,15 @@ public:
     void set_power_loss(PowerLoss model);
 
     // Without it the page cache has room for all, and its writing back costs nothing.
-    void set_page_cache(PageCacheRules const& rules) { cache_.emplace(rules); }
-    bool has_page_cache() const { return cache_.has_value(); }
-    bool is_stalled() const { return conditions_.stalled; }
-    // How long its device has been at work so far: moving bytes, or committing the journal,
+    // The devices share the cached pages, and each has the dirty limits to itself.
+    void set_page_cache(PageCacheRules const& rules);
+    bool has_page_cache() const { return devices_.front().cache.has_value(); }
+    bool is_stalled() const;  // Any device.
+    // How long the busiest device has been at work so far: moving bytes, or committing the journal,
     // whichever was longer.
-    Duration busy() const
-    {
-        return std::max(moving_ + (cache_ ? cache_->moving() : Duration{}), committing_);
-    }
+    Duration busy() const;
     // What the kernel has yet to write, as of the last operation; 0 without a page cache.
-    std::uint64_t dirty_bytes() const { return cache_ ? cache_->dirty() : 0; }
+    std::uint64_t dirty_bytes() const;
 
     // A bit of what is on the device turns over: any bit of any durable byte below the directory
     // `under` (empty: of the whole disk) is as likely. `hidden`: the page cache still has what was
@@ -326,7 +345,7 @@ private:
     };
     struct Fault {
         std::uint32_t number;
-        std::uint64_t room;  // used_bytes() may not exceed this.
+        std::uint64_t room;  // The device's used bytes may not exceed this.
         DiskFault is;
     };
     // The disk's quality and its faults, taken together.
@@ -347,10 +366,49 @@ private:
         bool gone{false};
     };
 
+    struct Device {
+        std::string directory;  // Empty for the main device.
+        DiskQuality quality;
+        std::uint64_t used{0};  // Bytes of its files in the page cache.
+        std::uint64_t peak{0};  // As of the last release().
+        Fifo<Flush> flushes;    // Ascending in time: one after the other.
+        // Ascending in time. Half a minute of writes: the room of the oldest serves for the newest.
+        Boxed<std::deque<Dirty>> dirty{std::in_place};
+        Fifo<JournalEntry> journal;      // What no flush has forced yet,
+        std::uint64_t journal_begin{0};  // and how many entries were before.
+        Instant moved;                   // When it has moved all bytes asked for so far.
+        // Of the journal, in order: the last one that has begun, and those that have yet to.
+        std::vector<Commit> commits;
+        bool frozen{false};         // Stalled or gone: nothing is written back.
+        std::vector<Fault> faults;  // Ascending in number.
+        Conditions conditions;
+        std::vector<Operation> held;  // In the order in which they began.
+        std::vector<Dirty> parked;    // Old enough, but their directory is gone.
+        std::optional<PageCache> cache;
+        Duration moving;  // So far, for flushes and reads.
+        Duration committing;
+
+        void release(std::uint64_t bytes)
+        {
+            peak = std::max(peak, used);
+            used -= bytes;
+        }
+        std::uint64_t journal_end() const { return journal_begin + journal.size(); }
+        Duration busy() const;
+        void refresh_conditions();
+        Instant transfer(Instant start, std::uint64_t bytes);
+        Instant commit(Instant now, Instant ready, Duration latency);
+        Instant due(Dirty const& change) const;
+    };
+
+    static bool is_below(std::string_view path, std::string_view directory);
+    std::size_t device_index(std::string_view path) const;
+    std::size_t device_index(FileId id) const { return mounts_.empty() ? 0 : mounts_[id.value]; }
+    Device& device_of(FileId id) { return devices_[device_index(id)]; }
+    Device const& device_of(FileId id) const { return devices_[device_index(id)]; }
     CachedFile const& file(FileId id) const;
     CachedFile& existing(FileId id);
     FileName name_of(FileId id) const;
-    void refresh_conditions();
     Errors errors_of(FileId id) const;
     bool is_gone(FileId id) const;
     Actor actor(FileId id) const;
@@ -358,48 +416,32 @@ private:
     Completion read_device(Instant now, Chance&, FileId file, std::uint64_t bytes);
     Completion begin(Instant now, Operation operation);
     Completion carry_out(Instant now, Operation const& operation);
-    Instant transfer(Instant now, std::uint64_t bytes);
-    Instant commit(Instant now, Instant ready, Duration latency);
     Completion append_with_care(Instant now, Chance&, FileId file, Ref<Blob> blob);
     void changed(Instant now, FileId id);
+    void set_path(Instant now, FileId id, std::string path);
     void tell_settled(Instant now, Backend::Why why);
     void enter(FileId id, bool renames);
     void note_new_name(FileId id);
     void free_path(std::string_view path);
     void list_paths();
-    std::uint64_t journal_end() const { return journal_begin_ + journal_.size(); }
-    void force_journal(std::uint64_t end);
-    Instant due(Dirty const& dirty) const;
-    void settle_due(Instant now);
+    void force_journal(Device& device, std::uint64_t end);
+    void settle_due(Device& device, Instant now);
+    void unmount(Device& device, Instant now);
     bool finds_entry(Chance&, JournalEntry const& entry, PowerLoss,
                      std::vector<std::uint64_t> const& found) const;
+    std::uint64_t power_off(Device& device, Instant now, Chance&, PowerLoss,
+                            std::vector<std::uint64_t> const& found);
     void rot_anew(Chance&, std::vector<LostBytes>& report);
     std::uint64_t survivors(Chance&, FileId, PowerLoss) const;
 
     HostId host_;
-    DiskQuality quality_;
     mutable BackendOwner backend_;
+    std::vector<Device> devices_;        // The main device is first.
+    std::vector<std::uint32_t> mounts_;  // The device of each file; empty if there is only one.
     FileTable files_;
     PathIndex by_path_;               // Of two files with one path it has that which exists.
     std::vector<NewName> new_names_;  // In the order in which they were made.
     bool renamed_{false};             // Some file was, since the last power loss.
-    std::uint64_t used_{0};           // Bytes of all files in the page cache.
-    Fifo<Flush> flushes_;             // Ascending in time: one after the other.
-    // Ascending in time. Half a minute of writes: the room of the oldest serves for the newest.
-    Boxed<std::deque<Dirty>> dirty_{std::in_place};
-    Fifo<JournalEntry> journal_;      // What no flush has forced yet,
-    std::uint64_t journal_begin_{0};  // and how many entries were before.
-    Instant moved_;                   // When the device has moved all bytes asked for so far.
-    std::vector<Commit> commits_;     // Of the journal, in order: the last one that has begun, and
-                                      // those that have yet to.
-    bool frozen_{false};              // Stalled or gone: nothing is written back.
-    std::vector<Fault> faults_;       // Ascending in number.
-    Conditions conditions_;
-    std::vector<Operation> held_;  // In the order in which they began.
-    std::vector<Dirty> parked_;    // Old enough, but their directory is gone.
-    std::optional<PageCache> cache_;
-    Duration moving_;  // So far, for flushes and reads,
-    Duration committing_;
     std::optional<Instant> put_off_;  // The last append, if nothing was settled for it.
     std::uint32_t appends_{0};
     std::uint32_t fault_last_{0};

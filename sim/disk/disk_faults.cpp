@@ -16,16 +16,16 @@ constexpr std::uint64_t unlimited = std::numeric_limits<std::uint64_t>::max();
 
 Disk::Errors Disk::errors_of(FileId id) const
 {
-    Errors errors{conditions_.read_errors, conditions_.write_errors, conditions_.flush_errors,
-                  conditions_.flush_lies, conditions_.gone};
-    if (!conditions_.parts)
+    Device const& device = device_of(id);
+    Errors errors{device.conditions.read_errors, device.conditions.write_errors,
+                  device.conditions.flush_errors, device.conditions.flush_lies,
+                  device.conditions.gone};
+    if (!device.conditions.parts)
         return errors;
     std::string_view const path = files_.path(id);
-    for (Fault const& fault : faults_) {
-        std::string const& under = fault.is.under;
-        bool const below = under.empty() ||
-                           (path.starts_with(under) && path.substr(under.size()).starts_with('/'));
-        if (!fault.is.of_part() || !below || !path.ends_with(fault.is.ending))
+    for (Fault const& fault : device.faults) {
+        if (!fault.is.of_part() || !is_below(path, fault.is.under) ||
+            !path.ends_with(fault.is.ending))
             continue;
         errors.read = either(errors.read, fault.is.read_errors);
         errors.write = either(errors.write, fault.is.write_errors);
@@ -38,18 +38,19 @@ Disk::Errors Disk::errors_of(FileId id) const
 
 bool Disk::is_gone(FileId id) const
 {
-    return conditions_.parts ? errors_of(id).gone : conditions_.gone;
+    Device const& device = device_of(id);
+    return device.conditions.parts ? errors_of(id).gone : device.conditions.gone;
 }
 
-void Disk::refresh_conditions()
+void Disk::Device::refresh_conditions()
 {
     Conditions all;
-    all.read = quality_.read;
-    all.write = quality_.write;
-    all.flush = quality_.flush;
-    all.bandwidth = quality_.bandwidth;
-    all.room = quality_.capacity == 0 ? unlimited : quality_.capacity;
-    for (Fault const& fault : faults_) {
+    all.read = quality.read;
+    all.write = quality.write;
+    all.flush = quality.flush;
+    all.bandwidth = quality.bandwidth;
+    all.room = quality.capacity == 0 ? unlimited : quality.capacity;
+    for (Fault const& fault : faults) {
         DiskFault const& is = fault.is;
         if (is.of_part()) {
             all.parts = true;
@@ -71,53 +72,59 @@ void Disk::refresh_conditions()
         all.stalled = all.stalled || is.stalled;
         all.gone = all.gone || is.gone;
     }
-    conditions_ = std::move(all);
+    frozen = all.stalled || all.gone;
+    conditions = std::move(all);
 }
 
 std::uint32_t Disk::add_fault(Instant now, DiskFault fault)
 {
     settle(now);
+    bool const everywhere = fault.under.empty();
+    Device const& target = devices_[device_index(fault.under)];
+    if (fault.under == target.directory)
+        fault.under.clear();
     ENSURE(!fault.of_part() || !(fault.stalled || fault.full || fault.free_bytes || fault.read ||
                                  fault.write || fault.flush || fault.bandwidth),
-           "speed and capacity faults must apply to the whole disk, not to a directory");
-    std::uint64_t room = unlimited;
-    if (fault.free_bytes && *fault.free_bytes < unlimited - used_)
-        room = used_ + *fault.free_bytes;
-    if (fault.full)
-        room = 0;
-    faults_.push_back({++fault_last_, room, std::move(fault)});
-    refresh_conditions();
-    frozen_ = conditions_.stalled || conditions_.gone;
+           "speed and capacity faults must apply to a whole device");
+    ++fault_last_;
+    for (Device& device : devices_) {
+        if (!everywhere && &device != &target)
+            continue;
+        std::uint64_t room = unlimited;
+        if (fault.free_bytes && *fault.free_bytes < unlimited - device.used)
+            room = device.used + *fault.free_bytes;
+        device.faults.push_back({fault_last_, fault.full ? 0 : room, fault});
+        device.refresh_conditions();
+    }
     return fault_last_;
 }
 
 std::vector<Resumed> Disk::remove_fault(Instant now, std::uint32_t fault)
 {
     settle(now);
-    auto const at = std::find_if(faults_.begin(), faults_.end(),
-                                 [fault](Fault const& one) { return one.number == fault; });
-    ENSURE(at != faults_.end(), "a fault must be active to be removed");
-    faults_.erase(at);
-    refresh_conditions();
-    frozen_ = conditions_.stalled || conditions_.gone;
-    // What could not be written back is tried anew.
-    std::vector<Dirty> const parked = std::move(parked_);
-    parked_.clear();
-    for (Dirty const& dirty : parked) {
-        if (is_gone(dirty.file))
-            parked_.push_back(dirty);
-        else
-            dirty_->push_back({now, dirty.file, dirty.changes});
-    }
     std::vector<Resumed> resumed;
-    if (conditions_.stalled)
-        return resumed;
-    for (Operation const& operation : held_)
-        resumed.push_back({operation.file, carry_out(now, operation)});
-    held_.clear();
+    bool active = false;
+    for (Device& device : devices_) {
+        if (std::erase_if(device.faults, [&](Fault const& one) { return one.number == fault; }) ==
+            0)
+            continue;
+        active = true;
+        device.refresh_conditions();
+        // What could not be written back is tried anew.
+        for (Dirty const& dirty : std::exchange(device.parked, {})) {
+            if (is_gone(dirty.file))
+                device.parked.push_back(dirty);
+            else
+                device.dirty->push_back({now, dirty.file, dirty.changes});
+        }
+        if (!device.conditions.stalled)
+            for (Operation const& operation : std::exchange(device.held, {}))
+                resumed.push_back({operation.file, carry_out(now, operation)});
+    }
+    ENSURE(active, "a fault must be active to be removed");
     return resumed;
 }
 
-void Disk::set_power_loss(PowerLoss model) { quality_.power_loss = model; }
+void Disk::set_power_loss(PowerLoss model) { devices_.front().quality.power_loss = model; }
 
 }  // namespace odradek::sim

@@ -4,12 +4,20 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "sim/disk/disk.h"
 #include "sim/ensure.h"
 #include "sim/storage/backend.h"
 
 namespace odradek::sim {
+
+bool Disk::is_below(std::string_view path, std::string_view directory)
+{
+    return directory.empty() ||
+           (path.starts_with(directory) && path.substr(directory.size()).starts_with('/'));
+}
 
 FileId Disk::open(std::string_view path)
 {
@@ -30,6 +38,8 @@ FileId Disk::open(std::string_view path)
     FileId const id{static_cast<std::uint32_t>(files_.size())};
     free_path(path);
     files_.add(std::string(path));
+    if (devices_.size() > 1)
+        mounts_.push_back(static_cast<std::uint32_t>(device_index(path)));
     by_path_.put(id, files_);
     note_new_name(id);
     return id;
@@ -37,12 +47,13 @@ FileId Disk::open(std::string_view path)
 
 void Disk::note_new_name(FileId id)
 {
+    Device& device = device_of(id);
     if (backend_.get() != nullptr)
         backend_.get()->create(name_of(id));
-    if (!conditions_.loses_names || files_[id].changes() != 0)
+    if (!device.conditions.loses_names || files_[id].changes() != 0)
         return;
-    new_names_.push_back({id, journal_end()});
-    journal_.push({id, 0, true, true});
+    new_names_.push_back({id, device.journal_end()});
+    device.journal.push({id, 0, true, true});
 }
 
 // A new directory entry is durable at once, so the renaming that left its path free is.
@@ -50,13 +61,53 @@ void Disk::free_path(std::string_view path)
 {
     if (!renamed_)
         return;
-    for (std::size_t i = 0; i < journal_.size(); ++i) {
-        FileId const id = journal_[i].file;
+    Device& device = devices_[device_index(path)];
+    for (std::size_t i = 0; i < device.journal.size(); ++i) {
+        FileId const id = device.journal[i].file;
         if (files_.durable_path(id) == path && files_.path(id) != path) {
-            force_journal(journal_begin_ + i + 1);
+            force_journal(device, device.journal_begin + i + 1);
             return;
         }
     }
+}
+
+void Disk::set_path(Instant now, FileId id, std::string path)
+{
+    ENSURE(device_index(path) == device_index(id), "a file must be renamed within its device");
+    by_path_.erase(files_.path(id), files_);
+    files_.change(id).rename(std::move(path));
+    by_path_.put(id, files_);  // Perhaps instead of one that was removed.
+    renamed_ = true;
+    changed(now, id);
+    enter(id, false);
+}
+
+std::vector<FileId> Disk::rename_directory(Instant now, std::string const& from,
+                                           std::string const& to)
+{
+    settle(now);
+    Device& device = devices_[device_index(from)];
+    // The flushes in progress are ahead of the rename in the journal.
+    for (std::size_t i = 0; i < device.flushes.size(); ++i) {
+        Flush const& flush = device.flushes[i];
+        force_journal(device, flush.journal);
+        files_.change(flush.file).make_durable(flush.changes, backend_.get(), name_of(flush.file));
+    }
+    std::vector<FileId> renamed;
+    for (FileId id; id.value < files_.size(); id = id.next()) {
+        if (!files_[id].exists() || !is_below(files_.path(id), from))
+            continue;
+        std::string path = to + files_.path(id).substr(from.size());
+        ENSURE(!find(path), "a directory must be renamed to an unused path");
+        set_path(now, id, std::move(path));
+        renamed.push_back(id);
+    }
+    force_journal(device, device.journal_end());
+    // The journal does not overtake a pending replacement, but all files must move together.
+    for (FileId const id : renamed)
+        if (files_.durable_path(id) != files_.path(id))
+            files_.change(id).make_durable(files_[id].changes(), backend_.get(), name_of(id));
+    return renamed;
 }
 
 // After a power loss, which may have undone renamings.

@@ -49,7 +49,7 @@ bool Disk::finds_entry(Chance& chance, JournalEntry const& entry, PowerLoss mode
 // A machine that starts reads from its devices again.
 void Disk::rot_anew(Chance& chance, std::vector<LostBytes>& report)
 {
-    if (quality_.bit_rot.is_never())
+    if (devices_.front().quality.bit_rot.is_never())
         return;
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         FileId const id{i};
@@ -59,7 +59,7 @@ void Disk::rot_anew(Chance& chance, std::vector<LostBytes>& report)
         std::uint64_t const before = file.durable_valid();
         for (std::size_t at = 0; at < file.extents().size(); ++at) {
             std::uint64_t const bytes = file.extents()[at].blob->size();
-            if (bytes != 0 && chance.happens(bit_rots, actor(id), quality_.bit_rot))
+            if (bytes != 0 && chance.happens(bit_rots, actor(id), devices_.front().quality.bit_rot))
                 file.rot(at, chance.below(rotten_bit, actor(id), bytes * 8), false, backend_.get(),
                          name_of(id));
         }
@@ -83,10 +83,8 @@ std::optional<Disk::RottenBit> Disk::rot(Instant now, Chance& chance, std::strin
 {
     settle(now);
     auto const durable_bytes = [&](FileId id) {
-        std::string_view const path = files_.durable_path(id);
-        bool const below = under.empty() ||
-                           (path.starts_with(under) && path.substr(under.size()).starts_with('/'));
-        return below && !is_gone(id) ? files_[id].durable_bytes() : 0;
+        return is_below(files_.durable_path(id), under) && !is_gone(id) ? files_[id].durable_bytes()
+                                                                        : 0;
     };
     std::uint64_t all = 0;
     for (std::uint32_t i = 0; i < files_.size(); ++i)
@@ -108,32 +106,42 @@ std::optional<Disk::RottenBit> Disk::rot(Instant now, Chance& chance, std::strin
     return rotten;
 }
 
+// Returns the number of journal entries that survive.
+std::uint64_t Disk::power_off(Device& device, Instant now, Chance& chance, PowerLoss how,
+                              std::vector<std::uint64_t> const& found)
+{
+    device.flushes.clear();
+    device.dirty->clear();
+    device.parked.clear();
+    device.held.clear();
+    device.moved = now;
+    device.commits.clear();
+    if (device.cache)
+        device.cache->lose_power();
+    // The journal is kept up to the last of its entries that is found.
+    std::uint64_t kept = device.journal_begin;
+    for (std::size_t i = 0; i < device.journal.size(); ++i)
+        if (finds_entry(chance, device.journal[i], how, found))
+            kept = device.journal_begin + i + 1;
+    force_journal(device, kept);
+    device.journal_begin += device.journal.size();
+    device.journal.clear();
+    return kept;
+}
+
 std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::optional<PowerLoss> model)
 {
     settle(now);
-    flushes_.clear();
-    dirty_->clear();
-    parked_.clear();
-    held_.clear();
-    moved_ = now;
-    commits_.clear();
-    if (cache_)
-        cache_->lose_power();
-    PowerLoss const how = model.value_or(quality_.power_loss);
+    PowerLoss const how = model.value_or(devices_.front().quality.power_loss);
     std::vector<std::uint64_t> found(files_.size());
     for (FileId id; id.value < files_.size(); id = id.next()) {
         CachedFile const& file = files_[id];
         found[id.value] =
             file.durable() == file.changes() ? file.changes() : survivors(chance, id, how);
     }
-    // The journal is kept up to the last of its entries that is found.
-    std::uint64_t kept = journal_begin_;
-    for (std::size_t i = 0; i < journal_.size(); ++i)
-        if (finds_entry(chance, journal_[i], how, found))
-            kept = journal_begin_ + i + 1;
-    force_journal(kept);
-    journal_begin_ += journal_.size();
-    journal_.clear();
+    std::vector<std::uint64_t> kept;
+    for (Device& device : devices_)
+        kept.push_back(power_off(device, now, chance, how, found));
     std::vector<LostBytes> report;
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         FileId const id{i};
@@ -147,9 +155,9 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
             if (whole >= 2)
                 torn = 1 + chance.below(torn_bytes, actor(id), whole - 1);
         }
-        used_ -= file.size();
+        device_of(id).release(file.size());
         CachedFile::Loss const loss = file.lose_power(changes, torn, backend_.get(), name_of(id));
-        used_ += file.size();
+        device_of(id).used += file.size();
         if (loss.lost != 0 || loss.restored != 0)
             report.push_back({id, loss.kept, loss.lost, loss.restored});
         ENSURE(backend_.get() == nullptr || !backend().failure().empty() ||
@@ -157,7 +165,7 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
                "the disk and its backend must agree on the file size");
     }
     for (NewName const& name : new_names_)
-        if (name.entry >= kept && files_[name.file].exists()) {
+        if (name.entry >= kept[device_index(name.file)] && files_[name.file].exists()) {
             if (backend_.get() != nullptr)
                 backend_.get()->remove(name_of(name.file));
             files_.change(name.file).forget();
@@ -170,15 +178,17 @@ std::vector<LostBytes> Disk::lose_power(Instant now, Chance& chance, std::option
     return report;
 }
 
-void Disk::wipe()
+void Disk::wipe(std::string_view under)
 {
-    ENSURE(flushes_.empty() && dirty_->empty() && held_.empty() && journal_.empty(),
-           "a host must be powered off when its disk is replaced");
+    for (Device const& device : devices_)
+        ENSURE(device.flushes.empty() && device.dirty->empty() && device.held.empty() &&
+                   device.journal.empty(),
+               "a host must be powered off when its disk is replaced");
     for (std::uint32_t i = 0; i < files_.size(); ++i) {
         CachedFile& file = files_.change(FileId{i});
-        if (!file.exists())
+        if (!file.exists() || !is_below(files_.path(FileId{i}), under))
             continue;
-        used_ -= file.size();
+        device_of(FileId{i}).release(file.size());
         file.remove();
         file.make_durable(file.changes(), backend_.get(), name_of(FileId{i}));
     }

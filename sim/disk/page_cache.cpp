@@ -61,14 +61,19 @@ void PageCache::write_back(Instant now, Instant busy, std::uint64_t bandwidth)
     }
 }
 
+void PageCache::insert(FileId file, std::uint64_t from, std::uint64_t bytes)
+{
+    came_ += bytes;
+    for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece)
+        used(file, at) = came_;
+}
+
 Duration PageCache::write(Instant now, FileId file, std::uint64_t from, std::uint64_t bytes,
                           std::uint64_t bandwidth)
 {
     if (bytes == 0)
         return {};
-    came_ += bytes;
-    for (std::uint64_t at = from; at < from + bytes; at = (at / piece + 1) * piece)
-        used(file, at) = came_;
+    insert(file, from, bytes);
     dirty_ += bytes;
     if (!written_.empty() && written_.back().first + about_the_same > now) {
         written_.back().last = now;

@@ -38,6 +38,8 @@ public:
     // Bytes `from`.. of the file are written. How long does the writer stand?
     Duration write(Instant now, FileId file, std::uint64_t from, std::uint64_t bytes,
                    std::uint64_t bandwidth);
+    // Caches bytes that are written to another device, without making them dirty here.
+    void insert(FileId file, std::uint64_t from, std::uint64_t bytes);
     // A flush has taken charge of so many dirty bytes.
     void flush(std::uint64_t bytes);
     // Bytes `from`.. of the file are read. How many of them must come from the device?

@@ -69,6 +69,7 @@ void Engine<Model>::remove_disk_fault(HostId host, std::uint32_t fault)
     stalled_.clear();
     std::uint64_t call = 0;  // Whose wishes these are ...
     Instant ready;           // ... and when those so far are complete.
+    bool waits = false;      // The call also used a device that is still stalled.
     for (Stalled& item : waiting) {
         Node const& node = nodes_[item.node.value];
         if (node.host != host) {
@@ -79,13 +80,19 @@ void Engine<Model>::remove_disk_fault(HostId host, std::uint32_t fault)
             call = item.call;
             failed_files_.clear();
             ready = now();
+            waits = false;
         }
         if (item.held == 0) {
             if (!failed_files_.empty() && !survives_disk_error(item.wish))
                 continue;
             if (item.wish.kind == WishKind::hang_up)
                 item.message.reset();
-            carry_out_network(item.node, item.wish, item.message ? &*item.message : nullptr, ready);
+            if (waits ||
+                (hosts_[host.value].disk.is_stalled() && waits_in_line(item.node, item.wish)))
+                stalled_.push_back(std::move(item));
+            else
+                carry_out_network(item.node, item.wish, item.message ? &*item.message : nullptr,
+                                  ready);
             continue;
         }
         if (std::find(failed_files_.begin(), failed_files_.end(), item.wish.file) !=
@@ -94,8 +101,13 @@ void Engine<Model>::remove_disk_fault(HostId host, std::uint32_t fault)
         auto const operation =
             std::find_if(resumed.begin(), resumed.end(),
                          [&](Resumed const& one) { return one.completion.held == item.held; });
-        ENSURE(operation != resumed.end(),
-               "every stalled operation must resume when its disk resumes");
+        if (operation == resumed.end()) {
+            ENSURE(hosts_[host.value].disk.is_stalled(),
+                   "every stalled operation must resume when its disk resumes");
+            waits = true;
+            stalled_.push_back(std::move(item));
+            continue;
+        }
         ready = std::max(ready, operation->completion.at);
         DiskError const error = operation->completion.error;
         bool const failed = error != DiskError::none;

@@ -17,6 +17,13 @@ void ChaosBudget::ended(Impact const& impact, sim::Instant now, Roster const& ro
     }
 }
 
+// A failed disk stays offline after its fault has ended, until the broker restarts.
+static bool has_lost_disk(NodeId node, Situation const& cluster)
+{
+    return !cluster.scenario.storage.directories.empty() &&
+           cluster.engine.process(node).as<Broker>()->replicas().directories().any_offline();
+}
+
 bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                          Situation const& cluster) const
 {
@@ -29,7 +36,7 @@ bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFaul
     for (ActiveFault const& fault : active)
         nodes.insert(nodes.end(), fault.impact.impaired.begin(), fault.impact.impaired.end());
     for (NodeId const node : cluster.roster.brokers())
-        if (!cluster.engine.running(node))  // Whatever has stopped it.
+        if (!cluster.engine.running(node) || has_lost_disk(node, cluster))  // For any reason.
             nodes.push_back(node);
     if (cluster.scenario.cluster.supervisor)
         for (NodeId const node : cluster.roster.quorum())

@@ -39,8 +39,11 @@ struct Unset {
 struct ProxyFault {
     int number{0};  // Identifies a network fault between real processes.
 };
+struct RemoteStoreFault {
+    std::uint32_t number{0};
+};
 using Undo = std::variant<StartAgain, Resume, PowerOn, Unset, LinkFaults::Fault, DiskFault,
-                          ClockFault, ProxyFault, DisarmRequestFault>;
+                          ClockFault, ProxyFault, DisarmRequestFault, RemoteStoreFault>;
 
 struct ActiveFault {
     sim::Timeline::Due due;

@@ -94,6 +94,17 @@ void end_fault(Engine& engine, ClockFault const& fault)
     engine.clock_changed(host);
 }
 
+std::vector<words::DiskReplaced> wipe_disks(Engine& engine, Action const& action, NodeId node,
+                                            Situation const& cluster)
+{
+    std::vector<words::DiskReplaced> replaced;
+    for (std::string const& path : paths_of(action, node, cluster)) {
+        engine.disk(engine.host_of(node)).wipe(path);
+        replaced.push_back({node, path});
+    }
+    return replaced;
+}
+
 std::vector<words::BitTurned> corrupt_disk(Engine& engine, Action const& action, NodeId node,
                                            Situation const& cluster)
 {

@@ -27,6 +27,10 @@ struct ClockFault {
 std::vector<ClockFault> add_clock_faults(Engine& engine, ClockDetails const& details, NodeId node);
 void end_fault(Engine& engine, ClockFault const& fault);
 
+// Empties the targeted directories of a host without power, or else all its disks.
+std::vector<words::DiskReplaced> wipe_disks(Engine& engine, Action const& action, NodeId node,
+                                            Situation const& cluster);
+
 // Turns bits over on a disk, for good: which.
 std::vector<words::BitTurned> corrupt_disk(Engine& engine, Action const& action, NodeId node,
                                            Situation const& cluster);
