@@ -18,6 +18,7 @@
 #include "model/explain/tiered_incidents.h"
 #include "model/external/setup.h"
 #include "model/observations/quorum.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka::explain {
 
@@ -66,7 +67,7 @@ public:
         // are tried only if the run shows the bug's first step.
         std::erase_if(suspects_, [&](Suspect const& suspect) {
             std::string const& name = suspect.cause.name;
-            if (ShareIncidents::detects(name))
+            if (lists_name(ShareIncidents::detected_bugs, name))
                 return true;
             return (name == "deposed-coordinator-is-silent" && !evidence_.stale_offset_fetched) ||
                    (name == "coordinator-loads-what-is-committed" &&
@@ -120,9 +121,13 @@ private:
         GroupIncidents groups(cluster.names(), evidence_);
         DeletionIncidents deletions(cluster.names(), evidence_);
         StaleCoordinatorIncidents coordinators(cluster.names(), evidence_);
-        ShareIncidents shares(cluster.names(), evidence_);
+        std::unique_ptr<ShareIncidents> shares;
+        if (uses_share_groups(*run_.scenario) || run_.scenario->external)
+            shares = make_share_incidents(cluster.names(), evidence_);
         ElectionIncidents elections;
-        TieredIncidents tiers(cluster.names(), run_.scenario->protocol, evidence_);
+        std::unique_ptr<TieredIncidents> tiers;
+        if (uses_tiered_storage(*run_.scenario))
+            tiers = make_tiered_incidents(cluster.names(), run_.scenario->protocol, evidence_);
         cluster.listen_to_facts([&](check::Fact const& fact) {
             coordinators.see(fact);
             logs.see(fact);
@@ -130,8 +135,10 @@ private:
             clients.see(fact);
             deletions.see(fact);
             groups.see(fact);
-            shares.see(fact);
-            tiers.see(fact);
+            if (shares)
+                shares->see(fact);
+            if (tiers)
+                tiers->see(fact);
             if (run_.scenario->run.kafka < KafkaVersion{4, 0})
                 elections.see(fact, evidence_);
         });
@@ -147,9 +154,11 @@ private:
         check::ClusterEnd const end = cluster.state();
         logs.finish(end);
         groups.finish();
-        shares.finish();
+        if (shares)
+            shares->finish();
         for (Located const& found : violations_)
-            tiers.attribute(found.violation);
+            if (tiers)
+                tiers->attribute(found.violation);
         clients.finish(end, *run_.scenario);
         // An incident in the violation's own partition is the closer explanation.
         std::stable_partition(
@@ -200,6 +209,10 @@ private:
         for (std::size_t i = 0; i < suspects_.size(); ++i)
             if (filter(suspects_[i]) && lists_name(suspects_[i].invariants, found.violation.name))
                 candidates.push_back(i);
+        if (!evidence_.replaced_at_startup.contains(found.violation.partition))
+            std::erase_if(candidates, [&](std::size_t i) {
+                return suspects_[i].cause.name == "startup-keeps-current-log";
+            });
         for (std::size_t const index : candidates)
             if (disappears(found, {index}))
                 return confirmed({index});

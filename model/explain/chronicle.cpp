@@ -9,6 +9,7 @@
 #include "model/explain/deed_words.h"
 #include "model/observations/groups.h"
 #include "model/observations/replicas.h"
+#include "model/observations/tiered.h"
 
 namespace odradek::kafka::explain {
 
@@ -188,7 +189,14 @@ void Chronicle::say_what_proves_it(Question::Proof const& proof, bool speaks_of_
 {
     // A client has much to say that is not about the record; what it says of its group is.
     bool const is_about_it = !step.by_client || (proof.is_remark && speaks_of_group);
-    step.in_judges_words = (step.notes.empty() || !is_about_it) && !proof.words.empty();
+    // One round of a tiered storage task can handle many segments; the proof names the right one.
+    auto const& facts = cluster_.engine().observations();
+    bool const is_tiering = std::any_of(facts.begin(), facts.end(), [](Observation const& fact) {
+        return holds_alternative<TieredLogChanged>(fact) ||
+               holds_alternative<RemoteSegmentChanged>(fact);
+    });
+    step.in_judges_words =
+        (step.notes.empty() || !is_about_it || is_tiering) && !proof.words.empty();
     if (step.in_judges_words)
         step.notes = {{proof.words}};
     else if (!is_about_it)

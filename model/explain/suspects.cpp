@@ -294,10 +294,9 @@ std::vector<Suspect> suspects_of(Scenario const& scenario)
     for (Switch const& rule : all_switches())
         if (rule.get(scenario.protocol) + 1 < rule.values.size())
             suspects.push_back(switch_suspect(rule, scenario));
-    if (!uses_replica_moves(scenario))
+    if (!tracks_log_directories(scenario) || scenario.external)
         std::erase_if(suspects, [](Suspect const& suspect) {
-            return lists_name("startup-keeps-current-log promotion-keeps-leader-epoch",
-                              suspect.cause.name);
+            return suspect.cause.name == "startup-keeps-current-log";
         });
     return suspects;
 }

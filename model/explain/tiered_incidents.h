@@ -1,66 +1,20 @@
-// Attributes violations on tiered partitions. A pattern alone explains nothing: a tiered invariant
-// must fail afterwards, and only then are the partition's client-visible anomalies attributed too.
+// The interface to the cause detectors of tiered storage, which are built on first use.
 #pragma once
 
-#include <map>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <vector>
+#include <memory>
 
 #include "model/explain/incidents.h"
-#include "model/observations/tiered.h"
 
 namespace odradek::kafka::explain {
 
 class TieredIncidents {
 public:
-    TieredIncidents(Names const& names, ProtocolSwitches const& switches, Evidence& evidence)
-        : names_(names), switches_(switches), evidence_(evidence)
-    {
-    }
-    void see(check::Fact const& fact);
-    void attribute(check::Violation const& violation);  // After the run.
-
-private:
-    struct Sighting {
-        std::string_view cause;
-        sim::Instant time;
-        std::string evidence;
-        std::string symptom;  // The violation's description must contain it.
-    };
-    struct Replica {
-        std::optional<TieredLogChanged> state;
-        std::optional<sim::Instant> emptied;  // By a rebuild that has not finished.
-    };
-    struct Segment {
-        RemoteSegmentRef metadata;
-        RemoteSegmentState state{};
-        bool stored{false};
-    };
-    struct Partition {
-        std::map<BrokerId, Replica> replicas;
-        std::map<RemoteSegmentId, Segment> segments;
-        std::vector<Sighting> sightings;
-        std::optional<sim::Instant> disabled;
-        Offset log_start{0};
-    };
-
-    void add(TopicPartition id, std::string_view cause, std::string evidence,
-             std::string symptom = {});
-    void on_log(TieredLogChanged const& change);
-    void on_segment(RemoteSegmentChanged const& change);
-    void on_size_retention(RemoteSegmentChanged const& change);
-    void on_truncation(LogTruncated const& truncation);
-    void on_resumed(TopicPartition id, BrokerId broker);
-    void on_config(ConfigChanged const& change);
-    void find_abandoned_segments(TopicPartition id);
-
-    Names const& names_;
-    ProtocolSwitches const& switches_;
-    Evidence& evidence_;
-    sim::Instant now_;
-    std::map<TopicPartition, Partition> partitions_;
+    virtual ~TieredIncidents() = default;
+    virtual void see(check::Fact const& fact) = 0;
+    virtual void attribute(check::Violation const& violation) = 0;  // After the run.
 };
+
+std::unique_ptr<TieredIncidents>
+make_tiered_incidents(Names const& names, ProtocolSwitches const& switches, Evidence& evidence);
 
 }  // namespace odradek::kafka::explain

@@ -162,7 +162,8 @@ void TierChecker::finish(check::PartitionEnd const* partition, QuietPeriod const
             report(law("tiering-progress"),
                    fmt::format("broker-{} cannot join the ISR: {} attempts to rebuild its replica "
                                "from remote storage have failed",
-                               broker.value, failures));
+                               broker.value, failures),
+                   {tiers.replicas[broker].failed});
         else if (replica && replica->uploads())
             check_local_retention(*replica, quiet);
     }

@@ -61,7 +61,10 @@ public:
         EpochHistory history;
         BrokerId leader{no_broker};
         Offset local_start{0};
-        check::Proof emptied;  // The start of its last rebuild.
+        // The steps of a rebuild that has not finished.
+        check::Proof emptied;
+        check::Proof failed;
+        check::Proof joined;
         check::Proof truncated;
         bool rebuilt{false};               // Since it was last in the ISR.
         std::uint64_t failed_rebuilds{0};  // Since its last append.

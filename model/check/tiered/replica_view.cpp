@@ -42,15 +42,15 @@ std::string_view upload_obstacle(CopyStatus status)
     case CopyStatus::none:
         return "no copy task is running";
     case CopyStatus::idle:
-        return "the copy task is idle";
+        return "waiting for the next copy task";
     case CopyStatus::not_ready:
-        return "the remote log metadata is not loaded";
+        return "remote metadata is not loaded";
     case CopyStatus::no_thread:
         return "all copier threads are busy";
     case CopyStatus::quota:
         return "the copy quota is exhausted";
     case CopyStatus::metadata_write:
-        return "a write to __remote_log_metadata is pending";
+        return "a metadata write is pending";
     case CopyStatus::uploading:
         return "an upload is in progress";
     case CopyStatus::failed:
@@ -58,7 +58,7 @@ std::string_view upload_obstacle(CopyStatus status)
     case CopyStatus::delayed:
         break;
     }
-    return "remote.copy.lag.* delays the upload";
+    return "delayed by remote.copy.lag.*";
 }
 
 }  // namespace odradek::kafka::tiered

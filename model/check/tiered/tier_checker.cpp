@@ -22,7 +22,8 @@ void TierChecker::report(LawId invariant, std::string const& text, std::vector<c
 std::vector<check::Proof> TierChecker::trace(BrokerId broker, Offset offset) const
 {
     PartitionTiers::Replica const& replica = tiers.replicas[broker];
-    std::vector<check::Proof> proofs{replica.emptied, replica.truncated};
+    std::vector<check::Proof> proofs{replica.emptied, replica.failed, replica.joined,
+                                     replica.truncated};
     for (TrackedSegment const* const segment : tiers.segments_at(offset))
         if (!segment->upload.what.empty())
             proofs.insert(proofs.end(), {segment->upload, segment->deletion});
@@ -107,6 +108,9 @@ void TierChecker::see(PartitionChanged const& change)
     for (BrokerId const member : change.isr) {
         if (contains(before, member))
             continue;
+        if (auto& known = tiers.replicas[member]; known.rebuilt && !known.emptied.what.empty())
+            known.joined = {now, fmt::format("broker-{} joins the ISR with an unfinished rebuild",
+                                             member.value)};
         check_in_sync_replica(member);
         auto const replica = lookup(member, id);
         auto const leader = lookup(change.leader, id);
@@ -142,8 +146,12 @@ void TierChecker::see(TieredLogChanged const& change)
         check_remote_offset(*view, {change.from + 1, change.log_end});
     } else if (change.kind == Kind::rebuild_failed) {
         ++replica.failed_rebuilds;
+        replica.failed = {now, fmt::format("broker-{} fails to restore its leader epochs and "
+                                           "producer state from remote storage",
+                                           change.broker.value)};
     } else if (change.kind == Kind::rebuild_finished) {
         replica.failed_rebuilds = 0;
+        replica.emptied = replica.failed = replica.joined = {};
     }
 }
 

@@ -3,8 +3,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "model/cluster/process.h"
 #include "model/cluster/tiered/tier_results.h"
 
@@ -18,26 +16,25 @@ std::string reason_for_keeping(ReplicaView const& replica, OffsetSpan span, bool
 {
     Log const& log = replica.log;
     if (span.to <= log.start())
-        return "waiting for the next retention check";
+        return "waiting for a retention check";
     if (replica.uploads() && span.to > log.highest_remote_offset() + 1) {
         if (tiers.remote_gaps(replica.broker, {std::max(span.from, log.start()), span.to}).empty())
-            return "uploaded, but this broker has not learned that yet";
+            return "unaware of the finished upload";
         auto const leader = view_leader(cluster, replica.partition.id());
         if (!leader)
-            return "not uploaded: no leader";
+            return "no leader to upload it";
         if (span.to > leader->log.high_watermark())
-            return "not uploaded: above the high watermark";
+            return "above the high watermark";
         if (span.to > leader->log.last_stable_offset())
-            return "not uploaded: a transaction is open";
+            return "a transaction is open";
         if (span.to > leader->log.segments().back().base())
-            return "not uploaded: the leader's segment is still active";
-        return fmt::format("not uploaded: {}", upload_obstacle(leader->copy_status()));
+            return "active segment on the leader";
+        return std::string{upload_obstacle(leader->copy_status())};
     }
     if (!deletable)
-        return replica.uploads() ? "within local retention"
-                                 : "within retention; uploads are disabled";
+        return replica.uploads() ? "within local retention" : "uploads are disabled";
     return span.to > log.high_watermark() ? "above the high watermark"
-                                          : "waiting for the next retention check";
+                                          : "waiting for a retention check";
 }
 
 void add_local_segments(ReplicaView const& replica, PartitionTiers const& tiers,
@@ -107,11 +104,12 @@ public:
                 std::min(delayed, rate * std::min(topic.remote_copy_lag_ms / 1000, max_seconds));
         if (topic.remote_copy_lag_bytes >= 0)
             delayed = std::min(delayed, topic.remote_copy_lag_bytes);
-        // A follower learns of an upload up to one round after the leader.
-        replicas_.push_back({std::max(retained, delayed + 2 * round) + segment +
-                                 written_in(replica.config.log_retention_check_interval) +
-                                 written_in(topic.file_delete_delay),
-                             segment + round + delayed, rate});
+        // Space is freed only after the leader's round, the follower's round, a retention check and
+        // the deletion delay. The log keeps growing for that long after an outage.
+        std::int64_t const deletion = written_in(replica.config.log_retention_check_interval) +
+                                      written_in(topic.file_delete_delay);
+        replicas_.push_back({std::max(retained, delayed + 2 * round) + segment + deletion,
+                             segment + delayed + 3 * round + deletion, rate});
         total_rate += rate;
     }
 
@@ -139,7 +137,7 @@ public:
 private:
     struct Growth {
         std::int64_t steady;
-        std::int64_t backlog;  // When the outage starts.
+        std::int64_t backlog;  // Written before and after the outage.
         std::int64_t rate;
     };
     std::vector<Growth> replicas_;
@@ -155,9 +153,9 @@ ResultTable local_segment_table(MonitoredPartitions const& partitions, Situation
                        {"broker", "broker"},
                        {"firstOffset", "first"},
                        {"lastOffset", "last"},
-                       {"segments", "segments"},
+                       {"segments", ""},
                        {"bytes", "size"},
-                       {"reason", "still local because"}}};
+                       {"reason", "reason"}}};
     for (auto const& [id, partition] : partitions)
         for (auto const& [broker, known] : partition.tiers.replicas)
             if (auto const replica = view_replica(cluster, broker, id);
@@ -188,7 +186,7 @@ ResultTable outage_tolerance_table(MonitoredPartitions const& partitions, Situat
                        {"peakBytes", "peak"},
                        {"writtenBytesPerSecond", "writes/s"},
                        {"steadyBytes", "steady size"},
-                       {"toleratedOutageNs", "full after a store outage of"}}};
+                       {"toleratedOutageNs", "tolerated outage"}}};
     for (auto const& [key, disk] : disks) {
         if (disk.total_rate == 0)
             continue;

@@ -56,7 +56,12 @@ public:
                  BecameLeader, PartitionChanged, TieredLogChanged, RemoteSegmentChanged,
                  LogStartRaised, SegmentDeleted, RemoteRead>(fact, cluster, checkers);
         if (auto const* segment = get_if<RemoteSegmentChanged>(&fact.is)) {
-            on_segment(*segment, cluster);
+            if (segment->step == RemoteSegmentChanged::Step::removed)
+                last_deletion_ = fact.time;
+            else if (segment->step != RemoteSegmentChanged::Step::applied)
+                sample_backlog(segment->partition, cluster);
+        } else if (auto const* log = get_if<TieredLogChanged>(&fact.is)) {
+            sample_backlog(log->partition, cluster);
         } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
             on_config(*config, fact, cluster, checkers);
         } else if (auto const* topic = get_if<TopicDeleted>(&fact.is)) {
@@ -146,15 +151,14 @@ private:
         return (deliver<Kinds>(fact, cluster, checkers) || ...);
     }
 
-    void on_segment(RemoteSegmentChanged const& change, Situation const& cluster)
+    // Until its copy task has started, a new leader takes all its segments for a backlog.
+    void sample_backlog(TopicPartition id, Situation const& cluster)
     {
-        if (change.step == RemoteSegmentChanged::Step::removed)
-            last_deletion_ = cluster.now();
-        auto const leader = view_leader(cluster, change.partition);
-        if (leader && leader->uploads() &&
-            (change.step == RemoteSegmentChanged::Step::copy_started ||
+        auto const leader = view_leader(cluster, id);
+        if (leader && leader->uploads() && leader->is_ready() && leader->partition.is_leader() &&
+            (leader->copy_status() != CopyStatus::idle ||
              leader->log.highest_remote_offset() != no_offset))
-            partitions_[change.partition].statistics.sample_backlog(*leader, cluster.now());
+            partitions_[id].statistics.sample_backlog(*leader, cluster.now());
     }
 
     void on_config(ConfigChanged const& change, check::Fact const& fact, Situation const& cluster,

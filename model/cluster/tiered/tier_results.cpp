@@ -133,10 +133,11 @@ ResultTable unneeded_segment_table(MonitoredPartitions const& partitions, Situat
 
 ResultTable metadata_load_table(Situation const& cluster)
 {
-    ResultTable table{
-        "metadata",
-        "Remote log metadata since each broker's last start",
-        {{"broker", "broker"}, {"recordsReplayed", "records replayed"}, {"longestLoadNs", "longest load"}}};
+    ResultTable table{"metadata",
+                      "Remote log metadata since each broker's last start",
+                      {{"broker", "broker"},
+                       {"recordsReplayed", "records replayed"},
+                       {"longestLoadNs", "longest load"}}};
     for (NodeId const node : cluster.roster.brokers()) {
         Broker const& broker = *cluster.engine.process(node).as<Broker>();
         auto const* const manager =
@@ -213,6 +214,44 @@ void add_tier_notices(MonitoredPartitions const& partitions, Situation const& cl
     }
 }
 
+// The durations in one column of a table.
+std::set<sim::Duration> durations_in(ResultTable const& table, std::string_view key)
+{
+    std::set<sim::Duration> values;
+    for (auto const& row : table.rows)
+        for (std::size_t i = 0; i < row.size(); ++i)
+            if (auto const* value = std::get_if<sim::Duration>(&row[i]);
+                value != nullptr && table.columns[i].key == key)
+                values.insert(*value);
+    return values;
+}
+
+void summarize_tiers(MonitoredPartitions const& partitions, ResultSection& section)
+{
+    SegmentTotals remote;
+    for (auto const& [id, partition] : partitions) {
+        SegmentTotals const totals = partition.remote_totals();
+        remote = {remote.segments + totals.segments, remote.bytes + totals.bytes};
+    }
+    section.summary = {fmt::format("The remote store has {} segment{} ({} MiB).", remote.segments,
+                                   remote.segments == 1 ? "" : "s",
+                                   (remote.bytes + (1 << 19)) >> 20)};
+    for (ResultTable const& table : section.tables) {
+        if (auto const times = durations_in(table, "catchUpNs"); !times.empty())
+            section.summary.push_back(fmt::format("After failures, uploads caught up within {}.",
+                                                  check::to_ms(*times.rbegin())));
+        if (auto const times = durations_in(table, "toleratedOutageNs"); !times.empty())
+            section.summary.push_back(
+                *times.begin() == sim::Duration{}
+                    ? "At this write rate, a disk can fill even without a store outage."
+                    : fmt::format("The disks can absorb a store outage of about {}.",
+                                  check::to_ms(*times.begin())));
+        if (auto const times = durations_in(table, "inSyncAfterNs"); !times.empty())
+            section.summary.push_back(fmt::format("The slowest completed replica rebuild took {}.",
+                                                  check::to_ms(*times.rbegin())));
+    }
+}
+
 }  // namespace
 
 void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,
@@ -227,6 +266,7 @@ void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_s
           outage_tolerance_table(partitions, cluster), rebuild_table(partitions, cluster),
           remote_read_table(partitions, cluster), unneeded_segment_table(partitions, cluster),
           store_request_table(cluster), metadata_load_table(cluster)}});
+    summarize_tiers(partitions, result.sections.back());
 }
 
 }  // namespace odradek::kafka::tiered

@@ -1,4 +1,4 @@
-#include "model/explain/tiered_incidents.h"
+#include "model/explain/tiered/tier_detector.h"
 
 #include <algorithm>
 #include <utility>
@@ -7,6 +7,7 @@
 
 #include "model/check/verdicts.h"
 #include "model/explain/invariant_sets.h"
+#include "model/protocol/remote_log_metadata.h"
 
 namespace odradek::kafka::explain {
 
@@ -19,6 +20,7 @@ struct TieredPattern {
     bool ProtocolSwitches::*fix{nullptr};  // With the fix, the pattern explains nothing.
     std::string_view ticket{};
     std::string_view fixed_in{};
+    Cause::Kind kind{Cause::Kind::known_bug};
 };
 
 constexpr TieredPattern tiered_patterns[] = {
@@ -34,7 +36,7 @@ constexpr TieredPattern tiered_patterns[] = {
      "Truncation does not lower a replica's highest remote offset, so it deletes new records that "
      "were never uploaded.",
      broken_in_tiers, &ProtocolSwitches::truncation_lowers_remote_offset},
-    {"deep-truncation-rebuilds",
+    {"truncation-forgets-remote-log",
      "A follower that truncates below its first local segment forgets its log start offset and "
      "leader epochs. As leader, it deletes the earlier remote segments.",
      broken_in_tiers, &ProtocolSwitches::deep_truncation_rebuilds},
@@ -55,6 +57,14 @@ constexpr TieredPattern tiered_patterns[] = {
      "When a topic is deleted or its tiered storage is disabled, only the current leader tries to "
      "delete the remote segments, and only once.",
      "remote-garbage"},
+    {"remote-metadata-lost",
+     "Only __remote_log_metadata lists the remote segments. If it loses or expires records, "
+     "brokers no longer find those segments.",
+     broken_in_tiers,
+     nullptr,
+     {},
+     {},
+     Cause::Kind::design},
     {"upload-outlives-deletion",
      "Nothing fences an upload, so it can complete after its segment was recorded as deleted.",
      "remote-garbage"},
@@ -67,19 +77,20 @@ std::string remote_range(RemoteSegment const& segment)
 
 }  // namespace
 
-void TieredIncidents::add(TopicPartition id, std::string_view cause, std::string evidence,
-                          std::string symptom)
+void TierDetector::add(TopicPartition id, std::string_view cause, std::string evidence,
+                       std::string symptom)
 {
     partitions_[id].sightings.push_back({cause, now_, std::move(evidence), std::move(symptom)});
 }
 
-void TieredIncidents::see(check::Fact const& fact)
+void TierDetector::see(check::Fact const& fact)
 {
     now_ = fact.time;
     if (auto const* log = get_if<TieredLogChanged>(&fact.is))
         on_log(*log);
     if (partitions_.empty())
         return;
+    watch_metadata_topic(fact.is);
     if (auto const* segment = get_if<RemoteSegmentChanged>(&fact.is)) {
         on_segment(*segment);
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
@@ -110,7 +121,35 @@ void TieredIncidents::see(check::Fact const& fact)
     }
 }
 
-void TieredIncidents::on_log(TieredLogChanged const& change)
+void TierDetector::watch_metadata_topic(Observation const& fact)
+{
+    auto const lose = [&](TopicPartition source, Offset from, Offset to, std::string_view how) {
+        if (from >= to || names_.topic(source.topic) != remote_log_metadata_topic_name)
+            return;
+        for (auto const& [id, partition] : partitions_)
+            if (!partition.segments.empty())
+                add(id, "remote-metadata-lost",
+                    fmt::format("{} {} of {} at {}", how, check::offsets_text(from.value, to.value),
+                                names_.partition(source), to_string(now_)));
+    };
+    if (auto const* advance = get_if<HighWatermarkAdvanced>(&fact)) {
+        Offset& committed = partitions_[advance->partition].committed;
+        committed = std::max(committed, advance->to);
+    } else if (auto const* leader = get_if<BecameLeader>(&fact)) {
+        Partition& partition = partitions_[leader->partition];
+        if (leader->leader_epoch < partition.epoch)
+            return;
+        partition.epoch = leader->leader_epoch;
+        lose(leader->partition, leader->log_end, partition.committed, "an election discarded");
+        partition.committed = std::min(partition.committed, leader->log_end);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact)) {
+        lose(segment->partition, segment->from, segment->to, "retention deleted");
+    } else if (auto const* raise = get_if<LogStartRaised>(&fact)) {
+        lose(raise->partition, raise->from, raise->to, "the log start offset passed");
+    }
+}
+
+void TierDetector::on_log(TieredLogChanged const& change)
 {
     Replica& replica = partitions_[change.partition].replicas[change.broker];
     replica.state = change;
@@ -120,7 +159,7 @@ void TieredIncidents::on_log(TieredLogChanged const& change)
         replica.emptied.reset();
 }
 
-void TieredIncidents::on_resumed(TopicPartition id, BrokerId broker)
+void TierDetector::on_resumed(TopicPartition id, BrokerId broker)
 {
     if (auto const emptied = std::exchange(partitions_[id].replicas[broker].emptied, std::nullopt))
         add(id, "half-built-replica-leads",
@@ -129,7 +168,7 @@ void TieredIncidents::on_resumed(TopicPartition id, BrokerId broker)
                         broker.value, to_string(*emptied), to_string(now_)));
 }
 
-void TieredIncidents::on_truncation(LogTruncated const& truncation)
+void TierDetector::on_truncation(LogTruncated const& truncation)
 {
     auto const& state = partitions_[truncation.partition].replicas[truncation.broker].state;
     if (!state || truncation.to >= truncation.from)
@@ -138,19 +177,19 @@ void TieredIncidents::on_truncation(LogTruncated const& truncation)
         fmt::format("broker-{} truncated its log to offset {} at {}", truncation.broker.value,
                     truncation.to.value, to_string(now_));
     if (truncation.to > state->log_start && truncation.to < state->local_start)
-        add(truncation.partition, "deep-truncation-rebuilds",
+        add(truncation.partition, "truncation-forgets-remote-log",
             fmt::format("{}, below its local log start offset {}", step, state->local_start.value));
     if (truncation.to <= state->highest_remote)
         add(truncation.partition, "remote-offset-survives-truncation",
             fmt::format("{}, and kept its highest remote offset {}", step,
                         state->highest_remote.value));
     if (truncation.to > state->log_start && truncation.to < state->local_start)
-        add(truncation.partition, "deep-truncation-rebuilds",
+        add(truncation.partition, "truncation-forgets-remote-log",
             fmt::format("{}, below its local log start offset {}", step, state->local_start.value),
             fmt::format("log start offset to {} ", truncation.to.value));
 }
 
-void TieredIncidents::on_config(ConfigChanged const& change)
+void TierDetector::on_config(ConfigChanged const& change)
 {
     for (auto& [id, partition] : partitions_) {
         if (change.key != "remote.storage.enable" || partition.segments.empty() ||
@@ -166,7 +205,7 @@ void TieredIncidents::on_config(ConfigChanged const& change)
     }
 }
 
-void TieredIncidents::on_segment(RemoteSegmentChanged const& change)
+void TierDetector::on_segment(RemoteSegmentChanged const& change)
 {
     using Step = RemoteSegmentChanged::Step;
     Segment& segment = partitions_[change.partition].segments[change.segment->id];
@@ -184,7 +223,7 @@ void TieredIncidents::on_segment(RemoteSegmentChanged const& change)
             "after its deletion");
 }
 
-void TieredIncidents::on_size_retention(RemoteSegmentChanged const& change)
+void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
 {
     Partition const& partition = partitions_[change.partition];
     std::vector<RemoteSegment const*> counted;
@@ -216,7 +255,7 @@ void TieredIncidents::on_size_retention(RemoteSegmentChanged const& change)
     }
 }
 
-void TieredIncidents::find_abandoned_segments(TopicPartition id)
+void TierDetector::find_abandoned_segments(TopicPartition id)
 {
     auto const& segments = partitions_[id].segments;
     auto const left = std::count_if(segments.begin(), segments.end(),
@@ -228,7 +267,7 @@ void TieredIncidents::find_abandoned_segments(TopicPartition id)
             symptom);
 }
 
-void TieredIncidents::attribute(check::Violation const& violation)
+void TierDetector::attribute(check::Violation const& violation)
 {
     if (violation.name == "remote-garbage")
         find_abandoned_segments(violation.partition);
@@ -248,7 +287,7 @@ void TieredIncidents::attribute(check::Violation const& violation)
             }
     if (best == nullptr)
         return;
-    Incident incident{.cause = Cause{Cause::Kind::known_bug, std::string{pattern->name},
+    Incident incident{.cause = Cause{pattern->kind, std::string{pattern->name},
                                      std::string{pattern->summary}, std::string{pattern->ticket},
                                      std::string{pattern->fixed_in}},
                       .evidence = best->evidence,
@@ -262,6 +301,12 @@ void TieredIncidents::attribute(check::Violation const& violation)
                               ? "inconsistent-offsets poll-skip duplicate phantom-read G1a"
                               : fmt::format("{}{}", broken_by_tiered_loss, broken_in_tiers);
     evidence_.incidents.push_back(std::move(incident));
+}
+
+std::unique_ptr<TieredIncidents>
+make_tiered_incidents(Names const& names, ProtocolSwitches const& switches, Evidence& evidence)
+{
+    return std::make_unique<TierDetector>(names, switches, evidence);
 }
 
 }  // namespace odradek::kafka::explain
