@@ -79,7 +79,7 @@ class Settings(ImportTest):
 
     def test_unsimulated_settings_are_named_without_their_values(self):
         files = {"a.properties": node(
-            1, "remote.log.storage.system.enable=true", "confluent.tier.enable=true",
+            1, "transaction.two.phase.commit.enable=true", "confluent.tier.enable=true",
             "confluent.license=hunter2", "authorizer.class.name=hunter2", "num.io.threads=16",
             "retention.ms=1000")}
         result = self.imported(files, "--var", "PASSWORD=hunter2")
@@ -103,7 +103,8 @@ class Settings(ImportTest):
                 ("share.version", 1, 1)))})
         self.assertEqual(result.scenario["run"]["kafka"], "4.1")
         self.assertEqual(result.scenario["cluster"]["features"],
-                         {"metadata.version": "4.1-IV1", "transaction.version": 0})
+                         {"metadata.version": "4.1-IV1", "transaction.version": 0,
+                          "share.version": 1})
 
     def test_quotas_of_one_entity_are_merged(self):
         head = "Quota configs for user-principal 'ann' are "

@@ -7,7 +7,7 @@ import re
 import unittest
 
 from harness import ImportTest
-from transcripts import entry, random_session
+from transcripts import LOG_DIRS, SHARE_OFFSETS, SHARE_STATE, entry, random_session
 
 SEEDS = int(os.environ.get("ODRADEK_SEEDS", "25"))
 SECRET = "swordfish"
@@ -28,6 +28,7 @@ ssl.keystore.key=-----BEGIN PRIVATE KEY-----\\
   -----END PRIVATE KEY-----
 min.insync.replicas=2
 """,
+    "log-dirs.txt": LOG_DIRS + SHARE_OFFSETS + SHARE_STATE,
     "zoo.cfg": f"tickTime=2000\nssl.keyStore.password={SECRET}\ninitLimit=5\nserver.1=a:1:2\n",
     "session.txt": random_session(random.Random(1))
     + f"$ kafka-configs.sh --add-config 'SCRAM-SHA-256=[password={SECRET}]'\n"

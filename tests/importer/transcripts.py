@@ -4,6 +4,22 @@ from __future__ import annotations
 
 import random
 
+SHARE_OFFSETS = """
+GROUP           TOPIC           PARTITION  START-OFFSET  LAG
+workers         jobs            0          120           3
+workers         jobs            1          -             -
+"""
+SHARE_STATE = """
+GROUP           COORDINATOR (ID)          STATE           GROUP-EPOCH  ASSIGNMENT-EPOCH  #MEMBERS
+workers         localhost:9092  (1)       Stable          4            4                 3
+"""
+LOG_DIRS = (
+    "Querying brokers for log directories information\n"
+    "Received log directory information from brokers 1\n"
+    '{"brokers":[{"broker":1,"logDirs":[{"partitions":[{"partition":"jobs-0","size":7,'
+    '"offsetLag":0,"isFuture":false}],"error":null,"logDir":"/b"},'
+    '{"partitions":[],"error":null,"logDir":"/a"}]}],"version":1}\n')
+
 
 def topic(name: str, assignment: list[str], configs: str = "") -> str:
     text = (f"Topic: {name}\tTopicId: q1Zr-8LwT0a_5mXcVb3NdA\tPartitionCount: {len(assignment)}"

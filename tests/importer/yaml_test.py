@@ -85,14 +85,20 @@ class StrimziTest(ImportTest):
                          ["zone-a", "zone-b", "zone-c", "w1"])
         self.assertIn("/cluster/brokers/racks", result.assumed)
 
-    def test_jbod_sizes_are_added(self):
-        text = kafka("tieredStorage: {type: custom}") + pool(
-            "a", "broker, controller", 3,
-            "storage: {type: jbod, volumes: [{size: 1.5Gi}, {size: 512Mi}]}")
+    def test_jbod_volumes_and_tiered_storage(self):
+        storage = ("storage: {type: jbod, volumes: [{id: 0, size: 1.5Gi}, "
+                   "{id: 4, size: 512Mi, kraftMetadata: shared}]}")
+        text = kafka("tieredStorage: {type: custom, remoteStorageManager: {config: {k: hunter2}}}")
+        text += pool("a", "broker", 3, storage) + pool("b", "controller", 1, storage)
         result = self.imported({"k.yaml": text})
-        self.assertIn('"2GiB"', json.dumps(result.scenario["storage"]))
-        self.assertIn("JBOD", result.differences)
-        self.assertIn("tiered storage", result.differences)
+        self.assertEqual(result.scenario["storage"], {
+            "nodes": {"controller:0": {"capacity": "512MiB"}},
+            "directories": {"*/0": {"capacity": "1536MiB"}, "*/1": {"capacity": "512MiB"}}})
+        config = result.scenario["cluster"]["config"]
+        self.assertEqual(config["metadata.log.dir"], "/var/lib/kafka/data-4")
+        self.assertEqual(config["remote.log.storage.system.enable"], "true")
+        self.assertEqual(result.differences, "")
+        self.assertNotIn("hunter2", repr(result))
         self.assert_refused({"k.yaml": text.replace("1.5Gi", "9999999999Pi")}, "not a size")
 
     def test_json_list_of_topics_and_users(self):

@@ -57,6 +57,8 @@ struct NodeFacts {
     Kind kind{Kind::properties};
     Settings settings{};
     std::optional<Fact<std::int64_t>> disk_bytes{};  // Over all log directories.
+    // Instead, the size of each log directory's own disk; 0 is unlimited.
+    Fact<std::vector<std::int64_t>> directory_bytes{};
 };
 
 struct PartitionFacts {
@@ -86,6 +88,7 @@ struct GroupFacts {
     std::optional<Fact<std::int32_t>> members{};
     Settings settings{};           // The group's dynamic configuration.
     Settings consumer_settings{};  // Of its members, such as partition.assignment.strategy.
+    bool is_share{false};
 };
 
 struct QuotaFacts {

@@ -125,4 +125,15 @@ bool is_listed(std::string_view word, std::string_view words)
     return false;
 }
 
+bool is_share_consumer(ClientFacts const& client)
+{
+    // A KafkaConsumer's logged configuration has the share.* defaults, and also this key.
+    bool const lists_defaults =
+        std::ranges::count(client.settings, "isolation.level", &Setting::key) > 0;
+    return std::ranges::any_of(client.settings, [&](Setting const& setting) {
+        return setting.key.starts_with("share.") &&
+               (!lists_defaults || is_listed(setting.value, "explicit record_limit"));
+    });
+}
+
 }  // namespace odradek::importer::clients

@@ -70,4 +70,7 @@ bool resolve_java_setting(Setting& setting, VariableSyntax syntax, VariableLooku
 // True if `word` is one of the space-separated `words`. A trailing `*` matches any ending.
 [[nodiscard]] bool is_listed(std::string_view word, std::string_view words);
 
+// Whether the settings can only be those of a KafkaShareConsumer.
+bool is_share_consumer(ClientFacts const& client);
+
 }  // namespace odradek::importer::clients

@@ -19,16 +19,25 @@ struct InternalTopic {
 
 std::vector<InternalTopic> simulated_internal_topics()
 {
-    return {{"__consumer_offsets",
-             "offsets.topic.",
-             {{"segment.bytes", "segment.bytes"}},
-             {{"cleanup.policy", "compact"}, {"compression.type", "producer"}}},
-            {"__transaction_state",
-             "transaction.state.log.",
-             {{"segment.bytes", "segment.bytes"}, {"min.insync.replicas", "min.isr"}},
-             {{"cleanup.policy", "compact"},
-              {"compression.type", "uncompressed"},
-              {"unclean.leader.election.enable", "false"}}}};
+    return {
+        {"__consumer_offsets",
+         "offsets.topic.",
+         {{"segment.bytes", "segment.bytes"}},
+         {{"cleanup.policy", "compact"}, {"compression.type", "producer"}}},
+        {"__transaction_state",
+         "transaction.state.log.",
+         {{"segment.bytes", "segment.bytes"}, {"min.insync.replicas", "min.isr"}},
+         {{"cleanup.policy", "compact"},
+          {"compression.type", "uncompressed"},
+          {"unclean.leader.election.enable", "false"}}},
+        {"__share_group_state",
+         "share.coordinator.state.topic.",
+         {{"segment.bytes", "segment.bytes"}, {"min.insync.replicas", "min.isr"}},
+         {{"cleanup.policy", "delete"}, {"compression.type", "producer"}, {"retention.ms", "-1"}}},
+        {"__remote_log_metadata",
+         "rlmm.config.remote.log.metadata.topic.",
+         {{"retention.ms", "retention.ms"}, {"min.insync.replicas", "min.isr"}},
+         {{"cleanup.policy", "delete"}}}};
 }
 
 void check_internal_settings(InternalTopic const& internal, Settings const& settings, Merge& merge)
@@ -44,8 +53,13 @@ void check_internal_settings(InternalTopic const& internal, Settings const& sett
                 ? fixed->second
                 : inherited_value(row, broker).value_or(row.default_in(target.kafka).value_or(""));
         // Retention does not apply to a compacted topic.
-        if (!internal.broker_keys.contains(key) && !key.starts_with("retention.") &&
-            setting.value != simulated &&
+        bool const is_unused =
+            key.starts_with("retention.") && internal.fixed.at("cleanup.policy") == "compact";
+        auto const mapped = internal.broker_keys.find(key);
+        bool const is_applied = mapped != internal.broker_keys.end() &&
+                                known_key(internal.prefix + mapped->second, kafka::Scope::broker)
+                                    ->exists_in(target.kafka);
+        if (!is_applied && !is_unused && setting.value != simulated &&
             (fixed != internal.fixed.end() || !merge.is_inherited(setting)))
             merge.ledger.difference(setting, fmt::format("not applied to {}, which takes its "
                                                          "settings from the simulated brokers",
@@ -53,7 +67,8 @@ void check_internal_settings(InternalTopic const& internal, Settings const& sett
     }
 }
 
-// False if the brokers are too few for the key's value. A known value is never lowered.
+}  // namespace
+
 bool fit_to_brokers(std::string const& key, ClusterPlan& plan)
 {
     Config const broker = plan.config_of_first_broker();
@@ -65,8 +80,6 @@ bool fit_to_brokers(std::string const& key, ClusterPlan& plan)
         assume(std::to_string(plan.broker_count()), "Kafka's default needs more brokers"), key};
     return true;
 }
-
-}  // namespace
 
 void plan_internal_topics(Merge& merge)
 {

@@ -91,6 +91,8 @@ private:
         if (server.origin.file.empty())
             server.origin = node.origin;
         append_settings(server.settings, node.settings);
+        if (!node.directory_bytes.value.empty())
+            server.directory_bytes = node.directory_bytes;
         if (node.disk_bytes)
             server.disks.push_back(*node.disk_bytes);
         // Only a description with --all has keys that cannot be set dynamically.

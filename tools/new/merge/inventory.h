@@ -20,6 +20,7 @@ struct ServerRecord {
     Settings settings{};      // Without the keys that describe the topology.
     std::optional<Setting> rack{};
     std::vector<Fact<std::int64_t>> disks{};
+    Fact<std::vector<std::int64_t>> directory_bytes{};
 };
 
 struct Inventory {

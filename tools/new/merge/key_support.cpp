@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/config/check.h"
+#include "model/config/check_storage.h"
 #include "model/config/values.h"
 #include "tools/new/input/input_error.h"
 #include "tools/new/input/secrets.h"
@@ -13,6 +14,8 @@
 namespace odradek::importer {
 
 namespace {
+
+constexpr char const* remote_plugin_reason = "cluster.remoteStore replaces the storage plug-in";
 
 bool has_key_prefix(std::string_view key, std::initializer_list<std::string_view> prefixes)
 {
@@ -37,6 +40,8 @@ void account_for_unknown_key(Setting const& setting, kafka::Scope scope, Ledger&
     else if (has_key_prefix(key, {"listener.name.", "config.providers.", "super.users",
                                   "allow.everyone.", "ssl.", "sasl."}))
         ledger.ignore(setting, "no effect in a simulation");
+    else if (kafka::is_remote_plugin_key(key))
+        ledger.ignore(setting, remote_plugin_reason);
     else if (!kafka::find_key(key).empty())
         ledger.ignore(setting, fmt::format("not a {} key, so Kafka does not apply it there",
                                            kafka::to_string(scope)));
@@ -52,8 +57,13 @@ std::string_view why_irrelevant(kafka::ConfigKey const& key, kafka::Scope scope,
         has_key_prefix(key.name, {"broker.id.generation.", "reserved.broker.max.id",
                                   "zookeeper.connection.timeout.ms"}))
         return "no effect in a simulation";
-    if (has_key_prefix(key.name, {"share.", "group.share.", "streams.", "group.streams."}))
-        return "only for share groups or streams groups, which are not simulated";
+    if (key.name == "remote.log.storage.manager.class.name")
+        return remote_plugin_reason;
+    if (has_key_prefix(key.name, {"streams.", "group.streams."}))
+        return "only for streams groups, which are not simulated";
+    if (target.kafka < kafka::KafkaVersion{4, 1} &&
+        has_key_prefix(key.name, {"share.", "group.share."}))
+        return "share groups are not simulated before Kafka 4.1";
     if (!is_server_scope(scope))
         return {};
     if (target.zookeeper &&
@@ -135,9 +145,11 @@ kafka::ConfigKey const* known_key(std::string_view key, kafka::Scope scope)
 bool acts_on_controller(std::string_view key)
 {
     kafka::ConfigKey const* const row = kafka::find_key(key, kafka::Scope::controller);
-    // The controller validates the configurations of groups against its own bounds.
+    // The controller validates the configurations of groups and topics against its own.
     return (row != nullptr && row->fidelity != kafka::Fidelity::no_effect) ||
-           (key.starts_with("group.consumer.") && key.ends_with(".ms"));
+           (has_key_prefix(key, {"group.consumer.", "group.share."}) &&
+            (key.ends_with(".ms") || key.ends_with(".limit") || key.ends_with(".locks"))) ||
+           key == kafka::tiered_storage_key;
 }
 
 bool screen_setting(Setting const& setting, kafka::Scope scope, Target const& target,
@@ -147,6 +159,11 @@ bool screen_setting(Setting const& setting, kafka::Scope scope, Target const& ta
     bool const is_default = setting.precedence == Precedence::kafka_default;
     if (key == nullptr)
         account_for_unknown_key(setting, scope, ledger);
+    else if (has_key_prefix(key->name, {"remote.log.metadata.manager.class.name",
+                                        "remote.log.metadata.manager.impl.prefix"}) &&
+             !is_default && key->default_in(target.kafka) != setting.value)
+        ledger.difference(setting,
+                          "only Kafka's topic-based manager, with rlmm.config.*, is simulated");
     else if (auto const reason = why_irrelevant(*key, scope, target); !reason.empty())
         ledger.ignore(setting, std::string{reason});
     else if (!key->exists_in(target.kafka))

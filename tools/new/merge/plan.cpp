@@ -121,6 +121,7 @@ ClusterPlan plan_cluster(Facts const& facts, ClusterOptions const& options, Ledg
     plan_server_configs(merge);
     check_internal_topics(merge);
     plan_topics(merge);
+    plan_optional_features(merge);
     plan_zookeeper_config(merge);
     plan_supervisor(merge);
     plan_groups_and_quotas(merge);

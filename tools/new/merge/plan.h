@@ -45,6 +45,7 @@ struct PlannedServer {
     std::optional<std::int32_t> real_id{};  // Nothing if the inputs do not mention the server.
     Config config{};                        // Overrides ClusterPlan::config.
     std::optional<Fact<std::int64_t>> disk_bytes{};
+    Fact<std::vector<std::int64_t>> directory_bytes{};  // Empty unless there are several disks.
 };
 
 struct ClusterPlan {
@@ -60,8 +61,9 @@ struct ClusterPlan {
     std::vector<PlannedServer> controllers;  // Only dedicated ones.
     Fact<std::vector<std::string>> controller_racks;
     Config config;
-    bool config_is_complete{false};  // An omitted key is known to have Kafka's default.
-    bool groups_work{true};          // False if __consumer_offsets needs more brokers.
+    bool config_is_complete{false};   // An omitted key is known to have Kafka's default.
+    bool groups_work{true};           // False if __consumer_offsets needs more brokers.
+    std::string share_group_problem;  // The reason why share groups cannot work, if any.
     Config features;
     Config zookeeper_config;
     std::optional<SupervisorFacts> supervisor;

@@ -112,6 +112,24 @@ private:
             }
     }
 
+    void assign_disks(PlannedServer& broker)
+    {
+        std::size_t const count =
+            kafka::split(server_value(broker.config, "log.dirs", plan_.target.kafka), ',').size();
+        auto const& stated = record_of(broker).directory_bytes;
+        if (stated.value.size() == count) {
+            broker.directory_bytes = stated;
+            return;
+        }
+        if (!stated.value.empty())
+            merge_.ledger.difference(
+                stated.origin, "",
+                "the volume sizes are not applied, because log.dirs has another number of entries");
+        if (count > 1 && !broker.disk_bytes)
+            broker.directory_bytes =
+                assume(std::vector<std::int64_t>(count), "each log directory has its own disk");
+    }
+
     void collect_inheritable(Config config)
     {
         std::erase_if(config, [](auto const& entry) {
@@ -160,6 +178,7 @@ private:
                             model, "broker");
             translate_log_dir(settings);
             configure(broker, settings, kafka::Scope::broker);
+            assign_disks(broker);
             collect_inheritable(broker.config);
             if (&broker == (model == nullptr ? &plan_.brokers.front() : model))
                 broker_model_ = std::move(settings);
@@ -294,7 +313,8 @@ private:
                         key, Setting{{server_value({}, key, plan_.target.kafka)}, key});
         for (auto* servers : {&plan_.brokers, &plan_.controllers})
             for (PlannedServer& server : *servers) {
-                bool const paths_matter = server.config.contains("metadata.log.dir");
+                bool const paths_matter = server.config.contains("metadata.log.dir") ||
+                                          server.config.contains("cordoned.log.dirs");
                 std::erase_if(server.config, [&](auto const& entry) {
                     return has_same_value(plan_.config, entry.second) ||
                            (entry.first == "log.dirs" && !paths_matter &&

@@ -44,5 +44,9 @@ void plan_features(Merge& merge);
 void plan_server_configs(Merge& merge);
 void check_internal_topics(Merge& merge);  // Compares them with the brokers' settings.
 void plan_topics(Merge& merge);
+void plan_optional_features(Merge& merge);  // Tiered storage and share groups.
+
+// False if the brokers are too few for the key's value. A known value is never lowered.
+bool fit_to_brokers(std::string const& key, ClusterPlan& plan);
 
 }  // namespace odradek::importer

@@ -149,8 +149,8 @@ std::string why_feature_is_irrelevant(Setting const& feature, Target const& targ
 {
     if (target.zookeeper)
         return "no effect in ZooKeeper mode";
-    if (feature.key == "share.version" || feature.key == "streams.version")
-        return "only for share groups or streams groups, which are not simulated";
+    if (feature.key == "streams.version")
+        return "only for streams groups, which are not simulated";
     if (feature.value == "0" && !kafka::supported_feature_level(target.kafka, feature.key))
         return "a disabled feature that the simulated version does not have";
     return {};

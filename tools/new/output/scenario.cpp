@@ -1,8 +1,12 @@
 #include "tools/new/output/scenario.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
+#include "model/config/check_storage.h"
 #include "model/config/values.h"
+#include "model/scenario/terms.h"
 #include "model/scenario/units.h"
 #include "tools/new/output/faults.h"
 #include "tools/new/output/workloads.h"
@@ -108,6 +112,18 @@ std::vector<std::pair<std::string, PlannedServer const*>> named_servers(ClusterP
     return servers;
 }
 
+Element remote_store_section()
+{
+    kafka::RemoteStoreSettings const usual = kafka::usual_remote_store();
+    Element store = Element::object(
+        "remoteStore", {Element::text("latency", kafka::duration_text(usual.latency->value)),
+                        Element::text("bandwidth", kafka::bandwidth_text(*usual.bandwidth))});
+    store.assumed = "a healthy object store";
+    store.comment =
+        "Only closed segments are uploaded. To see uploads in a short run, lower segment.ms.";
+    return store;
+}
+
 Element cluster_section(ClusterPlan const& plan)
 {
     Element cluster = Element::object("cluster", {controllers_section(plan)});
@@ -121,6 +137,8 @@ Element cluster_section(ClusterPlan const& plan)
     cluster.add_unless_empty(numeric_config("features", plan.features));
     if (plan.supervisor)
         cluster.add(supervisor_section(*plan.supervisor));
+    if (plan.config.contains(kafka::tiered_storage_key))
+        cluster.add(remote_store_section());
     if (!plan.config.empty())
         cluster.add(Element::config("config", plan.config)).comment =
             "Kafka configuration (server.properties) of all brokers and controllers.";
@@ -129,6 +147,29 @@ Element cluster_section(ClusterPlan const& plan)
         overrides.add_unless_empty(Element::config(name, server->config));
     cluster.add_unless_empty(std::move(overrides));
     return cluster;
+}
+
+Element directories_section(ClusterPlan const& plan)
+{
+    Element directories = Element::object("directories");
+    auto const add = [&](std::string const& broker, Fact<std::vector<std::int64_t>> const& sizes) {
+        for (std::size_t i = 0; i < sizes.value.size(); ++i) {
+            Element& disk = directories.add(Element::object(fmt::format("{}/{}", broker, i)));
+            if (sizes.value[i] > 0)
+                disk.add(Element::text("capacity", kafka::size_text(sizes.value[i])));
+            if (directories.assumed.empty())
+                directories.attribute_to(sizes);
+        }
+    };
+    auto const& first = plan.brokers.front().directory_bytes;
+    if (std::ranges::all_of(plan.brokers, [&](PlannedServer const& broker) {
+            return broker.directory_bytes.value == first.value;
+        }))
+        add("*", first);
+    else
+        for (std::int32_t id = plan.first_id; PlannedServer const& broker : plan.brokers)
+            add(std::to_string(id++), broker.directory_bytes);
+    return directories;
 }
 
 Element storage_section(ClusterPlan const& plan)
@@ -141,8 +182,9 @@ Element storage_section(ClusterPlan const& plan)
                                      {Element::text("capacity", kafka::size_text(disk->value))}))
                 .attribute_to(*disk);
     Element storage = Element::object("storage");
-    storage.comment = "Disks start empty. The log directories of a node share its capacity.";
+    storage.comment = "Disks start empty.";
     storage.add_unless_empty(std::move(nodes));
+    storage.add_unless_empty(directories_section(plan));
     return storage;
 }
 

@@ -31,7 +31,9 @@ public:
 
     void add_consumer(PlannedConsumer consumer)
     {
-        Element& out = add_workload(consumer, plan_.groups_work ? "consumer-group" : "reader");
+        Element& out = add_workload(consumer, consumer.is_share   ? "share-group"
+                                              : plan_.groups_work ? "consumer-group"
+                                                                  : "reader");
         bool const needs_offsets = client_value(consumer.config, "auto.offset.reset") == "none";
         if (plan_.groups_work) {
             out.add(Element::text("group", consumer.group.value)).attribute_to(consumer.group);

@@ -1,5 +1,10 @@
-// Reads kafka-features, kafka-metadata-quorum --status and kafka-broker-api-versions.
+// Reads kafka-features, kafka-metadata-quorum --status, kafka-broker-api-versions and
+// kafka-log-dirs.
+#include <map>
+#include <set>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "tools/new/input/input_error.h"
 #include "tools/new/text/record_format.h"
@@ -47,6 +52,30 @@ void skip_quorum_state(Captures const& fields, RecordContext& context)
     context.note(Note::Kind::ignored, "a simulation starts with a new quorum", fields[1]);
 }
 
+void read_log_directories(Captures const& fields, RecordContext& context)
+{
+    static Pattern const member(R"re("broker":(\d+)|"logDir":"([^"]+)"|"error":")re");
+    context.block = {};
+    std::map<std::string_view, std::set<std::string_view>> directories;
+    std::string_view broker;
+    for (std::string_view rest = fields[0]; auto const found = member.consume(rest);)
+        if (!(*found)[1].empty())
+            broker = (*found)[1];
+        else if (!(*found)[2].empty())
+            directories[broker].insert((*found)[2]);
+        else
+            context.note(Note::Kind::difference, "an offline log directory starts online");
+    for (auto const& [id, paths] : directories) {
+        context.add_broker(id);
+        Setting setting =
+            context.setting("log.dirs", fmt::to_string(fmt::join(paths, ",")), Precedence::assumed);
+        setting.reason = "kafka-log-dirs does not show the order of the directories";
+        context.facts.nodes.back().settings.push_back(std::move(setting));
+    }
+    context.note(Note::Kind::ignored, "a simulation starts with empty log directories",
+                 "partitions");
+}
+
 }  // namespace
 
 std::vector<RecordFormat> cluster_formats()
@@ -69,6 +98,10 @@ std::vector<RecordFormat> cluster_formats()
          Pattern(R"( \S+ \(id: (\d+) rack: ([^()]*?)(?: isFenced: (true|false))?\))"
                  R"((?: -> (?:\(|ERROR:[^()]*))? )"),
          read_broker_address},
+        {"kafka-log-dirs", Pattern(R"( \{"(?:version":1,")?brokers)"),
+         Pattern(R"( \{(?:"version":1,)?"brokers":\[(?:\{"broker":\d+,"logDirs":\[)"
+                 R"((?:\{(?:[^{}]|\{[^{}]*\})*\},?)*\]\},?)*\](?:,"version":1)?\} )"),
+         read_log_directories},
     };
 }
 

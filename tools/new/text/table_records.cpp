@@ -1,5 +1,5 @@
-// Reads the tables of kafka-consumer-groups, kafka-metadata-quorum --replication and
-// kafka-cluster list-endpoints. Their columns depend on the version and the options.
+// Reads the tables of kafka-consumer-groups, kafka-share-groups, kafka-cluster list-endpoints and
+// kafka-metadata-quorum --replication. Their columns depend on the version and the options.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -23,7 +23,7 @@ constexpr auto column_syntaxes = std::to_array<ColumnSyntax>({
     {"GROUP|CONSUMER-ID|HOST|CLIENT-ID|DirectoryId", R"(\S+)"},
     {"TOPIC", R"([\w.-]+)"},
     {"ID|NodeId|PORT|#PARTITIONS|#MEMBERS", R"(\d+)"},
-    {"PARTITION|(?:CURRENT|LOG-END)-OFFSET|LAG|[A-Z-]+-EPOCH|LogEndOffset|Lag", R"(-?\d+|-)"},
+    {"PARTITION|(?:CURRENT|START|LOG-END)-OFFSET|LAG|[A-Z-]+-EPOCH|LogEndOffset|Lag", R"(-?\d+|-)"},
     {"Last(?:Fetch|CaughtUp)Timestamp", R"(-?\d+(?: ms ago)?)"},
     {"GROUP-INSTANCE-ID|ASSIGNMENT-STRATEGY|RACK", R"(\S+)", true},
     {"(?:CURRENT-|TARGET-)?ASSIGNMENT", R"(-|(?:[\w.-]+(?:\([\d,]+\)|:[\d,]+)(?:, |;)?)+)", true},
@@ -124,6 +124,15 @@ void read_group_protocol(TableCells const& row, RecordContext const& context)
     }
 }
 
+// Without --verbose, only the command line identifies the table of kafka-share-groups --members.
+bool describes_share_group(TableCells const& row, RecordContext const& context)
+{
+    auto const has = [&](char const* name) { return std::ranges::count(row.columns, name) > 0; };
+    return has("START-OFFSET") || has("MEMBER-EPOCH") ||
+           (has("#MEMBERS") && !has("ASSIGNMENT-STRATEGY")) ||
+           context.command.find("kafka-share-groups") != std::string::npos;
+}
+
 GroupFacts& group_of_row(TableCells const& row, RecordContext& context)
 {
     std::vector<GroupFacts>& groups = context.facts.groups;
@@ -137,10 +146,12 @@ GroupFacts& group_of_row(TableCells const& row, RecordContext& context)
                "add the line \"$ kafka-consumer-groups --describe --group NAME\" above it");
     context.block = {.table = context.block.table, .has_rows = true};
     groups.push_back({context.origin, name});
-    read_group_protocol(row, context);
+    groups.back().is_share = describes_share_group(row, context);
+    if (!groups.back().is_share)
+        read_group_protocol(row, context);
     if (!row["PARTITION"].empty())
         context.note(Note::Kind::ignored, "a simulation starts with empty topics",
-                     "CURRENT-OFFSET");
+                     groups.back().is_share ? "START-OFFSET" : "CURRENT-OFFSET");
     if (!row["GROUP-INSTANCE-ID"].empty())
         context.note(Note::Kind::difference, "static members become dynamic members",
                      "GROUP-INSTANCE-ID");
@@ -160,7 +171,7 @@ void infer_partition_count(TableCells const& row, RecordContext& context)
     auto& stated = context.facts.topics.back().partition_count;
     if (!stated || stated->precedence == Precedence::assumed)
         stated = {count, context.origin, Precedence::assumed,
-                  "kafka-consumer-groups lists no higher partition"};
+                  "the description of a group lists no higher partition"};
 }
 
 void read_group_row(TableCells const& row, RecordContext& context)

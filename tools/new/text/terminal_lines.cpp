@@ -35,13 +35,14 @@ SkippedLineKind const* find_skipped_kind(std::string_view line)
                  R"(|\s+at\s[\w.$/<>]+\(|Caused by:| \((?:kafka|org)\.[\w.$]+\))"),
          Kind::ignored, "log line"},
         {Pattern(R"( (?:Consumer group '|Completed [uU]pdating\s|Created topic\s|Note:\s)"
+                 R"(|Share group '|Querying brokers for|Received log directory)"
                  R"(|odradek: using\s|pod\s".*deleted|(?:real|user|sys)\s+\d+m\d)"
                  R"(|The [\w-]+ '.*' doesn't exist|(?:No|Current) partition reassignments))"),
          Kind::ignored, "status message"},
-        {Pattern(R"(Current ACLs for| \(principal=|Querying brokers for|Received log directory)"
+        {Pattern(R"(Current ACLs for| \(principal=)"
                  R"(|(?:Current|Proposed) partition (?:replica|reassignment conf))"
-                 R"(|\{"(?:version":1,"partitions|(?:version":1,")?brokers))"),
-         Kind::difference, "ACLs, log directories and reassignment plans are not imported"},
+                 R"(|\{"version":1,"partitions)"),
+         Kind::difference, "ACLs and reassignment plans are not imported"},
         {Pattern(R"( (?:\w+\(\d+\): (?:\d|UNSUPPORTED)|\) $))"), Kind::ignored,
          "request versions follow from the Kafka version"},
         {Pattern(R"( (?:#(?:[^MP]|[MP][^A-Z]|$)|```|[-=*~]{3}[-=*~\s]*$))"), Kind::ignored,

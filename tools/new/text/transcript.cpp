@@ -151,7 +151,7 @@ private:
 
     void read_command()
     {
-        static Pattern const lists(R"(kafka-(topics|consumer-groups)\b.*--list)");
+        static Pattern const lists(R"(kafka-(topics|consumer-groups|share-groups)\b.*--list)");
         static Pattern const prints(R"(^[^|]*\b(?:cat|type|e?grep|head|tail|Get-Content)\s)"
                                     R"([^|]*\.(?:properties|cfg|ya?ml|json)|^==>)");
         static Pattern const changes(R"(--(?:alter|delete|execute)\b)");

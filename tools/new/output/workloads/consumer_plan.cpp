@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -24,6 +25,7 @@ struct JoinedGroup {
     std::vector<Fact<std::int32_t>> members{};
     std::set<std::string> topics{};
     Settings settings{};
+    bool is_share{false};
 };
 
 // Removes group.id from the settings, because it is a field of the workload.
@@ -48,6 +50,7 @@ std::map<std::string, JoinedGroup> join_groups(Facts const& facts, Ledger& ledge
             continue;
         JoinedGroup& group = groups[described.name];
         group.id = {described.name, described.origin};
+        group.is_share = group.is_share || described.is_share;
         if (described.members)
             group.members.push_back(*described.members);
         group.topics.insert(described.topics.begin(), described.topics.end());
@@ -66,6 +69,9 @@ std::map<std::string, JoinedGroup> join_groups(Facts const& facts, Ledger& ledge
             name = fmt::format("{}-{}", client.name, number);
         groups[name] = {assume(name, "the input has no group.id", client.origin), {client}};
     }
+    for (auto& [name, group] : groups)
+        group.is_share =
+            group.is_share || std::ranges::any_of(group.clients, clients::is_share_consumer);
     return groups;
 }
 
@@ -110,6 +116,19 @@ void set_member_count(PlannedConsumer& consumer, Fact<std::int64_t> const& obser
     }
 }
 
+void adapt_to_share_group(PlannedConsumer& consumer, Ledger& ledger)
+{
+    consumer.is_share = true;
+    Config dropped = std::exchange(consumer.fields, {});
+    for (auto const& problem : kafka::check_share_consumer_rules(values_of(consumer.config)))
+        dropped.insert(consumer.config.extract(problem.key));
+    for (auto const& [key, setting] : dropped)
+        if (setting.precedence == Precedence::declared)
+            ledger.difference(setting, "not applied, because a share consumer does not support it");
+    set_if_absent(consumer.fields, "commit", R"("sync")",
+                  "the application accepts every record, and commits after each poll");
+}
+
 void add_group_consumers(JoinedGroup& group, Fact<std::int32_t> const& members,
                          ClusterPlan const& plan, Ledger& ledger,
                          std::vector<PlannedConsumer>& consumers)
@@ -133,6 +152,8 @@ void add_group_consumers(JoinedGroup& group, Fact<std::int32_t> const& members,
                           count > 1 ? "the members are divided evenly among the group's clients"
                                     : members.reason},
                          ledger);
+        if (group.is_share)
+            adapt_to_share_group(consumer, ledger);
         if (kafka::lower(client_value(consumer.config, "enable.auto.commit")) == "false")
             set_if_absent(consumer.fields, "commit", R"("sync")",
                           "the application commits after processing each poll");
@@ -186,6 +207,9 @@ std::vector<PlannedConsumer> plan_consumers(Facts const& facts, ClusterPlan cons
         std::size_t const before = consumers.size();
         if (group.clients.empty() && members && members->value == 0)
             ledger.add({group.id.origin, Note::Kind::ignored, subject, "the group has no members"});
+        else if (group.is_share && !plan.share_group_problem.empty())
+            ledger.difference(group.id.origin, subject,
+                              "omitted, because " + plan.share_group_problem);
         else if (group.clients.empty() && ++described > max_described_groups)
             ledger.difference(
                 group.id.origin, subject,
@@ -193,9 +217,12 @@ std::vector<PlannedConsumer> plan_consumers(Facts const& facts, ClusterPlan cons
         else if (!group.clients.empty() || !group.topics.empty() || !reads_internal)
             add_group_consumers(group, members.value_or(Fact<std::int32_t>{}), plan, ledger,
                                 consumers);
-        if (consumers.size() == before)
-            for (Setting const& setting : group.settings)
-                ledger.ignore(setting, "the group has no simulated members");
+        if (consumers.size() > before)
+            continue;
+        for (ClientFacts const& client : group.clients)
+            append_settings(group.settings, client.settings);
+        for (Setting const& setting : group.settings)
+            ledger.ignore(setting, "the group has no simulated members");
     }
     limit_member_count(consumers, ledger);
     if (consumers.empty() && plan.groups_work)

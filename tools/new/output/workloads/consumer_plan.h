@@ -9,6 +9,7 @@ struct PlannedConsumer : PlannedClient {
     Fact<std::string> group{};
     Fact<std::int64_t> members{};
     Fact<std::vector<std::string>> topics{};  // Empty if no input names them.
+    bool is_share{false};
 };
 
 // Returns a placeholder if the inputs have no active consumer.

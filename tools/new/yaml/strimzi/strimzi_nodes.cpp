@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
+
+#include <fmt/format.h>
 
 #include "model/config/values.h"
 #include "tools/new/input/input_error.h"
@@ -84,24 +87,42 @@ std::optional<Fact<std::int64_t>> strimzi_volume(YamlNode const& volume, FieldRe
     return size ? std::optional{read.bytes(size)} : std::nullopt;
 }
 
-std::optional<Fact<std::int64_t>> strimzi_storage(YamlNode const& storage, FieldReader const& read)
+// The metadata log is on the volume with kraftMetadata, or else on the one with the lowest ID.
+void read_strimzi_storage(StrimziPool const& pool, NodeFacts& node, FieldReader const& read)
 {
-    if (read.text(storage["type"]) != "jbod")
-        return strimzi_volume(storage, read);
+    YamlNode const& storage = (*pool.spec)["storage"];
+    if (read.text(storage["type"]) != "jbod") {
+        node.disk_bytes = strimzi_volume(storage, read);
+        return;
+    }
     auto const& volumes = required_field(storage, "volumes").items();
     if (volumes.size() > 1000)
         refuse(storage.origin, "a node has more than 1,000 volumes", "remove some");
-    if (volumes.size() > 1)
-        read.difference(storage.origin, storage.path,
-                        "the JBOD volumes of a node are simulated as one disk");
-    Fact<std::int64_t> total{0, storage.origin};
-    bool limited = true;
+    std::vector<std::string> paths;
+    std::vector<std::int64_t> sizes;
+    std::vector<std::pair<bool, std::int32_t>> ranks;
     for (YamlNode const& volume : volumes) {
-        auto const size = strimzi_volume(volume, read);
-        total.value += size ? size->value : 0;
-        limited = limited && size;
+        std::int32_t const id = read.number(volume["id"], static_cast<std::int32_t>(paths.size()));
+        paths.push_back(fmt::format("/var/lib/kafka/data-{}", id));
+        if (std::ranges::count(paths, paths.back()) > 1)
+            refuse(volume.origin, "the volume ID is already in use", "give each volume its own id");
+        sizes.push_back(strimzi_volume(volume, read).value_or(Fact<std::int64_t>{}).value);
+        ranks.emplace_back(read.text(volume["kraftMetadata"]) != "shared", id);
     }
-    return limited ? std::optional{total} : std::nullopt;
+    auto const metadata = static_cast<std::size_t>(std::ranges::min_element(ranks) - ranks.begin());
+    if (volumes.size() == 1 || pool.roles == "controller") {
+        if (sizes[metadata] > 0)
+            node.disk_bytes = {sizes[metadata], storage.origin};
+        return;
+    }
+    node.directory_bytes = {sizes, storage.origin};
+    node.settings.push_back(platform_setting("log.dirs", fmt::to_string(fmt::join(paths, ",")),
+                                             storage.origin,
+                                             "the mount points of the JBOD volumes"));
+    if (metadata != 0)
+        node.settings.push_back(platform_setting("metadata.log.dir", paths[metadata],
+                                                 storage.origin,
+                                                 "Strimzi's choice among the JBOD volumes"));
 }
 
 std::vector<std::string> affinity_zones(YamlNode const& pod, std::string const& topology_key,
@@ -146,12 +167,13 @@ void add_strimzi_pool(StrimziPool const& pool, YamlNode const& kafka_spec, Setti
     else if (pool.roles != "broker")
         refuse(spec.origin, "the cluster has both ZooKeeper and KRaft controllers",
                "import it as it is before or after the migration");
-    auto const disk = strimzi_storage(spec["storage"], read);
+    NodeFacts shared{.origin = spec.origin, .settings = std::move(settings)};
+    read_strimzi_storage(pool, shared, read);
     YamlNode const& rack = kafka_spec["rack"];
     std::string const topology_key = read.text(rack["topologyKey"]);
     auto const zones = affinity_zones(pod, topology_key, read);
     for (std::int32_t const id : pool.ids) {
-        NodeFacts node{.origin = spec.origin, .settings = settings, .disk_bytes = disk};
+        NodeFacts node = shared;
         Setting identity{{std::to_string(id), spec["replicas"].origin},
                          kraft ? "node.id" : "broker.id"};
         if (!pool.ids_known) {

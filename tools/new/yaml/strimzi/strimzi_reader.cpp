@@ -87,6 +87,12 @@ void read_strimzi_kafka(YamlNode const& cluster, YamlNodes const& pools, FieldRe
         !zookeeper || (release && release->major >= 4);
     Settings settings =
         strimzi_config(spec["config"], kraft ? release : kafka::KafkaVersion{3, 9}, read);
+    if (YamlNode const& tiered = spec["tieredStorage"]) {
+        read.use(tiered["type"]);
+        settings.insert(
+            settings.begin(),
+            Setting{{"true", tiered.origin}, "remote.log.storage.system.enable", tiered.path});
+    }
     if (kraft) {
         read.ignore(zookeeper, "the cluster uses KRaft");
         read.setting(spec["metadataVersion"].otherwise(cluster.at("status.kafkaMetadataVersion")),
@@ -106,7 +112,6 @@ void read_strimzi_kafka(YamlNode const& cluster, YamlNodes const& pools, FieldRe
     read.difference(cluster.at("spec.config"), misplaced);
     for (YamlNode const* pool : pools)
         read.difference(pool->at("spec.config"), misplaced);
-    read.difference(spec["tieredStorage"], "tiered storage is not simulated");
     read.difference(spec["quotas"], "the limits of the quota plugin are not imported");
     read.difference(spec["authorization"],
                     "authorization is not simulated; all requests are allowed");
