@@ -70,9 +70,9 @@ static void read_offset_reset(ConfigValues const& v, ConsumerConfig& config)
                                                    : AutoOffsetReset::latest;
     if (!reset.starts_with(by_duration))
         return;
-    if (auto const long_ago = to_iso_duration(reset.substr(by_duration.size()))) {
+    if (auto const duration = to_iso_duration(reset.substr(by_duration.size()))) {
         config.auto_offset_reset = AutoOffsetReset::by_duration;
-        config.auto_offset_reset_duration = *long_ago;
+        config.auto_offset_reset_duration = *duration;
     }
 }
 

@@ -101,9 +101,6 @@ void fill_tiered_storage(BrokerConfig& config, ConfigValues const& v)
                                      &config.remote_log_manager_expiration_thread_pool_size})
         if (*size < 1)  // The default of Kafka 3.9.
             read(v["remote.log.manager.thread.pool.size"], *size);
-    if (!v.is_set("remote.log.manager.follower.thread.pool.size"))
-        read(v["remote.log.manager.thread.pool.size"],
-             config.remote_log_manager_follower_thread_pool_size);
     if (!v.exists("remote.log.index.file.cache.ttl.ms"))
         config.remote_log_index_file_cache_ttl = sim::Duration::forever();
     std::string const prefix = "rlmm.config.remote.log.metadata.";

@@ -297,7 +297,7 @@ remote.log.manager.copier.thread.pool.size B int -1,4.0:10 4.0:>=1 sim dynamic+4
     The number of threads that copy segments to remote storage.
 remote.log.manager.expiration.thread.pool.size B int -1,4.0:10 4.0:>=1 sim dynamic+4.0
     The number of threads that delete remote segments.
-remote.log.manager.follower.thread.pool.size B int 2 >=1 sim +4.2 dynamic
+remote.log.manager.follower.thread.pool.size B int 2 >=1 none +4.2 dynamic
     The number of threads that follow remote metadata.
 remote.log.manager.task.interval.ms B long 30000 >=1 sim
     How often tiered storage copies and deletes segments.

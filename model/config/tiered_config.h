@@ -32,7 +32,6 @@ struct TieredKeys {
     // The pool sizes include each version's fallback to remote.log.manager.thread.pool.size.
     std::int32_t remote_log_manager_copier_thread_pool_size;
     std::int32_t remote_log_manager_expiration_thread_pool_size;
-    std::int32_t remote_log_manager_follower_thread_pool_size;
     std::int64_t remote_log_manager_copy_max_bytes_per_second;
     std::int32_t remote_log_manager_copy_quota_window_num;
     sim::Duration remote_log_manager_copy_quota_window_size;
@@ -48,13 +47,12 @@ struct TieredKeys {
 };
 KEYED(TieredKeys, remote_log_storage_system_enable, follower_fetch_last_tiered_offset_enable,
       remote_log_manager_task_interval, remote_log_manager_copier_thread_pool_size,
-      remote_log_manager_expiration_thread_pool_size, remote_log_manager_follower_thread_pool_size,
-      remote_log_manager_copy_max_bytes_per_second, remote_log_manager_copy_quota_window_num,
-      remote_log_manager_copy_quota_window_size, remote_log_manager_fetch_max_bytes_per_second,
-      remote_log_manager_fetch_quota_window_num, remote_log_manager_fetch_quota_window_size,
-      remote_log_reader_threads, remote_log_reader_max_pending_tasks,
-      remote_log_index_file_cache_total_size_bytes, remote_log_index_file_cache_ttl,
-      remote_fetch_max_wait, remote_list_offsets_request_timeout)
+      remote_log_manager_expiration_thread_pool_size, remote_log_manager_copy_max_bytes_per_second,
+      remote_log_manager_copy_quota_window_num, remote_log_manager_copy_quota_window_size,
+      remote_log_manager_fetch_max_bytes_per_second, remote_log_manager_fetch_quota_window_num,
+      remote_log_manager_fetch_quota_window_size, remote_log_reader_threads,
+      remote_log_reader_max_pending_tasks, remote_log_index_file_cache_total_size_bytes,
+      remote_log_index_file_cache_ttl, remote_fetch_max_wait, remote_list_offsets_request_timeout)
 
 // rlmm.config.remote.log.metadata.*
 struct RemoteLogMetadataConfig {

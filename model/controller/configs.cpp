@@ -91,6 +91,10 @@ Problem check_exists(ControllerView const& cluster, Resource resource)
 Problem check_value(ControllerView const& cluster, Resource resource, std::string const& key,
                     std::optional<std::string>& value, AdminOptions const& options)
 {
+    if (key == "cordoned.log.dirs" && resource.is_broker() &&
+        cluster.version >= KafkaVersion{4, 3} && !cluster.metadata_version().cordoned_log_dirs())
+        return {Error::invalid_config, "The cordoned.log.dirs configuration value cannot be set "
+                                       "because it requires metadata.version >= 4.3-IV0"};
     if (key == min_insync_replicas && resource.is_broker() && cluster.elr_enabled()) {
         if (!resource.is_cluster_default())
             return {Error::invalid_config, "Broker-level min.insync.replicas cannot be altered "

@@ -75,7 +75,10 @@ std::vector<UsableBroker> usable_brokers(MetadataImage const& image, std::string
 {
     std::vector<UsableBroker> usable;
     for (BrokerRegistration const& broker : image.brokers()) {
-        if (!broker.in_controlled_shutdown)
+        bool const cordoned = !broker.cordoned.empty() &&
+                              std::includes(broker.cordoned.begin(), broker.cordoned.end(),
+                                            broker.directories.begin(), broker.directories.end());
+        if (!broker.in_controlled_shutdown && !cordoned)
             usable.push_back({broker.id, broker.rack, broker.fenced});
         if (!broker.active())
             out.note(words::NotPreferred{topic, broker.id, broker.in_controlled_shutdown});
@@ -87,7 +90,10 @@ std::vector<UsableBroker> usable_brokers(MetadataImage const& image, std::string
 std::string placement_message(ControllerView const& cluster, AdminOptions const& options,
                               std::string problem)
 {
-    if (options.is_external() && cluster.version >= KafkaVersion{4, 3})
+    bool relevant = options.is_external();
+    for (BrokerRegistration const& broker : cluster.image.brokers())
+        relevant = relevant || !broker.cordoned.empty();
+    if (relevant && cluster.version >= KafkaVersion{4, 3})
         problem.insert(problem.size() - 1,
                        problem.ends_with("fenced.")
                            ? ", or have all their log directories cordoned"

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/feature_faults.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -278,6 +280,13 @@ void put_profile(Node& scenario, Diagnostics& diagnostics)
         own->value.items = std::move(faults);
     }
     chaos->value = merge_patch(std::move(is), given);
+    std::string const more = feature_faults(profile->name, scenario);
+    if (Member* const all = chaos->value.member("faults"); all != nullptr && !more.empty()) {
+        int const source =
+            diagnostics.add_text(fmt::format("chaos profile {}", profile->name), more);
+        Node added = parse_json(more, source, diagnostics).value();
+        std::move(added.items.begin(), added.items.end(), std::back_inserter(all->value.items));
+    }
 }
 
 }  // namespace odradek::kafka

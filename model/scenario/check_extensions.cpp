@@ -46,7 +46,8 @@ void check_broker_storage(Decoder& decoder)
             Node const* const own = value_at(
                 decoder.root(), fmt::format("/cluster/nodeConfig/broker:{}/{}", id, problem.key));
             decoder.error(own != nullptr ? *own : server_key_node(decoder, problem.key),
-                          problem.message, problem.suggestion);
+                          problem.message.substr(0, problem.message.find_last_not_of('.') + 1),
+                          problem.suggestion);
         }
         if (!problems.empty())
             return;

@@ -35,10 +35,18 @@ bool uses_replica_moves(Scenario const& scenario)
             std::any_of(scenario.chaos->faults.begin(), scenario.chaos->faults.end(), moves));
 }
 
+bool tracks_log_directories(Scenario const& scenario)
+{
+    auto const measures = [](MetricBound const& is) { return is.metric.starts_with("directory."); };
+    return uses_replica_moves(scenario) || !scenario.storage.directories.empty() ||
+           scenario.has_external_workload() || scenario.storage.moves_added_later ||
+           std::any_of(scenario.expect.metrics.begin(), scenario.expect.metrics.end(), measures);
+}
+
 bool needs_extensions(Scenario const& scenario)
 {
     return uses_tiered_storage(scenario) || uses_share_groups(scenario) ||
-           uses_replica_moves(scenario) || scenario.has_external_workload();
+           tracks_log_directories(scenario) || scenario.has_external_workload();
 }
 
 ShareSpec const* share_spec_of(Workload const& workload)

@@ -21,6 +21,9 @@ bool uses_replica_moves(Scenario const& scenario);
 // Whether a run can need any of these features. External clients can use them at any time.
 bool needs_extensions(Scenario const& scenario);
 
+// Whether brokers can move replicas, and the run has metrics for each log directory.
+bool tracks_log_directories(Scenario const& scenario);
+
 // Null unless the workload has the type `share-group`.
 ShareSpec const* share_spec_of(Workload const& workload);
 

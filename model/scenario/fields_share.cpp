@@ -189,7 +189,8 @@ bool check_share_group(Decoder& decoder, Fields& fields, ReaderWorkload& reader)
             *config,
             check_client_limits(decoder.kafka(), reader.config, decoder.scenario().cluster.config));
     }
-    if (Node const* const rules = fields.get("rules"))
+    if (Node const* const rules = fields.get("rules");
+        rules != nullptr && decoder.kafka() >= KafkaVersion{4, 1})
         check_acknowledgement_types(decoder, *rules, reader);
     if (!fields.is_sound("rules"))  // Later checks locate a rule by its index.
         reader.share->rules.clear();

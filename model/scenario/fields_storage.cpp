@@ -54,9 +54,8 @@ bool check_remote_store_step(Decoder& decoder, Fields& fields, RemoteStoreDetail
                       R"(set "remote.log.storage.system.enable": true in cluster.config)");
     if (!details.outage && !details.stall && details.is == RemoteStoreSettings{} &&
         fields.is_sound())
-        decoder.error(
-            fields.node(), "this step changes nothing",
-            R"(set "outage", "stall", "errors", "latency" or "bandwidth", and end the fault with "for")");
+        decoder.error(fields.node(), "this step changes nothing",
+                      R"(set "outage", "stall", "errors", "latency" or "bandwidth")");
     if (details.outage && details.stall)
         decoder.error(*fields.get("stall"), R"("outage" and "stall" are mutually exclusive)",
                       "remove one of them");

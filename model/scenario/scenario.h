@@ -157,6 +157,7 @@ struct Storage {
     std::map<std::int32_t, DiskSettings> controllers;
     std::map<std::int32_t, DiskSettings> zookeepers;
     std::vector<DirectoryDisk> directories;  // From the least to the most specific.
+    bool moves_added_later{false};  // Not in files: a tool may move replicas during the run.
 
     bool operator==(Storage const&) const = default;
 

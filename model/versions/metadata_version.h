@@ -33,6 +33,8 @@ struct MetadataVersion {
     constexpr bool directory_assignment() const { return level >= 17; }
     // KIP-966: eligible leader replicas can be written down.
     constexpr bool eligible_leader_replicas() const { return level >= 23; }
+    // KIP-1066
+    constexpr bool cordoned_log_dirs() const { return level >= 30; }
 };
 
 // "3.6-IV0"; "unknown" for a level that has no name.
