@@ -139,7 +139,7 @@ void ShareGroups::delete_offsets(RequestId request, ShareGroupAdminRequest const
             add_call_for_row(operation, {id});
         }
     }
-    write(entry, std::move(group), deferred(std::move(operation)));
+    record_deletion(entry, std::move(group), std::move(operation));
 }
 
 bool ShareGroups::delete_group(RequestId request, std::string const& id)
@@ -161,8 +161,18 @@ bool ShareGroups::delete_group(RequestId request, std::string const& id)
         group.partitions.deleting.insert(partition.topic);
         operation.partitions.push_back({partition});
     }
-    write(*entry, std::move(group), deferred(std::move(operation)));
+    record_deletion(*entry, std::move(group), std::move(operation));
     return true;
+}
+
+// The record alone discards the state: even if its write times out, a later heartbeat may
+// initialize the partitions again.
+void ShareGroups::record_deletion(Entry& entry, ShareGroup group, GroupOperation operation)
+{
+    report(Event::deleting, operation);
+    if (group.partitions.replayed_at)  // A retry writes the record again.
+        group.partitions.replayed_at = at_.env.wall;
+    write(entry, std::move(group), deferred(std::move(operation)));
 }
 
 void ShareGroups::on_topics_deleted(std::vector<TopicId> const& topics)

@@ -126,6 +126,7 @@ private:
     void describe_offsets(RequestId request, ShareGroupAdminRequest const& message);
     void alter_offsets(RequestId request, ShareGroupAdminRequest const& message, Entry& entry);
     void delete_offsets(RequestId request, ShareGroupAdminRequest const& message, Entry& entry);
+    void record_deletion(Entry& entry, ShareGroup group, GroupOperation operation);
 
     // -- state_operations.cpp
     // `then` completes when the group's changes, and all earlier records, are committed.

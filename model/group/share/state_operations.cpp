@@ -124,7 +124,6 @@ void ShareGroups::start(GroupOperation operation)
     case GroupOperation::Kind::delete_offsets:
     case GroupOperation::Kind::delete_group:
         call = ShareStateOperation::remove;
-        report(Event::deleting, operation);
     }
     if (operation.partitions.empty())
         return finish(std::move(operation));
