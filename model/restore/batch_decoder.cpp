@@ -5,9 +5,12 @@
 
 #include "model/group/consumer_group_records.h"
 #include "model/group/group_records.h"
+#include "model/group/share/share_group.h"
+#include "model/protocol/internal_topics.h"
 #include "model/record/external_records.h"
 #include "model/record_bytes/client_batch.h"
 #include "model/record_bytes/control_record.h"
+#include "model/share/coordinator/state_records.h"
 #include "model/transaction/transaction_log.h"
 
 namespace odradek::kafka::restore {
@@ -15,12 +18,26 @@ namespace odradek::kafka::restore {
 namespace {
 
 // The key versions of __consumer_offsets that do not describe members.
-enum class GroupKey : std::int16_t { offset = 1, classic = 2, epoch = 3, assignment_epoch = 6 };
+enum class GroupKey : std::int16_t {
+    offset = 1,
+    classic = 2,
+    epoch = 3,
+    assignment_epoch = 6,
+    share_epoch = 11,
+    share_assignment_epoch = 12,
+    share_partitions = 15,
+};
+
+bool is_share_key(GroupKey key)
+{
+    return key == GroupKey::share_epoch || key == GroupKey::share_assignment_epoch ||
+           key == GroupKey::share_partitions;
+}
 
 bool is_restored(GroupKey key)
 {
     return key == GroupKey::offset || key == GroupKey::classic || key == GroupKey::epoch ||
-           key == GroupKey::assignment_epoch;
+           key == GroupKey::assignment_epoch || is_share_key(key);
 }
 
 std::int64_t read_compact_length(ByteReader& in)
@@ -58,6 +75,8 @@ sim::Ref<CoordinatorValue> decode_group_value(GroupKey key, ByteReader& in, sim:
     if (key == GroupKey::offset)
         return decode_committed_offset(in);
     in.i16();  // The version.
+    if (is_share_key(key))
+        return share::decode_group_record(static_cast<std::int16_t>(key), in);
     if (key == GroupKey::epoch)
         return group_epoch_record({}, in.i32()).value;
     if (key == GroupKey::assignment_epoch)
@@ -184,7 +203,10 @@ BatchRef BatchDecoder::decode_coordinator_batch(std::string const& topic,
             key.i32();
         }
         ByteReader in(saved.value ? std::string_view{*saved.value} : std::string_view{});
-        if (saved.value)
+        if (topic == share_state_topic_name)
+            record.value = share::decode_state_record(static_cast<std::int16_t>(kind), key,
+                                                      saved.value ? &in : nullptr);
+        else if (saved.value)
             record.value = has_groups ? decode_group_value(kind, in, now_) : decode_transaction(in);
         if (!key.good() || !in.good())
             return {};
@@ -205,7 +227,7 @@ BatchRef BatchDecoder::decode(std::string const& topic, std::string bytes) const
         return {};
     if (header->control())
         return decode_marker_batch(*header);
-    if (topic == consumer_offsets_topic_name || topic == transaction_state_topic_name)
+    if (is_internal_topic_name(topic))
         return decode_coordinator_batch(topic, *header);
     return restore_client_batch(std::move(bytes));
 }

@@ -8,6 +8,7 @@
 #include "model/cluster/names.h"
 #include "model/cluster/process.h"
 #include "model/cluster/roster.h"
+#include "model/protocol/internal_topics.h"
 #include "model/protocol/list_of_brokers.h"
 #include "model/restore/batch_decoder.h"
 
@@ -110,7 +111,7 @@ std::string RestoredState::summary() const
     std::int64_t topics = 0;
     std::int64_t records = 0;
     for (auto const& [id, topic] : metadata().topics) {
-        if (topic.name == consumer_offsets_topic_name || topic.name == transaction_state_topic_name)
+        if (is_internal_topic_name(topic.name))
             continue;
         ++topics;
         for (std::int32_t i = 0; i < std::ssize(topic.partitions); ++i)

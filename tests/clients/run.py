@@ -7,6 +7,7 @@ import traceback
 
 import kafka_tools
 import lost_writes
+import share_groups
 import upstream_suites
 from programs import PROGRAMS
 from target import LOGS
@@ -15,6 +16,7 @@ from target import LOGS
 CASES = {**{name: (program.toolchain, program.test) for name, program in PROGRAMS.items()},
          "lost-writes": ("python", lost_writes.test),
          "kafka-tools": ("java", kafka_tools.test),
+         "java-share": ("java", share_groups.test),
          "franz-go-suite": ("go", upstream_suites.franz_go),
          "franz-go-chaos": ("go", upstream_suites.franz_go_chaos),
          "kafka-go-suite": ("go", upstream_suites.kafka_go)}

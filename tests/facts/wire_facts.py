@@ -16,7 +16,8 @@ ElectLeaders IncrementalAlterConfigs AlterPartitionReassignments ListPartitionRe
 OffsetDelete DescribeClientQuotas AlterClientQuotas DescribeQuorum UpdateFeatures DescribeCluster
 DescribeProducers UnregisterBroker DescribeTransactions ListTransactions ConsumerGroupHeartbeat
 ConsumerGroupDescribe ListConfigResources DescribeTopicPartitions AddRaftVoter
-RemoveRaftVoter""".split()
+RemoveRaftVoter AlterReplicaLogDirs ShareGroupHeartbeat ShareGroupDescribe ShareFetch
+ShareAcknowledge DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets""".split()
 OPEN = 32767
 HEADER = """\
 # Wire layouts of the served Kafka APIs. tests/facts/wire_facts.py extracts them from the
@@ -92,7 +93,7 @@ def print_fields(fields, depth):
 
 def print_api(name, jars):
     requests = {release: request for release, jar in jars.items()
-                if (request := load(jar, name + "Request"))}
+                if (request := load(jar, name + "Request")) and stable_versions(request)[1] >= 0}
     newest = list(requests.values())[-1]
     versions = {release: stable_versions(request) for release, request in requests.items()}
     print(f"\n{name} {newest['apiKey']} {newest['flexibleVersions']}",

@@ -6,6 +6,8 @@
 #include "model/messages/delete_records.h"
 #include "model/messages/init_producer_id.h"
 #include "model/messages/join_group.h"
+#include "model/messages/share_fetch.h"
+#include "model/messages/share_group.h"
 #include "model/wire/messages.h"
 #include "model/wire/observer/coverage.h"
 #include "model/wire/observer/fetched_records.h"
@@ -73,6 +75,12 @@ void ClientObserver::on_dispatched(Context const& context, Message const& reques
                    get_if<kafka::ConsumerGroupHeartbeatRequest>(&request)) {
         use_group(context, heartbeat->group);
         owners_.on_dispatched(context.origin.connection, *heartbeat);
+    } else if (auto const* const member = get_if<kafka::ShareGroupHeartbeatRequest>(&request)) {
+        use_group(context, member->group);
+        has_share_consumers_ = true;
+    } else if (auto const* const acquire = get_if<kafka::ShareFetchRequest>(&request)) {
+        use_group(context, acquire->group);
+        has_share_consumers_ = true;
     } else if (auto const* const fetch = get_if<kafka::OffsetFetchRequest>(&request)) {
         commits_.on_fetch_dispatched(context.origin, *fetch, offsets_topic_);
     } else if (auto const* const commit = get_if<kafka::OffsetCommitRequest>(&request)) {
@@ -266,6 +274,8 @@ void ClientObserver::describe(ExternalResult& external, std::vector<Notice>& not
                          count)});
     add_coverage_limits(external, notices,
                         programs_ ? ExternalKind::programs : ExternalKind::served_clients);
+    if (has_share_consumers_)
+        add_share_coverage_limits(external, notices);
 }
 
 // -- Runs with programs

@@ -94,6 +94,7 @@ private:
     OwnershipChecker owners_;
     std::optional<ProgramCheckers> programs_;  // Empty in runs without programs.
     std::set<std::string> groups_;
+    bool has_share_consumers_{false};
     mutable Findings findings_;  // check_end() adds notices for describe().
 };
 

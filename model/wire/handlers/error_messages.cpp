@@ -166,6 +166,10 @@ static constexpr struct {
     {Error::transaction_abortable,
      "The server encountered an error with the transaction. The client can abort the transaction "
      "to continue using this transactional ID."},
+    {Error::invalid_record_state,
+     "The record state is invalid. The acknowledgement of delivery could not be completed."},
+    {Error::fenced_state_epoch, "The share coordinator rejected the request because the "
+                                "share-group state epoch did not match."},
     {Error::invalid_voter_key, "The voter key doesn't match the receiving replica's key."},
     {Error::duplicate_voter, "The voter is already part of the set of voters."},
     {Error::voter_not_found, "The voter is not part of the set of voters."},

@@ -80,4 +80,16 @@ void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices,
                "expiry, fencing error codes and quotas"});
 }
 
+void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& notices)
+{
+    for (LawId const invariant :
+         {law("share-group-drains"), law("share-acknowledgement-completes")})
+        external.limits.push_back({std::string{laws[invariant.value].name}, "invariant",
+                                   "requests do not show polls or callbacks, and external members "
+                                   "are disconnected when the settle phase begins"});
+    notices.push_back({"share-groups-not-checked", "",
+                       "not checked for external share consumers: that the group finishes its "
+                       "records, and that a record was processed before it was acknowledged"});
+}
+
 }  // namespace odradek::kafka::wire

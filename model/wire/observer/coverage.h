@@ -11,5 +11,7 @@ enum class ExternalKind : std::uint8_t { served_clients, programs };
 
 // Adds the list to the result, and a notice that summarizes it.
 void add_coverage_limits(ExternalResult& external, std::vector<Notice>& notices, ExternalKind kind);
+// The same for a run in which an external client has used a share group.
+void add_share_coverage_limits(ExternalResult& external, std::vector<Notice>& notices);
 
 }  // namespace odradek::kafka::wire

@@ -22,6 +22,7 @@ from server import Server  # noqa: E402
 SETTINGS = {
     "group.initial.rebalance.delay.ms": 0,
     "offsets.topic.num.partitions": 3,
+    "share.coordinator.state.topic.num.partitions": 3,
     "transaction.state.log.num.partitions": 3,
 }
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/extensions.h"
 #include "sim/storage/posix_backend.h"
 #include "tools/build_version.h"
 #include "tools/run/data_storage.h"
@@ -101,6 +102,9 @@ ServedData::ServedData(RunArguments const& arguments, Sweep const& sweep, Server
     if (run.scenario->cluster.zookeeper)
         throw usage_error("--data: a cluster in ZooKeeper mode cannot be restored",
                           "use KRaft mode, or the memory backend");
+    if (kafka::uses_tiered_storage(*run.scenario))
+        throw usage_error("--data: the remote store of tiered storage cannot be restored",
+                          "remove remote.log.storage.system.enable, or use the memory backend");
     try {
         directory_ =
             std::make_unique<sim::DataDirectory>(lock_served_directory(plan.directory, run));

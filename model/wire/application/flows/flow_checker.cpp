@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "model/messages/fetch.h"
+#include "model/messages/share_fetch.h"
 #include "model/wire/application/flows/missing_outputs.h"
 #include "model/wire/application/flows/unexpected_outputs.h"
 
@@ -128,7 +129,8 @@ void FlowChecker::on_batch(Context const& context, std::string const& topic,
 
 void FlowChecker::on_dispatched(Context const& context, Message const& request)
 {
-    if (get_if<kafka::FetchRequest>(&request) != nullptr)
+    if (get_if<kafka::FetchRequest>(&request) != nullptr ||
+        get_if<kafka::ShareFetchRequest>(&request) != nullptr)
         programs_.consumers.insert(context.origin.client);
     else if (!flows_.empty())
         programs_.commits.on_dispatched(context, request);

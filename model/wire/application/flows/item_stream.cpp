@@ -4,6 +4,7 @@
 
 #include "model/messages/fetch.h"
 #include "model/messages/produce.h"
+#include "model/messages/share_fetch.h"
 #include "model/observations/controller.h"
 #include "model/wire/programs/program_text.h"
 #include "sim/trace/digest.h"
@@ -122,6 +123,11 @@ void ItemStream::on_response(ObserverContext const& context, Message const& requ
 {
     if (auto const* const fetched = get_if<kafka::FetchResponse>(&response)) {
         for (FetchPartitionResponse const& part : fetched->partitions)
+            if (auto const known = partitions_.find(part.partition); known != partitions_.end())
+                for (BatchRef const& batch : part.batches)
+                    known->second.on_fetched({items_, context.now}, *batch);
+    } else if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&response)) {
+        for (ShareFetchPartitionResponse const& part : shared->partitions)
             if (auto const known = partitions_.find(part.partition); known != partitions_.end())
                 for (BatchRef const& batch : part.batches)
                     known->second.on_fetched({items_, context.now}, *batch);

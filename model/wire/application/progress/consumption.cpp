@@ -9,6 +9,7 @@
 #include "model/messages/list_offsets.h"
 #include "model/messages/offset_fetch.h"
 #include "model/messages/produce.h"
+#include "model/messages/share_fetch.h"
 #include "model/observations/groups.h"
 
 namespace odradek::kafka::wire {
@@ -120,6 +121,18 @@ void Consumption::on_response(ObserverContext const& context, Message const& req
 {
     if (auto const* const fetched = get_if<kafka::FetchResponse>(&response)) {
         on_fetched(context, get<kafka::FetchRequest>(request), *fetched);
+    } else if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&response)) {
+        for (ShareFetchPartitionResponse const& part : shared->partitions)
+            for (AcquiredRecords const& range : part.acquired) {
+                moved_[context.origin.client] += range.last_offset - range.first_offset + 1;
+                last_activity_ = context.now;
+            }
+    } else if (auto const* const done = get_if<kafka::ShareAcknowledgeResponse>(&response)) {
+        for (ShareAcknowledgePartitionResponse const& part : done->partitions)
+            if (part.error == Error::none) {
+                ++moved_[context.origin.client];
+                last_activity_ = context.now;
+            }
     } else if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
         for (auto const& part : produced->partitions)
             if (part.error == Error::none) {

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/messages/share_fetch.h"
+
 namespace odradek::kafka::wire {
 
 namespace {
@@ -21,6 +23,11 @@ constexpr std::int64_t storm_degraded_seconds = 30;
 // The rate of these depends only on the client's fetch.max.wait.ms.
 bool is_idle_fetch_response(ResponsePayload const& response)
 {
+    for (ResponsePayload::Exchange const& exchange : response.exchanges)
+        if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&exchange.response))
+            return shared->error == Error::none &&
+                   std::all_of(shared->partitions.begin(), shared->partitions.end(),
+                               [](auto const& one) { return one.error == Error::none; });
     auto const* const fetched = response.exchanges.empty()
                                     ? nullptr
                                     : get_if<kafka::FetchResponse>(&response.exchanges[0].response);
@@ -86,7 +93,7 @@ void StormChecker::close(ObserverContext const& context, std::string_view api, W
     sim::Instant const healthy = std::max(storm.start, consumption.records().healthy_since());
     storm.is_reported =
         healthy + storm_healthy_seconds * storm_window <= window.start + storm_window ||
-        (api != "Fetch" && storm.seconds >= storm_degraded_seconds);
+        (api != "Fetch" && api != "ShareFetch" && storm.seconds >= storm_degraded_seconds);
     if (storm.is_reported)
         findings.verdicts.violated(
             law("request-storm"),

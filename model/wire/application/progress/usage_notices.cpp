@@ -4,6 +4,7 @@
 
 #include "model/messages/fetch.h"
 #include "model/messages/offset_commit.h"
+#include "model/messages/share_fetch.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::kafka::wire {
@@ -44,6 +45,9 @@ void UsageNotices::on_produced(std::string const& workload, kafka::ProduceReques
 void UsageNotices::on_response(std::string const& workload, Message const& request,
                                Message const& response)
 {
+    if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&response))
+        for (ShareFetchPartitionResponse const& part : shared->partitions)
+            has_moved_records_ |= !part.acquired.empty();
     auto const* const fetched = get_if<kafka::FetchResponse>(&response);
     if (fetched != nullptr)
         for (FetchPartitionResponse const& part : fetched->partitions)

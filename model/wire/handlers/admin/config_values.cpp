@@ -154,15 +154,12 @@ private:
     }
 };
 
-// These keys take effect only with tiered storage, share groups or a metadata version before 3.0,
-// none of which can be enabled.
+// This key takes effect only with a metadata version before 3.0, which cannot be enabled.
 bool is_inert_config(std::string_view name)
 {
     if (name.starts_with("log."))
         name.remove_prefix(4);
-    return name.starts_with("local.retention.") || name.starts_with("remote.copy.lag.") ||
-           name.starts_with("remote.log.") || name == "errors.deadletterqueue.group.enable" ||
-           name == "message.format.version";
+    return name == "message.format.version";
 }
 
 // The sockets of external clients belong to `serve`, which broker configs do not control.
@@ -234,24 +231,22 @@ std::string validate_config_value(KafkaVersion version, Scope scope, std::string
 std::string validate_group_configs(KafkaVersion version, ConfigMap const& group,
                                    GroupBounds const& server)
 {
-    std::vector<ConfigProblem> const problems = check_group_values(group, server);
+    std::vector<ConfigProblem> const problems = check_group_config(group, server);
     if (problems.empty())
-        return check_group_config(group, server).empty()
-                   ? ""
-                   : "consumer.session.timeout.ms must be greater than "
-                     "consumer.heartbeat.interval.ms";
+        return {};
     std::string const& key = problems.front().key;
-    std::string const suffix = key.substr(key.find('.') + 1);
-    GroupBounds::Range const& range = suffix == "session.timeout.ms" ? server.session_timeout
-                                      : suffix == "heartbeat.interval.ms"
-                                          ? server.heartbeat_interval
-                                          : server.assignment_interval;
+    if (key.starts_with("errors."))
+        return problems.front().message;
+    if (check_group_values(group, server).empty())
+        return fmt::format("{0}.session.timeout.ms must be greater than {0}.heartbeat.interval.ms",
+                           key.substr(0, key.find('.')));
+    GroupBounds::Range const range = server.of(key);
     if (version >= KafkaVersion{4, 4})
         return fmt::format("{} must be in the range {} to {} inclusive.", key, range.min,
                            range.max);
     bool const too_small = to_number(group.at(key)) < range.min;
-    return fmt::format("{} must be {} than or equal to group.consumer.{}.{}", key,
-                       too_small ? "greater" : "less", too_small ? "min" : "max", suffix);
+    return fmt::format("{} must be {} than or equal to {}", key, too_small ? "greater" : "less",
+                       broker_key_of(key, too_small ? "min." : "max."));
 }
 
 }  // namespace odradek::kafka::wire

@@ -44,11 +44,8 @@ bool is_kraft_only_api(ApiKey key)
            key == ApiKey::remove_raft_voter;
 }
 
-// The metadata log has these features as in Kafka, but their APIs are not served.
-bool is_advertised_feature(std::string_view name)
-{
-    return name != "share.version" && name != "streams.version";
-}
+// The metadata log has this feature as in Kafka, but its APIs are not served.
+bool is_advertised_feature(std::string_view name) { return name != "streams.version"; }
 
 void advertise_features(Call const& call, ApiVersionsResponse& response)
 {
@@ -80,6 +77,8 @@ void handle(Call& call, ApiVersionsRequest const& request)
         std::int16_t const min = api.key == ApiKey::produce ? std::int16_t{0} : range->min;
         response.api_keys.push_back({static_cast<std::int16_t>(api.key), min, range->max});
     }
+    std::sort(response.api_keys.begin(), response.api_keys.end(),
+              [](auto const& a, auto const& b) { return a.api_key < b.api_key; });
     if (zookeeper)
         response.finalized_features_epoch = 0;  // The version of the empty /feature znode.
     else

@@ -101,7 +101,8 @@ std::string no_consumer_group_message(Call const& call,
 {
     auto const* const classic =
         dynamic_cast<ClassicGroup const*>(groups::find_group(call, request.group_id));
-    if (classic == nullptr && request.member_epoch > join_group_epoch)
+    if (groups::find_group(call, request.group_id) == nullptr &&
+        request.member_epoch > join_group_epoch)
         return fmt::format("Consumer group {} not found.", request.group_id);
     if (classic != nullptr && request.member_epoch == join_group_epoch)
         if (auto const obstacle = upgrade_obstacle(*classic, groups::broker_config(call)))

@@ -1,4 +1,4 @@
-// FindCoordinator, for groups and transactions. Source: KafkaApis; KIP-699.
+// FindCoordinator, for groups, transactions and share state. Source: KafkaApis; KIP-699.
 #include "model/messages/find_coordinator.h"
 
 #include <algorithm>
@@ -46,13 +46,12 @@ void respond_with_coordinators(Call& call, FindCoordinatorRequest const& request
 void handle(Call& call, FindCoordinatorRequest const& request)
 {
     std::vector<std::string> const keys = coordinator_keys_of(call, request);
-    if (request.key_type < 0 || request.key_type >= share_coordinator_type) {
-        // A share key has the form group:topic:partition.
-        if (request.key_type == share_coordinator_type && call.version() >= 6)
-            for (std::string const& key : keys)
-                if (std::count(key.begin(), key.end(), ':') >= 2)
-                    return call.reject(
-                        "share groups (KIP-932) are not simulated; use a consumer group");
+    // A share key has the form group:topic:partition.
+    bool const has_share_keys = request.key_type == share_coordinator_type && call.version() >= 6 &&
+                                std::all_of(keys.begin(), keys.end(), [](std::string const& key) {
+                                    return std::count(key.begin(), key.end(), ':') >= 2;
+                                });
+    if (request.key_type < 0 || (request.key_type >= share_coordinator_type && !has_share_keys)) {
         kafka::FindCoordinatorResponse invalid;
         invalid.error = Error::invalid_request;
         return respond_with_coordinators(call, request, std::vector(keys.size(), invalid));

@@ -10,15 +10,6 @@ namespace odradek::kafka::wire {
 
 namespace {
 
-// Without an authorizer, all operations are allowed. Each bit is an AclOperation.
-std::int32_t authorized_group_operations(Call const& call)
-{
-    constexpr std::int32_t read_delete_describe = 1 << 3 | 1 << 6 | 1 << 8;
-    constexpr std::int32_t describe_and_alter_configs = 1 << 10 | 1 << 11;
-    return read_delete_describe |
-           (call.release() >= KafkaVersion{4, 0} ? describe_and_alter_configs : 0);
-}
-
 std::string group_filter_key(std::string_view name)
 {
     std::string lower(name);
@@ -43,7 +34,7 @@ ListGroupsResponse list_groups_response(Call const& call, ListGroupsRequest cons
         types.insert(group_filter_key(type));
     for (kafka::ListedGroup const& group : result.groups) {
         std::string const state(kafka::name_of(group.state));
-        std::string const type = group.classic ? "classic" : "consumer";
+        std::string const type = group.classic ? "classic" : group.protocol_type;
         if ((states.empty() || states.contains(group_filter_key(state))) &&
             (types.empty() || types.contains(type)))
             response.groups.push_back({group.group, group.protocol_type, state, type});
@@ -79,19 +70,6 @@ DescribeGroupsResponse::DescribedGroup describe_on_wire(Call const& call,
     return group;
 }
 
-ConsumerGroupDescribeResponse::Assignment
-named_consumer_assignment(Call const& call, std::vector<TopicPartition> const& partitions)
-{
-    auto assignment =
-        groups::assignment_by_topic<ConsumerGroupDescribeResponse::Assignment>(partitions);
-    for (auto& topic : assignment.topic_partitions)
-        if (auto const id = call.topic_id(topic.topic_id))
-            topic.topic_name = call.image().topic(*id)->name();
-    std::erase_if(assignment.topic_partitions,
-                  [](auto const& topic) { return topic.topic_name.empty(); });
-    return assignment;
-}
-
 ConsumerGroupDescribeResponse::DescribedGroup
 describe_on_wire(Call const& call, kafka::ConsumerGroupDescribeResponse const& result)
 {
@@ -105,6 +83,7 @@ describe_on_wire(Call const& call, kafka::ConsumerGroupDescribeResponse const& r
     group.group_epoch = result.group_epoch;
     group.assignment_epoch = result.assignment_epoch;
     group.assignor_name = result.assignor;
+    using WireAssignment = ConsumerGroupDescribeResponse::Assignment;
     for (DescribedConsumer const& member : result.members)
         group.members.push_back(
             {.member_id = member.member_id,
@@ -115,8 +94,8 @@ describe_on_wire(Call const& call, kafka::ConsumerGroupDescribeResponse const& r
              .client_host = member.host,
              .subscribed_topic_names = member.topics,
              .subscribed_topic_regex = member.topic_regex,
-             .assignment = named_consumer_assignment(call, member.assignment),
-             .target_assignment = named_consumer_assignment(call, member.target),
+             .assignment = groups::named_assignment<WireAssignment>(call, member.assignment),
+             .target_assignment = groups::named_assignment<WireAssignment>(call, member.target),
              .member_type = static_cast<std::int8_t>(member.classic ? 0 : 1)});
     return group;
 }
@@ -137,7 +116,7 @@ void describe_each_group(Call& call, Request const& request, std::vector<std::st
             for (auto const& result : results) {
                 auto& group = response.groups.emplace_back(describe_on_wire(resumed, result));
                 if (request.include_authorized_operations && group.error_code == Error::none)
-                    group.authorized_operations = authorized_group_operations(resumed);
+                    group.authorized_operations = groups::authorized_operations(resumed);
             }
             resumed.respond(std::move(response));
         });

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/group/group.h"
+#include "model/metadata/image.h"
 #include "model/protocol/topic_uuid.h"
 #include "model/wire/broker/call.h"
 
@@ -20,6 +21,11 @@ namespace odradek::kafka::wire::groups {
 BrokerConfig const& broker_config(Call const& call);
 bool uses_legacy_coordinator(Call const& call);
 bool serves_consumer_groups(Call const& call);
+bool serves_share_groups(Call const& call);
+bool is_share_member_id(Call const& call, std::string const& id);
+// Unlike Kafka, offsets in share requests have a limit, so that sums of them cannot overflow.
+inline constexpr std::int64_t max_share_offset = std::int64_t{1} << 61;
+std::int32_t authorized_operations(Call const& call);
 // Null if this broker's coordinator does not have the group.
 Group const* find_group(Call const& call, std::string const& id);
 // Kafka's message for GROUP_ID_NOT_FOUND. `type` is the type that the request needs.
@@ -65,6 +71,19 @@ WireAssignment assignment_by_topic(std::vector<TopicPartition> const& partitions
             topics.emplace_back().topic_id = uuid_of(one.topic);
         topics.back().partitions.push_back(one.partition);
     }
+    return assignment;
+}
+
+// The same with topic names, and without the topics that the broker does not know.
+template <class WireAssignment>
+WireAssignment named_assignment(Call const& call, std::vector<TopicPartition> const& partitions)
+{
+    auto assignment = assignment_by_topic<WireAssignment>(partitions);
+    for (auto& topic : assignment.topic_partitions)
+        if (auto const id = call.topic_id(topic.topic_id))
+            topic.topic_name = call.image().topic(*id)->name();
+    std::erase_if(assignment.topic_partitions,
+                  [](auto const& topic) { return topic.topic_name.empty(); });
     return assignment;
 }
 

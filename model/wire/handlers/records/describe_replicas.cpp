@@ -57,11 +57,15 @@ log_dir_result(Call const& call, DescribedLogDir const& directory,
                                                    static_cast<std::int64_t>(replica.size),
                                                    replica.offset_lag, replica.is_future});
     }
-    sim::Disk const& disk = *call.env().disk;
-    std::uint64_t const total = std::min(
-        {disk.capacity_bytes(), call.payload().setup->max_stored_bytes, std::uint64_t{INT64_MAX}});
+    auto const& cordoned = call.broker().config().broker->cordoned_log_dirs;
+    result.is_cordoned =
+        call.image().metadata_version().cordoned_log_dirs() &&
+        std::find(cordoned.begin(), cordoned.end(), directory.log_dir) != cordoned.end();
+    sim::Disk::DeviceState const disk = call.env().disk->device_state(directory.log_dir);
+    std::uint64_t const total =
+        std::min({disk.capacity, call.payload().setup->max_stored_bytes, std::uint64_t{INT64_MAX}});
     result.total_bytes = static_cast<std::int64_t>(total);
-    result.usable_bytes = static_cast<std::int64_t>(total - std::min(total, disk.used_bytes()));
+    result.usable_bytes = static_cast<std::int64_t>(total - std::min(total, disk.used));
     return result;
 }
 

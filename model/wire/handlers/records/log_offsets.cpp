@@ -133,10 +133,9 @@ void handle(Call& call, ListOffsetsRequest const& request)
             else if (!is_listable_timestamp(wanted.timestamp, call.version()))
                 local.error = Error::unsupported_version;
             response.topics.back().partitions.push_back({index, local.error});
-            // Without tiered storage, there is no offset pending upload (-6) either.
             if (local.error == Error::none)
-                list.partitions.push_back({local.id, Epoch{wanted.current_leader_epoch},
-                                           std::max(wanted.timestamp, latest_tiered_timestamp)});
+                list.partitions.push_back(
+                    {local.id, Epoch{wanted.current_leader_epoch}, wanted.timestamp});
         }
     }
     bool const has_kip_207 = call.version() >= 5;

@@ -5,7 +5,7 @@ from probe import eventually
 from wire_client import APIS
 
 SOFTWARE = {"client_software_name": "a-b.c", "client_software_version": "1"}
-UNSERVED_FEATURES = ("share.version", "streams.version")
+UNSERVED_FEATURES = ("streams.version",)
 
 
 def case_api_versions(probe):
