@@ -1,9 +1,11 @@
-// What can be typed behind kafka-consumer-groups.
+// The arguments and common steps of kafka-consumer-groups and kafka-share-groups.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
+#include "model/client/admin/group_reset.h"
 #include "tools/exit_code.h"
 #include "tools/kafka/saved_cluster.h"
 
@@ -38,7 +40,18 @@ struct ConsumerGroupsArguments : RunFolderArguments {
     bool export_offsets{false};
 };
 
+void kafka_share_groups_options(Options& options, ConsumerGroupsArguments& a);
+void check_share_arguments(ConsumerGroupsArguments const& a);
+// The states of --state in lower case; empty for all.
+std::set<std::string> wanted_share_states(ConsumerGroupsArguments const& arguments);
+
 // --reset-offsets, --delete and --delete-offsets.
 ExitCode change_consumer_groups(ConsumerGroupsArguments const& arguments);
+kafka::GroupReset reset_share_group(kafka::Cluster& cluster,
+                                    ConsumerGroupsArguments const& arguments);
+
+// Like ask(), but waits longer than the admin client's timeout, and throws if there is no result.
+kafka::AdminResult const& answer_of(kafka::Cluster& cluster, kafka::AdminRequest request);
+std::vector<kafka::BrokerAnswer> list_groups(kafka::Cluster& cluster);  // From each live broker.
 
 }  // namespace odradek::cli

@@ -54,9 +54,7 @@ DumpWishes wishes_of(DumpArguments const& arguments)
             throw usage_error(fmt::format("kafka-dump-log {} is not simulated", option), why);
     };
     refuse(arguments.remote_log_decoder, "--remote-log-metadata-decoder",
-           "tiered storage is not simulated");
-    refuse(arguments.share_state_decoder, "--share-group-state-decoder",
-           "share groups are not simulated");
+           "the run's trace (--story) shows the states of remote segments");
     refuse(!arguments.value_decoder.empty(), "--value-decoder-class",
            "keys and values are printed as text; use --format json for the raw bytes");
     refuse(!arguments.key_decoder.empty(), "--key-decoder-class",
@@ -66,6 +64,7 @@ DumpWishes wishes_of(DumpArguments const& arguments)
     wishes.decoder = arguments.offsets_decoder           ? Decoder::consumer_offsets
                      : arguments.transaction_log_decoder ? Decoder::transaction_log
                      : arguments.metadata_decoder        ? Decoder::cluster_metadata
+                     : arguments.share_state_decoder     ? Decoder::share_state
                                                          : Decoder::text;
     wishes.contents = arguments.print_data_log || wishes.decoder != Decoder::text;
     wishes.deep = arguments.deep_iteration || wishes.contents;
@@ -141,7 +140,7 @@ static void kafka_dump_log_options(Options& options, DumpArguments& a)
     options.flag("--remote-log-metadata-decoder", a.remote_log_decoder,
                  "Not supported; using this option is an error.");
     options.flag("--share-group-state-decoder", a.share_state_decoder,
-                 "Not supported; using this option is an error.");
+                 "Decode records as snapshots and updates from __share_group_state.");
     options.value("--key-decoder-class", a.key_decoder, "CLASS",
                   "Not supported; using this option is an error.");
     options.value("--value-decoder-class", a.value_decoder, "CLASS",

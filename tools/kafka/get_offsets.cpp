@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/config/values.h"
+#include "model/scenario/extensions.h"
 #include "tools/kafka/saved_cluster.h"
 #include "tools/kafka/words.h"
 #include "tools/text/json_text.h"
@@ -58,6 +59,7 @@ std::int64_t read_timestamp(std::string const& text)
         {"max-timestamp", kafka::max_timestamp},
         {"earliest-local", kafka::earliest_local_timestamp},
         {"latest-tiered", kafka::latest_tiered_timestamp},
+        {"earliest-pending-upload", kafka::earliest_pending_upload_timestamp},
     };
     for (auto const& [word, timestamp] : words)
         if (text == word)
@@ -169,6 +171,10 @@ kafka::BrokerAnswer answer_on_disk(SavedReal const& real, std::string const& top
         answer.error = kafka::Error::leader_not_available;
         return answer;
     }
+    if (timestamp != kafka::latest_timestamp && kafka::uses_tiered_storage(real.scenario()))
+        throw usage_error("the local logs of a real run with tiered storage show only the latest "
+                          "offset",
+                          "use --time latest, or a simulated run");
     auto const take = [&](kafka::RecordBatch const& batch) {
         answer.offset = batch.base_offset;
         answer.timestamp = batch.max_timestamp.ms();
@@ -253,7 +259,8 @@ static void kafka_get_offsets_options(Options& options, OffsetsArguments& a)
     options.value(
         "--time", a.time, "latest|earliest|max-timestamp|MS",
         "Choose the offset to look up (default: latest). A timestamp in milliseconds finds the "
-        "first record at or after that time; kafka-dump-log shows record timestamps.");
+        "first record at or after that time; kafka-dump-log shows record timestamps. For tiered "
+        "topics: earliest-local, latest-tiered and earliest-pending-upload.");
     options.flag("--exclude-internal-topics", a.exclude_internal, "Exclude internal topics.");
     add_run_folder(options, a);
 }

@@ -39,19 +39,6 @@ using Partitions = std::vector<GroupReset::Partition>;
 
 constexpr std::string_view schema_of_answers = "odradek/kafka-consumer-groups/1";
 
-AdminResult const& answer_of(Cluster& cluster, kafka::AdminRequest request)
-{
-    constexpr sim::Duration longer_than_the_admin{61'000'000'000};
-    AdminResult const* const result = ask(cluster, std::move(request), longer_than_the_admin);
-    if (result == nullptr)
-        throw UserError{ExitCode::violated,
-                        {},
-                        "the admin client returned no result",
-                        "it has not started yet or is busy with an earlier request, so try another "
-                        "time with --at"};
-    return *result;
-}
-
 std::int64_t number_of(std::string_view option, std::string const& text)
 {
     auto const number = kafka::to_number(text);
@@ -90,14 +77,11 @@ Partitions partitions_of(Cluster const& cluster, std::vector<std::string> const&
 // Groups of a cluster, as its coordinators list them.
 std::vector<std::string> all_groups(Cluster& cluster)
 {
-    kafka::ListGroupsOrder order;
-    for (kafka::BrokerRegistration const& broker : cluster.image().brokers())
-        if (!broker.fenced)
-            order.brokers.push_back(broker.id);
     std::vector<std::string> groups;
-    for (kafka::BrokerAnswer const& answer : ask_brokers(cluster, std::move(order)))
+    for (kafka::BrokerAnswer const& answer : list_groups(cluster))
         for (kafka::ListedGroup const& group : answer.groups)
-            groups.push_back(group.group);
+            if (!group.is_share_group())
+                groups.push_back(group.group);
     std::sort(groups.begin(), groups.end());
     return groups;
 }
@@ -420,6 +404,37 @@ ExitCode delete_offsets(ConsumerGroupsArguments const& arguments)
 }
 
 }  // namespace
+
+AdminResult const& answer_of(Cluster& cluster, kafka::AdminRequest request)
+{
+    constexpr sim::Duration longer_than_the_admin{61'000'000'000};
+    AdminResult const* const result = ask(cluster, std::move(request), longer_than_the_admin);
+    if (result == nullptr)
+        throw UserError{ExitCode::violated,
+                        {},
+                        "the admin client returned no result",
+                        "it has not started yet or is busy with an earlier request, so try another "
+                        "time with --at"};
+    return *result;
+}
+
+std::vector<kafka::BrokerAnswer> list_groups(Cluster& cluster)
+{
+    kafka::ListGroupsOrder order;
+    for (kafka::BrokerRegistration const& broker : cluster.image().brokers())
+        if (!broker.fenced)
+            order.brokers.push_back(broker.id);
+    return ask_brokers(cluster, std::move(order));
+}
+
+GroupReset reset_share_group(Cluster& cluster, ConsumerGroupsArguments const& arguments)
+{
+    GroupReset reset(arguments.groups.front(), new_offsets(arguments),
+                     partitions_of(cluster, arguments.group_topics), arguments.execute,
+                     cluster.scenario().start_date().ms() + cluster.now().ms());
+    reset.for_share_group();
+    return reset_group(cluster, std::move(reset));
+}
 
 ExitCode change_consumer_groups(ConsumerGroupsArguments const& arguments)
 {

@@ -36,6 +36,7 @@ DecodedRecord decoded(RecordInFile const& record, Decoder decoder)
                 {}};
     CoordinatorRecordInFile const is = read_coordinator_record(
         decoder == Decoder::consumer_offsets ? CoordinatorTopic::consumer_offsets
+        : decoder == Decoder::share_state    ? CoordinatorTopic::share_state
                                              : CoordinatorTopic::transaction_state,
         *record.key, record.value);
     if (is.problem)

@@ -15,7 +15,13 @@
 namespace odradek::cli {
 
 // What the records of a log are read as.
-enum class Decoder : std::uint8_t { text, cluster_metadata, consumer_offsets, transaction_log };
+enum class Decoder : std::uint8_t {
+    text,
+    cluster_metadata,
+    consumer_offsets,
+    transaction_log,
+    share_state,
+};
 
 struct DumpWishes {
     bool deep{false};           // Records too ...

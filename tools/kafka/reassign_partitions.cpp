@@ -11,6 +11,7 @@
 
 #include "model/messages/alter_partition_reassignments.h"
 #include "tools/kafka/generated_reassignment.h"
+#include "tools/kafka/log_dir_moves.h"
 #include "tools/kafka/reassignment_json.h"
 #include "tools/kafka/saved_cluster.h"
 #include "tools/kafka/words.h"
@@ -142,21 +143,24 @@ Json ids(std::vector<BrokerId> const& brokers)
 // Of --reassignment-json-file.
 std::vector<ReassignedPartition> reassignment_of(ReassignmentArguments const& arguments)
 {
-    std::vector<ReassignedPartition> targets =
-        parse_reassignment(read_file(arguments.reassignment_file));
-    for (ReassignedPartition const& target : targets)
-        if (std::any_of(target.log_dirs.begin(), target.log_dirs.end(),
-                        [](std::string const& directory) { return directory != "any"; }))
-            throw usage_error("moves between log directories of one broker are not simulated",
-                              "set all log_dirs to \"any\", or omit them");
-    return targets;
+    return parse_reassignment(read_file(arguments.reassignment_file));
 }
 
 ExitCode verify(ReassignmentArguments const& arguments, Cluster const& cluster)
 {
     std::vector<ReassignedPartition> const targets = reassignment_of(arguments);
     std::vector<State> const states = states_of(cluster, targets);
-    bool const ongoing = !cluster.image().reassigning().empty();
+    bool ongoing = !cluster.image().reassigning().empty();
+    std::string moves_text;
+    Json moves = Json::array();
+    for (LogDirMove const& move : log_dir_moves(cluster, targets)) {
+        ongoing = ongoing || move.future || !move.current;
+        moves_text += (moves.empty() ? "" : "\n") + move.status();
+        moves.push_back({{"topic", move.topic},
+                         {"partition", move.partition},
+                         {"broker", move.broker.value},
+                         {"done", !move.future && move.current == move.target}});
+    }
     if (is_json(arguments.format)) {
         Json list = Json::array();
         for (State const& state : states)
@@ -167,13 +171,14 @@ ExitCode verify(ReassignmentArguments const& arguments, Cluster const& cluster)
                             {"targetReplicas", ids(state.target.replicas)}});
         fmt::print("{}", dump({{"schema", "odradek/kafka-reassign-partitions/1"},
                                {"ongoing", ongoing},
+                               {"logDirMoves", moves},
                                {"partitions", list}}));
         return ExitCode::held;
     }
     std::string text = "Status of partition reassignment:\n";
     for (State const& state : states)
         text += text_of(state) + "\n";
-    text += "\n";  // The moves between directories: there are none.
+    text += moves_text + "\n";
     fmt::print("{}", text);
     if (!ongoing)
         tell_cleared(cluster, states);
@@ -313,6 +318,8 @@ ExitCode execute(ReassignmentArguments const& arguments, Cluster& cluster)
 {
     std::vector<ReassignedPartition> const proposal = reassignment_of(arguments);
     check_proposal(proposal);
+    std::vector<LogDirMove> const moves = log_dir_moves(cluster, proposal);
+    require_log_dir_moves(cluster, moves);
     if (!arguments.additional && !cluster.image().reassigning().empty())
         throw terse(
             "Cannot execute because there is an existing partition assignment.  Use --additional "
@@ -345,6 +352,7 @@ ExitCode execute(ReassignmentArguments const& arguments, Cluster& cluster)
         throw terse("Error reassigning partition(s):\n" + refused);
     fmt::print("Successfully started partition reassignment{} for {}\n",
                names.size() == 1 ? "" : "s", names_of(names));
+    start_log_dir_moves(cluster, moves);
     say_unchanged("reassign");
     return ExitCode::held;
 }
@@ -373,8 +381,13 @@ ExitCode cancel(ReassignmentArguments const& arguments, Cluster& cluster)
     else
         fmt::print("Successfully cancelled partition reassignment{} for: {}\n",
                    names.size() == 1 ? "" : "s", names_of(names));
-    // Kafka ends no line here.
-    fmt::print("None of the specified partition moves are active.");
+    std::vector<LogDirMove> reversals;
+    for (LogDirMove const& move : log_dir_moves(cluster, targets))
+        if (move.future && move.current)
+            reversals.push_back({move.topic, move.partition, move.broker, *move.current});
+    if (reversals.empty())  // Kafka ends no line here.
+        fmt::print("None of the specified partition moves are active.");
+    start_log_dir_moves(cluster, reversals);
     if (!arguments.preserve_throttles)
         tell_cleared(cluster, states_of(cluster, targets));
     say_unchanged("reassign");
