@@ -100,7 +100,7 @@ void add_share_leader_switches(std::vector<Switch>& switches)
          .off = "a fetch acquires its full amount if there is any room, or any record to redeliver",
          .on = "a fetch acquires only the remaining room, rounded up to the end of a producer's "
                "batch",
-         .judge = "none: the limit is exceeded by more records"}));
+         .judge = "share-window-bounded: the limit is exceeded by more than one batch"}));
     switches.push_back(row<&S::share_redeliveries_shrink>(
         {.name = "share-redeliveries-shrink",
          .doc = "Whether records with a high delivery count are redelivered in smaller portions.",

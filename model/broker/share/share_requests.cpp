@@ -21,6 +21,16 @@ Error existence_error(MetadataImage const& image, TopicPartition partition)
     return image.partition(partition) != nullptr ? Error::none : Error::unknown_topic_or_partition;
 }
 
+std::optional<LeaderHint> leader_hint_for(MetadataImage const& image, TopicPartition partition,
+                                          Error error)
+{
+    if (error != Error::not_leader_or_follower && error != Error::fenced_leader_epoch)
+        return std::nullopt;
+    return ImageLeaders(image).leader_of(partition);
+}
+
+}  // namespace
+
 bool are_well_formed(std::vector<AcknowledgementBatch> const& batches, bool may_renew)
 {
     AcknowledgeType const highest = may_renew ? AcknowledgeType::renew : AcknowledgeType::reject;
@@ -37,16 +47,6 @@ bool are_well_formed(std::vector<AcknowledgementBatch> const& batches, bool may_
     }
     return true;
 }
-
-std::optional<LeaderHint> leader_hint_for(MetadataImage const& image, TopicPartition partition,
-                                          Error error)
-{
-    if (error != Error::not_leader_or_follower && error != Error::fenced_leader_epoch)
-        return std::nullopt;
-    return ImageLeaders(image).leader_of(partition);
-}
-
-}  // namespace
 
 ShareRequests::Pending& ShareRequests::begin(ServiceContext const& at, RequestId request,
                                              ShareSessions::Key session, std::int32_t epoch)

@@ -15,6 +15,9 @@
 
 namespace odradek::kafka::share {
 
+// Whether the ranges ascend, and each has one valid type or one per offset.
+bool are_well_formed(std::vector<AcknowledgementBatch> const& batches, bool may_renew);
+
 // Fires when a client's connection may have ended.
 inline constexpr Timer client_disconnect_timer = timer(TimerKind::share_partition, 1);
 

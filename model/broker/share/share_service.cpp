@@ -35,6 +35,7 @@ bool ShareService::on_request(ServiceContext const& at, RequestId request, Messa
         requests_.on_acknowledge(at, request, *acknowledge);
     else
         return coordination_.on_request(at, request, message);
+    in_use_ = true;
     return true;
 }
 
@@ -59,8 +60,11 @@ void ShareService::on_timer(ServiceContext const& at, Timer which)
 
 bool ShareService::after_input(ServiceContext const& at)
 {
-    Instant next = poll_leader(at);
     auto calls = coordination_.take_calls(at);
+    in_use_ = in_use_ || !calls.empty();
+    if (!in_use_)
+        return false;
+    Instant next = poll_leader(at);
     for (auto& call : calls)
         persister_.submit(persister_context(at),
                           {Persister::Caller::group_coordinator, call.ticket, call.operation,

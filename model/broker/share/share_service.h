@@ -35,6 +35,7 @@ private:
     Persister persister_;
     DeadLetterWriter dead_letters_;
     Instant armed_{Instant::never()};
+    bool in_use_{false};  // Most served clusters never have a share group.
 };
 
 }  // namespace odradek::kafka::share

@@ -235,6 +235,17 @@ std::optional<Offset> SharePartition::fetch_offset(LeaderContext const& at)
     return std::nullopt;
 }
 
+// Source: maybeArchiveStaleBatches, which neither closes a gap nor moves the start offset.
+void SharePartition::skip_compacted(LeaderContext const& at, Offset first, Offset last)
+{
+    SharePartitionChanged skipped =
+        event(ShareChange::compacted, archive(first, last, RecordState::available));
+    skipped.offset = first;
+    bool const is_repeated = std::exchange(reported_compacted_, first) == first;
+    if (!skipped.ranges.empty() || (first < tracked_end() && !is_repeated))
+        report(at, std::move(skipped));
+}
+
 SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
                                                  ShareFetchRequest const& request,
                                                  std::int64_t max_records, Offset offset,
@@ -252,8 +263,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
     if (max_records <= 0)
         return {};
     if (Offset const first = read.batches.front()->base_offset; offset < first)
-        if (Batches removed = archive(offset, first - 1, RecordState::available); !removed.empty())
-            report(at, event(ShareChange::compacted, std::move(removed)));
+        skip_compacted(at, offset, first - 1);
 
     Batches const acquired = Acquisition(*this, at, request, read.batches, last, max_records).run();
     if (acquired.empty())

@@ -56,7 +56,7 @@ char const* story_template(SharePartitionChanged const& event)
     case ShareChange::log_start:
         return "moves the start offset to the log start offset, {start}";
     case ShareChange::compacted:
-        return "skips records that compaction has removed";
+        return "finds that compaction has removed the batch at offset {offset}";
     case ShareChange::rolled_back:
         return "the state write for member {member} fails with {error} and is rolled back";
     case ShareChange::dead_lettered:

@@ -121,6 +121,7 @@ private:
     RecordState released_state(InFlightState const& records) const;
     void lock(LeaderContext const& at, InFlightState& records);
     Batches archive(Offset first, Offset last, RecordState from);
+    void skip_compacted(LeaderContext const& at, Offset first, Offset last);
     Offset lowest_available(LeaderContext const& at) const;
 
     bool is_start_finished();
@@ -149,6 +150,7 @@ private:
     std::uint32_t next_write_{1};
     std::uint32_t pending_dead_letters_{0};
     Effects effects_;
+    Offset reported_compacted_{no_offset};
     bool reported_full_{false};
     std::pair<Offset, Error> reported_error_{no_offset, Error::none};
 };
