@@ -123,7 +123,7 @@ private:
         StaleCoordinatorIncidents coordinators(cluster.names(), evidence_);
         std::unique_ptr<ShareIncidents> shares;
         if (uses_share_groups(*run_.scenario) || run_.scenario->external)
-            shares = make_share_incidents(cluster.names(), evidence_);
+            shares = make_share_incidents(cluster.names(), *run_.scenario, evidence_);
         ElectionIncidents elections;
         std::unique_ptr<TieredIncidents> tiers;
         if (uses_tiered_storage(*run_.scenario))

@@ -115,6 +115,10 @@ public:
         rest(Kind::condition, process_);
         if (is.state == MoveState::completed || is.state == MoveState::recovered)
             lose(names_.partition(is.partition));
+        // Repeated last, because a short explanation keeps only the last lines of a startup.
+        if (is.state == MoveState::recovered && !is.from.empty())
+            to_.sayings.push_back({"has replaced its log with the future log in " + is.to,
+                                   {subject(Kind::partition, names_.partition(is.partition))}});
         weigh(is.state == MoveState::recovered ? Weight::turn : Weight::change);
     }
     void operator()(ReplicaDeleted const& is) const

@@ -193,9 +193,11 @@ public:
     void operator()(TieredLogChanged const& is)
     {
         if (is.kind == TieredLogChanged::Kind::local_segment_deleted &&
-            holds(is.broker, is.partition) && holders_[is.broker] < is.to)
-            lose(is.broker, "deletes its local copy of {record} by local retention{}",
-                 remote_copies_.empty() ? ", although remote storage does not have it" : "");
+            holds(is.broker, is.partition) && holders_[is.broker] < is.to) {
+            holders_.erase(is.broker);
+            add("deletes its local copy of {record} by local retention{}",
+                remote_copies_.empty() ? ", although remote storage does not have it" : "");
+        }
     }
     void operator()(RemoteSegmentChanged const& is)
     {

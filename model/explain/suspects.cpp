@@ -44,7 +44,7 @@ constexpr BugDetails bug_details[] = {
     {.name = "recovery-stops-at-a-gap",
      .summary = "Log recovery accepts a gap between two segments, so a replica that lacks records "
                 "counts as in sync.",
-     .also_breaks = "isr-has-committed offsets-contiguous"},
+     .also_breaks = "isr-has-committed move-preserves-log offsets-contiguous"},
     {.name = "startup-keeps-current-log",
      .summary = "A broker that restarts during a move between log directories replaces its log "
                 "with the incomplete copy, if the controller has already recorded the move.",

@@ -53,17 +53,24 @@ void TierChecker::check_lookup(RemoteRead const& read)
     } else if (read.offset != no_offset) {
         span.to = std::min(span.to, read.offset);
     }
+    auto const& local = replica->log.segments();
+    bool const shadowed = std::any_of(local.begin(), local.end(), [&](LogSegment const& segment) {
+        return segment.max_record_ms() >= wanted &&
+               !segment.find_by_time(wanted, replica->log.start());
+    });
     tiers.scan(read.broker, replica->log, span, [&](BatchRef const& batch) {
         if (batch->base_offset < span.from || batch->end_offset() > span.to || batch->control ||
             batch->record_count == 0 || batch->max_timestamp_ms() < wanted)
             return true;
         report(law("tiered-offset-lookup"),
                fmt::format("broker-{} answered ListOffsets for {} with offset {}, but the batch at "
-                           "offset {} has timestamp {}",
+                           "offset {} has timestamp {}{}",
                            read.broker.value,
                            read.timestamp < 0 ? "the largest timestamp"
                                               : fmt::format("timestamp {}", read.timestamp),
-                           read.offset.value, batch->base_offset.value, batch->max_timestamp_ms()));
+                           read.offset.value, batch->base_offset.value, batch->max_timestamp_ms(),
+                           shadowed ? "; an earlier local segment matches only below the log start"
+                                    : ""));
         return false;
     });
 }

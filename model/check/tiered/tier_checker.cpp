@@ -73,8 +73,10 @@ void TierChecker::see(LogTruncated const& truncation)
 void TierChecker::see(LogRecovered const& recovery)
 {
     EpochHistory& history = tiers.replicas[recovery.broker].history;
+    // A recovered log can have gaps, whose epochs stay as they were.
     for (BatchRef const& batch : recovery.batches)
-        history.append(*batch);
+        if (!history.contains(*batch))
+            history.append(*batch);
     history.end_at(recovery.log_end);
 }
 

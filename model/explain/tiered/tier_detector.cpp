@@ -6,76 +6,14 @@
 #include <fmt/format.h>
 
 #include "model/check/verdicts.h"
-#include "model/explain/invariant_sets.h"
 #include "model/protocol/remote_log_metadata.h"
 
 namespace odradek::kafka::explain {
 
-namespace {
-
-struct TieredPattern {
-    std::string_view name;
-    std::string_view summary;
-    std::string_view invariants;
-    bool ProtocolSwitches::*fix{nullptr};  // With the fix, the pattern explains nothing.
-    std::string_view ticket{};
-    std::string_view fixed_in{};
-    Cause::Kind kind{Cause::Kind::known_bug};
-};
-
-constexpr TieredPattern tiered_patterns[] = {
-    {"half-built-replica-leads",
-     "A replica whose rebuild from remote storage was interrupted joins the ISR without the "
-     "earlier leader epochs and producers. As leader, it deletes the segments of those epochs.",
-     broken_in_tiers, &ProtocolSwitches::rebuild_downloads_first},
-    {"reenabled-tiering-leaves-gap",
-     "After tiered storage is disabled and enabled again, local segments whose remote copies were "
-     "deleted still count as uploaded.",
-     broken_in_tiers, &ProtocolSwitches::deletion_lowers_remote_offset},
-    {"remote-offset-survives-truncation",
-     "Truncation does not lower a replica's highest remote offset, so it deletes new records that "
-     "were never uploaded.",
-     broken_in_tiers, &ProtocolSwitches::truncation_lowers_remote_offset},
-    {"truncation-forgets-remote-log",
-     "A follower that truncates below its first local segment forgets its log start offset and "
-     "leader epochs. As leader, it deletes the earlier remote segments.",
-     broken_in_tiers, &ProtocolSwitches::deep_truncation_rebuilds},
-    {"remote-read-stops-at-epoch-end",
-     "A remote read continues to the end of its segment, even if an election discarded those "
-     "records.",
-     "remote-read-correct", &ProtocolSwitches::remote_read_stops_at_epoch_end},
-    {"size-retention-finds-remote-offset",
-     "A new leader applies retention.bytes before it knows its highest remote offset, and counts "
-     "the segments in both tiers twice.",
-     "tiered-log-start", &ProtocolSwitches::size_retention_finds_remote_offset, "KAFKA-20732",
-     "4.4"},
-    {"remote-overlaps-count-once",
-     "Records that are stored more than once, or are already deleted, count towards "
-     "retention.bytes, so retention deletes too much.",
-     "tiered-log-start", &ProtocolSwitches::remote_overlaps_count_once},
-    {"deleted-topic-leaks-segments",
-     "When a topic is deleted or its tiered storage is disabled, only the current leader tries to "
-     "delete the remote segments, and only once.",
-     "remote-garbage"},
-    {"remote-metadata-lost",
-     "Only __remote_log_metadata lists the remote segments. If it loses or expires records, "
-     "brokers no longer find those segments.",
-     broken_in_tiers,
-     nullptr,
-     {},
-     {},
-     Cause::Kind::design},
-    {"upload-outlives-deletion",
-     "Nothing fences an upload, so it can complete after its segment was recorded as deleted.",
-     "remote-garbage"},
-};
-
-std::string remote_range(RemoteSegment const& segment)
+std::string TierDetector::remote_range(RemoteSegment const& segment)
 {
     return check::offsets_text(segment.from.value, segment.to.value);
 }
-
-}  // namespace
 
 void TierDetector::add(TopicPartition id, std::string_view cause, std::string evidence,
                        std::string symptom)
@@ -98,6 +36,11 @@ void TierDetector::see(check::Fact const& fact)
     } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
         for (BrokerId const member : change->isr)
             on_resumed(change->partition, member);
+        partitions_[change->partition].offline = change->leader == no_broker;
+        if (change->unclean)
+            on_unclean_election(*change);
+    } else if (auto const* read = get_if<RemoteRead>(&fact.is)) {
+        on_read(*read);
     } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
         partitions_[leader->partition].log_start = leader->log_start;
         for (auto const& [id, known] : partitions_[leader->partition].segments)
@@ -112,6 +55,7 @@ void TierDetector::see(check::Fact const& fact)
         Offset& start = partitions_[raise->partition].log_start;
         start = std::max(start, raise->to);
     } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
+        blocked_since_.erase(recovery->broker);
         if (auto& state = partitions_[recovery->partition].replicas[recovery->broker].state)
             state->highest_remote = no_offset;
     } else if (auto const* removal = get_if<ReplicaDeleted>(&fact.is)) {
@@ -168,6 +112,46 @@ void TierDetector::on_resumed(TopicPartition id, BrokerId broker)
                         broker.value, to_string(*emptied), to_string(now_)));
 }
 
+// The first unclean election forks the log, and a second one can return to the abandoned branch.
+void TierDetector::on_unclean_election(PartitionChanged const& change)
+{
+    if (auto const previous = std::exchange(partitions_[change.partition].unclean_election, now_))
+        add(change.partition, "unclean-election",
+            fmt::format("broker-{} won an unclean election at {}, after another one at {}",
+                        change.leader.value, to_string(now_), to_string(*previous)));
+}
+
+void TierDetector::on_read(RemoteRead const& read)
+{
+    Partition& partition = partitions_[read.partition];
+    if (read.kind == RemoteRead::Kind::out_of_range && partition.shadowed.has(read.offset.value) &&
+        std::exchange(partition.last_refused, read.offset) != read.offset)
+        add(read.partition, "remote-segment-shadowed",
+            fmt::format("a shorter segment lies within the one with offset {}", read.offset.value),
+            fmt::format("fetch at offset {} ", read.offset.value));
+    if (read.kind == RemoteRead::Kind::offset_lookup && read.offset == no_offset)
+        add(read.partition, "lookup-stops-at-deleted-segment",
+            fmt::format("broker-{} had log start offset {} at {}", read.broker.value,
+                        read.log_start.value, to_string(now_)),
+            "an earlier local segment");
+    if (read.kind != RemoteRead::Kind::served || !read.read_committed || read.batches.empty() ||
+        read.batches.back()->end_offset() >= read.log_start)
+        return;
+    constexpr sim::Duration request_timeout{30'000'000'000};
+    evidence_.incidents.push_back(
+        {.cause = Cause{Cause::Kind::known_bug, "remote-read-races-deletion",
+                        "If the log start offset passes a remote read in progress, the read misses "
+                        "the aborted transactions in later segments."},
+         .evidence = fmt::format("broker-{} completed a remote read of offset {} at {}, when its "
+                                 "log start offset was {}",
+                                 read.broker.value, read.offset.value, to_string(now_),
+                                 read.log_start.value),
+         .time = now_,
+         .invariants = "G1a",
+         .partition = read.partition,
+         .until = now_ + request_timeout});
+}
+
 void TierDetector::on_truncation(LogTruncated const& truncation)
 {
     auto const& state = partitions_[truncation.partition].replicas[truncation.broker].state;
@@ -210,6 +194,10 @@ void TierDetector::on_segment(RemoteSegmentChanged const& change)
     using Step = RemoteSegmentChanged::Step;
     Segment& segment = partitions_[change.partition].segments[change.segment->id];
     segment.metadata = change.segment;
+    watch_deletion(change, segment);
+    if (change.step == Step::applied && change.state == RemoteSegmentState::copy_finished &&
+        segment.state < change.state)
+        find_nested_segments(*change.segment);
     if (change.step == Step::applied)
         segment.state = std::max(segment.state, change.state);
     else if (change.step == Step::stored || change.step == Step::removed)
@@ -221,6 +209,68 @@ void TierDetector::on_segment(RemoteSegmentChanged const& change)
             fmt::format("broker-{} completed its upload of {} at {}, after the deletion had begun",
                         change.broker.value, remote_range(*change.segment), to_string(now_)),
             "after its deletion");
+}
+
+void TierDetector::watch_deletion(RemoteSegmentChanged const& change, Segment& segment)
+{
+    using Step = RemoteSegmentChanged::Step;
+    using Reason = RemoteDeletionReason;
+    Partition const& partition = partitions_[change.partition];
+    if (change.step == Step::expired) {
+        segment.expired_in = segment.expired_in.value_or(change.leader_epoch);
+        if (change.reason == Reason::disabled || change.reason == Reason::topic_deleted)
+            blocked_since_[change.broker] = {change.segment->id, now_};
+        if (change.reason == Reason::unreferenced_epochs && partition.unclean_election)
+            add(change.partition, "unclean-election",
+                fmt::format("broker-{} deleted the remote segments of unknown epochs at {}, after "
+                            "the unclean election at {}",
+                            change.broker.value, to_string(now_),
+                            to_string(*partition.unclean_election)));
+    }
+    bool const finished =
+        change.step == Step::applied && change.state == RemoteSegmentState::delete_finished;
+    if (auto const blocked = blocked_since_.find(change.broker);
+        blocked != blocked_since_.end() && blocked->second.first == change.segment->id &&
+        (finished || change.step == Step::delete_failed))
+        blocked_since_.erase(blocked);
+    if (finished && segment.expired_in && *segment.expired_in < partition.epoch)
+        add(change.partition, "former-leader-expires-segments",
+            fmt::format("the leader of epoch {} expired {}, and broker-{} learned of the deletion "
+                        "in epoch {}",
+                        segment.expired_in->value, remote_range(*change.segment),
+                        change.broker.value, partition.epoch.value),
+            fmt::format("broker-{} still has log start offset", change.broker.value));
+}
+
+void TierDetector::find_nested_segments(RemoteSegment const& added)
+{
+    Partition& partition = partitions_[added.partition];
+    for (auto const& [id, other] : partition.segments) {
+        RemoteSegment const& inner = added.to <= other.metadata->to ? added : *other.metadata;
+        RemoteSegment const& outer = &inner == &added ? *other.metadata : added;
+        if (other.state != RemoteSegmentState::copy_finished)
+            continue;
+        // The cache has one entry for each epoch and first offset.
+        bool const replaces = std::any_of(
+            added.epochs.begin(), added.epochs.end(),
+            [&epochs = other.metadata->epochs](EpochStart const& a) {
+                return std::any_of(epochs.begin(), epochs.end(), [&](EpochStart const& b) {
+                    return a.epoch == b.epoch && a.start == b.start;
+                });
+            });
+        if (!replaces && inner.from < outer.from)
+            continue;
+        std::string const evidence =
+            fmt::format("the upload of {} finished at {}, when a segment with {} existed",
+                        remote_range(added), to_string(now_), remote_range(*other.metadata));
+        if (replaces)
+            add(added.partition, "remote-segment-shadowed", evidence,
+                "segment with " + remote_range(*other.metadata) + " (");
+        if (inner.to == outer.to)
+            continue;
+        add(added.partition, "remote-segment-shadowed", evidence, "cannot find its segment");
+        partition.shadowed.add(inner.to.value, outer.to.value);
+    }
 }
 
 void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
@@ -240,6 +290,9 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
     };
     if (change.highest_remote == no_offset && !switches_.size_retention_finds_remote_offset)
         return blame("size-retention-finds-remote-offset", "its highest remote offset was unknown");
+    if (change.highest_remote + 1 < partition.log_start)
+        return blame("remote-overlaps-count-once",
+                     "a local segment began below the log start offset");
     Offset end{0};
     for (RemoteSegment const* const segment : counted) {
         char const* const problem =
@@ -253,54 +306,6 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
                 fmt::format("the remote segment with {} {}", remote_range(*segment), problem));
         end = segment->to;
     }
-}
-
-void TierDetector::find_abandoned_segments(TopicPartition id)
-{
-    auto const& segments = partitions_[id].segments;
-    auto const left = std::count_if(segments.begin(), segments.end(),
-                                    [](auto const& entry) { return entry.second.stored; });
-    for (char const* const symptom : {"(topic deleted)", "(tiered storage disabled)"})
-        add(id, "deleted-topic-leaks-segments",
-            fmt::format("{} of the partition's {} segments remain, and no broker has a task for it",
-                        left, segments.size()),
-            symptom);
-}
-
-void TierDetector::attribute(check::Violation const& violation)
-{
-    if (violation.name == "remote-garbage")
-        find_abandoned_segments(violation.partition);
-    auto const& sightings = partitions_[violation.partition].sightings;
-    Sighting const* best = nullptr;
-    TieredPattern const* pattern = nullptr;
-    // A matching symptom is stronger evidence than a later pattern without one.
-    for (Sighting const& sighting : sightings)
-        for (TieredPattern const& known : tiered_patterns)
-            if (known.name == sighting.cause && sighting.time <= violation.time &&
-                (known.fix == nullptr || !(switches_.*known.fix)) &&
-                lists_name(known.invariants, violation.name) &&
-                violation.what.find(sighting.symptom) != std::string::npos &&
-                (best == nullptr || best->symptom.empty() || !sighting.symptom.empty())) {
-                best = &sighting;
-                pattern = &known;
-            }
-    if (best == nullptr)
-        return;
-    Incident incident{.cause = Cause{pattern->kind, std::string{pattern->name},
-                                     std::string{pattern->summary}, std::string{pattern->ticket},
-                                     std::string{pattern->fixed_in}},
-                      .evidence = best->evidence,
-                      .time = best->time,
-                      .invariants = violation.name,
-                      .partition = violation.partition};
-    evidence_.incidents.insert(evidence_.incidents.begin(), incident);
-    if (violation.name == "remote-garbage")
-        return;
-    incident.invariants = violation.name == "remote-read-correct"
-                              ? "inconsistent-offsets poll-skip duplicate phantom-read G1a"
-                              : fmt::format("{}{}", broken_by_tiered_loss, broken_in_tiers);
-    evidence_.incidents.push_back(std::move(incident));
 }
 
 std::unique_ptr<TieredIncidents>

@@ -37,12 +37,17 @@ private:
         RemoteSegmentRef metadata;
         RemoteSegmentState state{};
         bool stored{false};
+        std::optional<Epoch> expired_in;
     };
     struct Partition {
         std::map<BrokerId, Replica> replicas;
         std::map<RemoteSegmentId, Segment> segments;
         std::vector<Sighting> sightings;
         std::optional<sim::Instant> disabled;
+        std::optional<sim::Instant> unclean_election;
+        check::OffsetRanges shadowed;
+        Offset last_refused{no_offset};
+        bool offline{false};
         Offset log_start{0};
         Offset committed{0};
         Epoch epoch{no_epoch};
@@ -51,6 +56,12 @@ private:
     void add(TopicPartition id, std::string_view cause, std::string evidence,
              std::string symptom = {});
     void watch_metadata_topic(Observation const& fact);
+    void on_unclean_election(PartitionChanged const& change);
+    void on_read(RemoteRead const& read);
+    static std::string remote_range(RemoteSegment const& segment);
+    void watch_deletion(RemoteSegmentChanged const& change, Segment& segment);
+    void find_nested_segments(RemoteSegment const& added);
+    void find_final_obstacles(check::Violation const& violation);
     void on_log(TieredLogChanged const& change);
     void on_segment(RemoteSegmentChanged const& change);
     void on_size_retention(RemoteSegmentChanged const& change);
@@ -63,6 +74,8 @@ private:
     ProtocolSwitches const& switches_;
     Evidence& evidence_;
     sim::Instant now_;
+    // Brokers that are deleting a whole remote log, with its last segment.
+    std::map<BrokerId, std::pair<RemoteSegmentId, sim::Instant>> blocked_since_;
     std::map<TopicPartition, Partition> partitions_;
 };
 
