@@ -1,6 +1,7 @@
 #include "model/guided/coverage.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
@@ -65,6 +66,13 @@ Focus focus_of(Cluster& cluster, std::vector<Signal> const& signals)
             focus.peer = effect.peer.node;
         else if (effect.kind == sim::WishKind::reply)
             focus.peer = effect.request.client;
+    // No selector names the remote store, so its client takes its place.
+    if (std::optional<NodeId> const store = cluster.situation().roster.remote_store()) {
+        if (focus.peer == store)
+            focus.peer.reset();
+        if (focus.node == store)
+            focus.node = std::exchange(focus.peer, std::nullopt);
+    }
     for (Signal const& signal : signals)
         if (signal.partition)
             focus.partition = signal.partition;
@@ -88,6 +96,15 @@ std::uint64_t partition_state(Situation const& cluster, TopicPartition id)
             LeaderRole const* const role = replica->leader_role();
             hash = combine(hash, role == nullptr ? 0 : role->pending ? 1 : 2);
             hash = combine(hash, ordering(replica->leader_epoch(), known->leader_epoch));
+            if (replica->move().cleaning_paused)
+                hash = combine(hash, 1);
+            if (replica->tiered() && leader != nullptr) {
+                Log const& log = replica->log();
+                hash = combine(hash, ordering(log.end(), leader->log().local_start()));
+                hash = combine(hash, ordering(log.highest_remote_offset() + 1, log.local_start()));
+                hash = combine(hash, ordering(log.epochs().entries().size(),
+                                              leader->log().epochs().entries().size()));
+            }
             if (leader != nullptr) {
                 Offset const end = replica->log().end();
                 hash = combine(hash, end < leader->log().start()            ? 0

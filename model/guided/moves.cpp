@@ -6,6 +6,7 @@
 #include "model/cluster/process.h"
 #include "model/cluster/steps/selection.h"
 #include "model/guided/targets.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
 
@@ -156,6 +157,56 @@ public:
         return operate(Verb::delete_records, details);
     }
 
+    // -- Optional features
+
+    Result store_fault()
+    {
+        RemoteStoreDetails details;
+        details.stall = random_.percent(25);
+        details.outage = !details.stall;
+        if (random_.percent(30))
+            details.operations = {
+                random_.pick(std::array{RemoteOperation::copy, RemoteOperation::fetch,
+                                        RemoteOperation::fetch_index, RemoteOperation::remove})};
+        action_.with = details;
+        return on_nodes(Verb::remote_store,
+                        random_.percent(70) ? cluster_.roster.brokers() : targets_.broker());
+    }
+
+    Result move_replica()
+    {
+        std::optional<TopicPartition> const id = targets_.partition();
+        NodeId const node = targets_.broker().front();
+        Broker const& broker = *cluster_.engine.process(node).as<Broker>();
+        LogDirs const& dirs = broker.replicas().directories();
+        Partition const* const replica = id ? broker.replicas().partition(*id) : nullptr;
+        if (replica == nullptr || !cluster_.engine.running(node) || dirs.any_offline())
+            return std::nullopt;
+        std::string const topic = cluster_.image().topic(id->topic)->name();
+        auto const to = static_cast<std::uint32_t>(random_.below(dirs.all().size()));
+        // A move to the current directory cancels the move in progress.
+        if (!is_declared(topic) || dirs[to].is_cordoned(*broker.config().broker) ||
+            (to == replica->log().files().directory && !replica->move().cleaning_paused))
+            return std::nullopt;
+        return operate(Verb::move_replica,
+                       MoveReplicaDetails{topic, id->partition, broker.id().value,
+                                          static_cast<std::int32_t>(to), std::nullopt});
+    }
+
+    Result stall_or_fill_directory()
+    {
+        NodeId const node = targets_.broker().front();
+        Broker const& broker = *cluster_.engine.process(node).as<Broker>();
+        auto const index =
+            static_cast<std::int32_t>(random_.below(broker.replicas().directories().all().size()));
+        if (cluster_.scenario.storage.of_directory(broker.id().value, index).empty())
+            return std::nullopt;
+        action_.target.terms.push_back({.kind = SelectorKind::directory, .directory = index});
+        bool const stalls = random_.percent(60);
+        action_.with = stalls ? Details{DiskDetails{.stall = true}} : Details{DiskFullDetails{}};
+        return on_nodes(stalls ? Verb::disk : Verb::disk_full, {node});
+    }
+
     // -- The scenario's own faults
 
     Result chaos_fault(std::size_t index)
@@ -248,10 +299,11 @@ private:
 struct BuiltInMove {
     MoveBuilder::Result (MoveBuilder::*build)();
     std::uint64_t weight;
-    bool joins_chaos{false};  // It is also used beside the scenario's own faults.
+    bool joins_chaos{false};                    // It is also used beside the scenario's own faults.
+    bool (*applies)(Scenario const&){nullptr};  // Null: to every scenario.
 };
 
-constexpr std::array<BuiltInMove, 18> built_in_moves{{
+constexpr std::array<BuiltInMove, 21> built_in_moves{{
     {&MoveBuilder::crash, 16},
     {&MoveBuilder::shutdown, 10},
     {&MoveBuilder::pause, 12},
@@ -270,6 +322,9 @@ constexpr std::array<BuiltInMove, 18> built_in_moves{{
     {&MoveBuilder::elect_leaders, 5, true},
     {&MoveBuilder::reassign, 8, true},
     {&MoveBuilder::delete_records, 1},
+    {&MoveBuilder::store_fault, 16, false, uses_tiered_storage},
+    {&MoveBuilder::move_replica, 16, false, tracks_log_directories},
+    {&MoveBuilder::stall_or_fill_directory, 5, false, tracks_log_directories},
 }};
 
 }  // namespace
@@ -279,8 +334,10 @@ std::vector<std::uint64_t> move_weights(Scenario const& searched)
     constexpr std::uint64_t chaos_fault_weight = 10;
     std::size_t const faults = searched.chaos ? searched.chaos->faults.size() : 0;
     std::vector<std::uint64_t> weights;
-    for (BuiltInMove const& move : built_in_moves)
-        weights.push_back(faults == 0 || move.joins_chaos ? move.weight : 0);
+    for (BuiltInMove const& move : built_in_moves) {
+        bool const applies = move.applies == nullptr || move.applies(searched);
+        weights.push_back(applies && (faults == 0 || move.joins_chaos) ? move.weight : 0);
+    }
     weights.resize(weights.size() + faults, chaos_fault_weight);
     return weights;
 }

@@ -5,6 +5,7 @@
 
 #include "model/cluster/process.h"
 #include "model/guided/branch.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
 
@@ -165,6 +166,7 @@ Scenario scenario_of(Scenario const& searched, std::uint64_t seed, std::vector<S
     scenario.run.seeds = 1;
     scenario.variant.clear();
     scenario.exhibits.clear();
+    scenario.storage.moves_added_later = uses_replica_moves(scenario);
     scenario.chaos.reset();
     scenario.timeline.insert(scenario.timeline.end(), steps.begin(), steps.end());
     for (Require const& required : std::exchange(scenario.expect.require, {}))

@@ -46,6 +46,15 @@ void change_and_sweep(Scenario& scenario, Change const& change)
                   [](LinkRule const& rule) { return rule.from.empty() || rule.to.empty(); });
 }
 
+template <class IsGone>
+void drop_replica_moves(Scenario& scenario, IsGone const& is_gone)
+{
+    std::erase_if(scenario.timeline, [&](Step const& step) {
+        auto const* const move = std::get_if<MoveReplicaDetails>(&step.action.with);
+        return move != nullptr && is_gone(*move);
+    });
+}
+
 // -- Servers
 
 // Numbers behind the one that is gone move up.
@@ -89,6 +98,12 @@ Scenario without_broker(Scenario scenario, std::int32_t id)
     std::int32_t const left = --scenario.cluster.brokers.count;
     renumber(scenario.cluster.broker_config);
     renumber(scenario.storage.brokers);
+    auto const is_its = [id](auto const& one) { return one.broker == id; };
+    drop_replica_moves(scenario, is_its);
+    std::erase_if(scenario.storage.directories, is_its);
+    for (DirectoryDisk& disk : scenario.storage.directories)
+        if (disk.broker)
+            disk.broker = renumber(*disk.broker);
     for (Topic& topic : scenario.topics) {
         for (auto& [partition, replicas] : topic.assignment)
             renumber(replicas);
@@ -99,8 +114,14 @@ Scenario without_broker(Scenario scenario, std::int32_t id)
     });
     for (Step& step : scenario.timeline) {
         if (auto* reassign = std::get_if<ReassignDetails>(&step.action.with))
-            for (ReassignDetails::Partition& one : reassign->partitions)
+            for (ReassignDetails::Partition& one : reassign->partitions) {
+                auto const place = std::find(one.replicas.begin(), one.replicas.end(), id);
+                if (place != one.replicas.end() && !one.log_dirs.empty())
+                    one.log_dirs.erase(one.log_dirs.begin() + (place - one.replicas.begin()));
                 renumber(one.replicas);
+            }
+        if (auto* move = std::get_if<MoveReplicaDetails>(&step.action.with); move && move->broker)
+            move->broker = renumber(*move->broker);
         if (auto* config = std::get_if<ConfigDetails>(&step.action.with); config && config->broker)
             config->broker = renumber(*config->broker);
     }
@@ -147,7 +168,9 @@ bool has_nothing_to_do(Workload const& workload)
 bool is_of_partition(SelectorTerm const& term)
 {
     return term.kind == SelectorKind::leader || term.kind == SelectorKind::follower ||
-           term.kind == SelectorKind::isr || term.kind == SelectorKind::preferred;
+           term.kind == SelectorKind::isr || term.kind == SelectorKind::preferred ||
+           term.kind == SelectorKind::share_coordinator ||
+           term.kind == SelectorKind::remote_metadata;
 }
 
 void sweep_clients(Scenario& scenario)
@@ -175,6 +198,9 @@ void sweep_clients(Scenario& scenario)
 template <class IsGone>
 void drop_reassigned(Scenario& scenario, IsGone const& is_gone)
 {
+    drop_replica_moves(scenario, [&](MoveReplicaDetails const& move) {
+        return move.partition && is_gone({move.topic, *move.partition, {}});
+    });
     std::erase_if(scenario.timeline, [&](Step& step) {
         auto* const reassign = std::get_if<ReassignDetails>(&step.action.with);
         return reassign != nullptr && std::erase_if(reassign->partitions, is_gone) != 0 &&
@@ -251,6 +277,10 @@ Scenario with_one_partition(Scenario const& scenario, Spot const& spot)
         if (auto* reassign = std::get_if<ReassignDetails>(&step.action.with))
             for (ReassignDetails::Partition& one : reassign->partitions)
                 one.partition = 0;
+    for (Step& step : simpler.timeline)
+        if (auto* move = std::get_if<MoveReplicaDetails>(&step.action.with);
+            move && move->partition)
+            move->partition = 0;
     change_and_sweep(simpler, [&](Selector& selector) {
         std::erase_if(selector.terms, [&](SelectorTerm& term) {
             if (!is_of_partition(term))
@@ -332,6 +362,12 @@ Simpler with_fewer_clients(Scenario const& scenario)
                 all.push_back(scenario);
                 all.back().workloads[i].count = count;
                 sweep_clients(all.back());
+            }
+        if (auto const* reader = std::get_if<ReaderWorkload>(&workload.is); reader && reader->share)
+            for (std::ptrdiff_t rule = 0; rule < std::ssize(reader->share->rules); ++rule) {
+                all.push_back(scenario);
+                auto& rules = std::get<ReaderWorkload>(all.back().workloads[i].is).share->rules;
+                rules.erase(rules.begin() + rule);
             }
         auto const* producer = std::get_if<ProducerWorkload>(&workload.is);
         if (producer == nullptr || !producer->rate)

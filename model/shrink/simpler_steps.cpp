@@ -130,6 +130,13 @@ void add_plainer_details(std::vector<Action>& weaker, Action const& action)
     } else if (std::holds_alternative<DiskDetails>(action.with)) {
         add_without_settings<DiskDetails>(weaker, action, &DiskSettings::read, &DiskSettings::write,
                                           &DiskSettings::fsync);
+    } else if (auto const* store = std::get_if<RemoteStoreDetails>(&action.with);
+               store != nullptr && store->operations.size() != 1) {
+        for (RemoteOperation const only : {RemoteOperation::copy, RemoteOperation::fetch,
+                                           RemoteOperation::fetch_index, RemoteOperation::remove}) {
+            weaker.push_back(action);
+            std::get<RemoteStoreDetails>(weaker.back().with).operations = {only};
+        }
     } else if (auto const* loss = std::get_if<PowerLossDetails>(&action.with);
                loss != nullptr && loss->model) {
         weaker.push_back(action);

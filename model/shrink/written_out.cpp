@@ -18,6 +18,9 @@ bool is_drawn(DurationSpec const& spec) { return spec.kind != DurationSpec::Kind
 
 bool draws_replicas(Action const& action)
 {
+    if (auto const* move = std::get_if<MoveReplicaDetails>(&action.with))
+        return !move->from &&
+               (move->topic.empty() || !move->partition || !move->broker || !move->directory);
     auto const* reassign = std::get_if<ReassignDetails>(&action.with);
     return reassign != nullptr && reassign->partitions.empty() && !reassign->cancel;
 }

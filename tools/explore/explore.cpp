@@ -10,6 +10,7 @@
 
 #include "tools/explore/output/formats.h"
 #include "tools/explore/output/text.h"
+#include "tools/explore/space/features.h"
 #include "tools/run/chosen_variants.h"
 #include "tools/run/load.h"
 #include "tools/terminal/signals.h"
@@ -67,15 +68,21 @@ std::optional<kafka::Scenario> load_explored_scenario(ExploreArguments const& ar
     return scenario;
 }
 
-std::vector<FaultKind> read_fault_kinds(std::string const& list)
+std::vector<FaultKind> read_fault_kinds(std::string const& list, kafka::Scenario const& scenario)
 {
     std::set<std::string> chosen;
     for (std::string const& name : csv_fields(list))
         chosen.emplace(choose("--kinds", name, {fault_kind_names.begin(), fault_kind_names.end()}));
     std::vector<FaultKind> kinds;
-    for (std::size_t i = 0; i < fault_kind_names.size(); ++i)
-        if (chosen.empty() || chosen.contains(std::string{fault_kind_names[i]}))
+    for (std::size_t i = 0; i < fault_kind_names.size(); ++i) {
+        bool const named = chosen.contains(std::string{fault_kind_names[i]});
+        std::string_view const missing = missing_feature(static_cast<FaultKind>(i), scenario);
+        if (named && !missing.empty())
+            throw usage_error(fmt::format("--kinds: {} needs {}", fault_kind_names[i], missing),
+                              "remove it from the list");
+        if (named || (chosen.empty() && missing.empty()))
             kinds.push_back(static_cast<FaultKind>(i));
+    }
     return kinds;
 }
 
@@ -105,7 +112,7 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     // Faults outlast every outage limit, or a partition that never fails over would pass.
     sim::Duration const limit = std::max(context.outage.longest, longest_outage_bound(scenario));
     FaultSpace& space = context.space;
-    space.kinds = read_fault_kinds(arguments.kinds);
+    space.kinds = read_fault_kinds(arguments.kinds, scenario);
     space.prune = !arguments.no_pruning;
     space.duration =
         duration("--fault-duration", arguments.fault_duration, std::max(failover, limit) + 1_s);
@@ -177,7 +184,8 @@ void explore_options(Options& options, ExploreArguments& a)
     options.value("--faults", a.faults, "N", "Combine up to N faults (default: 3).");
     options.value("--kinds", a.kinds, "A,B,...",
                   "Use only these kinds of fault: crash, network-cut, pause, replication-cut, "
-                  "response-cut, power-loss, lost-disk (default: all).");
+                  "response-cut, power-loss, lost-disk, failed-directory, store-outage, "
+                  "consumer-crash, consumer-pause (default: all that apply).");
     options.value("--fault-duration", a.fault_duration, "TIME",
                   "End each fault after this time. By default, a fault outlasts the cluster's "
                   "failure detection and every outage limit.");

@@ -1,10 +1,12 @@
 #include "tools/risk/answer.h"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/scenario/extensions.h"
 #include "model/versions/version.h"
 #include "model/words/name.h"
 #include "sim/trace/one_line.h"
@@ -30,12 +32,26 @@ struct Harm {
     char const* sentence;  // "2 % of runs ..."
     Hits RiskRow::*hits;
 };
-constexpr std::array<Harm, 3> harms{{
+constexpr std::array<Harm, 4> harms{{
     {"loss", "data loss", "lost acknowledged records", &RiskRow::loss},
     {"duplicates", "duplicates", "had duplicate records", &RiskRow::duplicates},
     {"outage", "not writable for", "had a partition that was unavailable for writes for",
      &RiskRow::outage},
+    {"skipped", "skipped records", "had a share group that skipped records", &RiskRow::skipped},
 }};
+
+constexpr std::string_view skip_invariant = "share-record-skipped";
+
+// Skipped records are counted only if a share group is checked for them.
+std::span<Harm const> harms_of(Risks const& risks)
+{
+    kafka::Expect const& expect = risks.scenario->expect;
+    bool const checked =
+        kafka::uses_share_groups(*risks.scenario) &&
+        std::ranges::count(expect.skip, skip_invariant) == 0 &&
+        (expect.all_invariants || std::ranges::count(expect.invariants, skip_invariant) != 0);
+    return {harms.data(), harms.size() - (checked ? 0 : 1)};
+}
 
 std::string with_bound(Harm const& harm, char const* words, sim::Duration bound)
 {
@@ -57,12 +73,12 @@ Table risk_table(Risks const& risks)
     using Is = TableColumn::Is;
     Table table;
     table.columns.push_back({"", "configuration", Is::text});
-    for (Harm const& harm : harms)
+    for (Harm const& harm : harms_of(risks))
         table.columns.push_back({with_bound(harm, harm.title, risks.bound), harm.key, Is::text});
     for (RiskRow const& row : risks.rows) {
         TableRow& cells = table.rows.emplace_back();
         cells.cells.emplace_back(risks.name(row));
-        for (Harm const& harm : harms)
+        for (Harm const& harm : harms_of(risks))
             cells.cells.emplace_back(share_words((row.*harm.hits).runs, row.runs) +
                                      mark_against(risks.rows.front(), row, harm));
     }
@@ -106,7 +122,7 @@ std::string ways_to_see(Risks const& risks, bool verbose)
 {
     std::string text;
     for (RiskRow const& row : risks.rows)
-        for (Harm const& harm : harms)
+        for (Harm const& harm : harms_of(risks))
             if (std::optional<std::uint64_t> const seed = (row.*harm.hits).seed;
                 seed && (verbose || text.empty()))
                 text += fmt::format("  {}, {}:\n    {}\n", risks.name(row),
@@ -131,6 +147,9 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound, RiskRow const& firs
     loss.add(run.result.records->lost != 0, run.seed);
     duplicates.add(run.result.records->duplicated != 0, run.seed);
     outage.add(run.result.availability.outages.unwritable.longest > bound, run.seed);
+    skipped.add(std::ranges::count(run.result.violations, skip_invariant,
+                                   &kafka::check::Violation::name) != 0,
+                run.seed);
     latest_seed = run.seed;
     if (this == &first || first.latest_seed != run.seed)
         return;
@@ -180,7 +199,7 @@ std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
     std::string text = fmt::format("{}, {}\n\n", paint.strong(sim::one_line(risks.scenario->name)),
                                    risks.name(first));
     text += risk_faults_text(risks);
-    for (Harm const& harm : harms)
+    for (Harm const& harm : harms_of(risks))
         text += paragraph("  ", 4, answer(risks, first, harm));
     text += "\n" + table_text(risk_table(risks)) + risk_ties_text(risks);
     text += paragraph("  ", 2, what_runs_are(risks));
@@ -219,7 +238,7 @@ std::string risks_json(Risks const& risks)
         for (std::size_t i = 0; i < risks.grid.keys.size(); ++i)
             if (!row.trial.values[i].empty())
                 one["settings"][risks.grid.keys[i]] = row.trial.values[i];
-        for (Harm const& harm : harms) {
+        for (Harm const& harm : harms_of(risks)) {
             Hits const& hits = row.*harm.hits;
             Interval const interval = interval_of(hits.runs, row.runs);
             one[harm.key] = {{"runs", hits.runs}, {"low", interval.low}, {"high", interval.high}};
@@ -243,12 +262,12 @@ std::string risks_json(Risks const& risks)
 std::string risks_csv(Risks const& risks)
 {
     std::string text = "configuration,runs";
-    for (Harm const& harm : harms)
+    for (Harm const& harm : harms_of(risks))
         text += fmt::format(",{0},{0}Low,{0}High", harm.key);
     text += "\n";
     for (RiskRow const& row : risks.rows) {
         text += fmt::format("{},{}", csv_cell(risks.name(row, "as it is")), row.runs);
-        for (Harm const& harm : harms) {
+        for (Harm const& harm : harms_of(risks)) {
             Interval const interval = interval_of((row.*harm.hits).runs, row.runs);
             text += fmt::format(",{},{:.5f},{:.5f}", (row.*harm.hits).runs, interval.low,
                                 interval.high);

@@ -88,7 +88,10 @@ Grid usual_doubts(kafka::Scenario const& scenario)
 std::string faults_for(kafka::Scenario const& scenario)
 {
     auto const harms = [](kafka::Step const& step) {
-        return !step.action.target.empty() || !step.action.between.empty();
+        if (step.action.verb == kafka::Verb::move_replica)
+            return false;
+        return !step.action.target.empty() || !step.action.between.empty() ||
+               step.action.verb == kafka::Verb::remote_store;
     };
     bool const has_faults =
         scenario.chaos || std::any_of(scenario.timeline.begin(), scenario.timeline.end(), harms);

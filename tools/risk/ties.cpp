@@ -41,7 +41,8 @@ TieWarning tie_warning(Risks const& risks, QuoteText quote)
         // A tie in loss alone counts too: with fewer outages, an unsafe setting even looks better.
         if (row.compared == 0 || row.loss.differing != 0)
             continue;
-        bool const differs = row.duplicates.differing != 0 || row.outage.differing != 0;
+        bool const differs = row.duplicates.differing != 0 || row.outage.differing != 0 ||
+                             row.skipped.differing != 0;
         (differs ? equal_loss : equal).push_back(risks.name(row));
         seeds = std::min(seeds, row.compared);
         if (example == nullptr)

@@ -24,11 +24,50 @@ static bool has_lost_disk(NodeId node, Situation const& cluster)
            cluster.engine.process(node).as<Broker>()->replicas().directories().any_offline();
 }
 
+// With auto-join, the voters are not the scenario's controllers: some have yet to join, and one
+// with a new disk no longer matches its entry.
+static bool keeps_joined_majority(Verb verb, Impact const& impact,
+                                  std::vector<ActiveFault> const& active, Situation const& cluster)
+{
+    auto const quorum_of = [&](NodeId node) {
+        return cluster.engine.process(node).as<RaftClient>();
+    };
+    auto const has = [](std::vector<NodeId> const& nodes, NodeId node) {
+        return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    };
+    bool const removes = verb == Verb::remove_controller;
+    std::vector<NodeId> const& hit = removes ? impact.touched : impact.impaired;
+    bool joins = false;
+    bool hits_controller = false;
+    for (NodeId const node : cluster.roster.controllers()) {
+        joins = joins || (quorum_of(node) != nullptr && quorum_of(node)->config().auto_join);
+        hits_controller = hits_controller || has(hit, node);
+    }
+    if (!joins || !hits_controller)
+        return true;
+    std::optional<NodeId> const leader = cluster.controllers().active();
+    if (!leader)
+        return false;
+    int margin = 0;
+    for (Voter const& voter : quorum_of(*leader)->voters().list()) {
+        if (removes && has(hit, voter.node))
+            continue;
+        bool works = !has(hit, voter.node) && cluster.engine.running(voter.node) &&
+                     quorum_of(voter.node)->key() == voter.key;
+        for (ActiveFault const& fault : active)
+            works = works && !has(fault.impact.impaired, voter.node);
+        margin += works ? 1 : -1;
+    }
+    return margin > 0;
+}
+
 bool ChaosBudget::allows(Verb verb, Impact const& impact, std::vector<ActiveFault> const& active,
                          Situation const& cluster) const
 {
     Budget const& budget = cluster.scenario.chaos->budget;
     if (budget.keep_in_sync && !keeps_in_sync(verb, impact, active, cluster))
+        return false;
+    if (budget.keep_quorum && !keeps_joined_majority(verb, impact, active, cluster))
         return false;
     if (impact.impaired.empty())
         return true;

@@ -16,6 +16,8 @@ ordered_json explored_fault_json(Fault const& fault, FaultSpace const& space)
     std::vector<std::string> targets;
     for (std::size_t const server : fault.targets)
         targets.push_back(space.servers[server].selector);
+    if (!fault.selector.empty())
+        targets = {fault.selector};
     return {{"kind", name_of(fault.kind)},
             {"targets", targets},
             {"atNs", fault.at.ns},

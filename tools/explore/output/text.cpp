@@ -5,7 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
+#include "tools/explore/space/features.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
 #include "tools/text/values.h"
@@ -186,18 +188,24 @@ std::vector<std::string> covered(Exploration const& all)
     }
     std::vector<std::string> kinds;
     for (FaultKind const kind : space.kinds)
-        kinds.push_back(is_partial_cut(kind) ? fmt::format("{} ({})", name_of(kind),
-                                                           to_string(space.partial_cut_duration))
-                                             : std::string{name_of(kind)});
-    return {fmt::format("{} in {}, each searched as one partition with little traffic",
-                        counted(partitions, "partition"), counted(all.classes.size(), "class")),
-            fmt::format("all combinations of up to {}: {} in total, and {} skipped as equivalent",
-                        counted(all.faults_covered(), "fault"), counted(total.runs, "run"),
-                        total.pruned),
-            fmt::format("faults of a replica, a controller or a rack, lasting {}: {}",
-                        to_string(space.duration), fmt::join(kinds, ", ")),
-            "faults that begin together, or just after an acknowledgement, ISR change or election",
-            "write outages longer than " + to_string(all.context.outage.longest)};
+        kinds.push_back(is_long(kind) ? fmt::format("{} ({})", name_of(kind),
+                                                    to_string(space.partial_cut_duration))
+                                      : std::string{name_of(kind)});
+    std::vector<std::string> items{
+        fmt::format("{} in {}, each searched as one partition with little traffic",
+                    counted(partitions, "partition"), counted(all.classes.size(), "class")),
+        fmt::format("all combinations of up to {}: {} in total, and {} skipped as equivalent",
+                    counted(all.faults_covered(), "fault"), counted(total.runs, "run"),
+                    total.pruned),
+        fmt::format("faults of a replica, a controller or a rack, lasting {}: {}",
+                    to_string(space.duration), fmt::join(kinds, ", ")),
+        "faults that begin together, or just after an acknowledgement, ISR change or election",
+        "write outages longer than " + to_string(all.context.outage.longest)};
+    if (kafka::uses_tiered_storage(all.baseline.scenario))
+        items.emplace_back("faults of the leader of the remote log metadata");
+    if (kafka::uses_share_groups(all.baseline.scenario))
+        items.emplace_back("faults of a share group's coordinators, and faults after a delivery");
+    return items;
 }
 
 std::vector<std::string> not_covered(Exploration const& all)
@@ -207,12 +215,18 @@ std::vector<std::string> not_covered(Exploration const& all)
         fmt::format("lost disks on a majority of the metadata quorum ({}), which can lose data "
                     "whatever the topic settings are",
                     counted(all.context.space.quorum_majority(), "server")));
-    items.emplace_back("other seeds, timings and loads; faults of clients; "
-                       "faults aimed at coordinators and internal topics");
+    kafka::Scenario const& scenario = all.baseline.scenario;
+    bool const has_roles =
+        kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario);
+    items.push_back(fmt::format("other seeds, timings and loads; faults of {}clients; "
+                                "faults aimed at {}coordinators and internal topics",
+                                kafka::uses_share_groups(scenario) ? "other " : "",
+                                has_roles ? "other " : ""));
+    for (std::string const& item : features_not_covered(scenario))
+        items.push_back(item);
     if (ignores_partial_cut_outages(all.context))
         items.emplace_back("unavailability during a partial cut (replication-cut, response-cut): "
                            "one blocks writes in any cluster; --outage counts it");
-    kafka::Scenario const& scenario = all.baseline.scenario;
     for (kafka::Workload const& workload : scenario.workloads)
         if (std::holds_alternative<kafka::TransformWorkload>(workload.is))
             items.push_back(fmt::format(

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/figures/metrics.h"
+#include "tools/explore/space/features.h"
 #include "tools/run/jobs.h"
 #include "tools/text/counted.h"
 
@@ -75,6 +76,17 @@ ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverag
             frontier_.push_back({{}, *state});
         else if (kind == Moment::Kind::acknowledgement)
             coverage_.gap = "no record is acknowledged, even without faults";
+    if (frontier_.empty())
+        return;
+    FeatureState const features = frontier_.front().state.features;
+    if (!features.has_remote_records && expects_remote_records(subject_))
+        coverage_.gap = "no local segment was uploaded and deleted before the first fault";
+    if (features.share_workloads.empty())
+        return;
+    if (std::optional<State> const state = trial.await({Moment::Kind::delivery}))
+        frontier_.push_back({{}, *state});
+    else
+        coverage_.gap = "no share consumer receives a record, even without faults";
 }
 
 std::vector<ClassSearch::Branch> ClassSearch::plan(BranchPoint const& point)

@@ -76,7 +76,8 @@ RunRecord survey_cluster(Exploration& all)
     cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
         std::string const topic = cluster.names().topic(id.topic);
         observed[id].replicas = broker_numbers(partition.replicas);
-        if (topic != "__consumer_offsets" && topic != "__transaction_state")
+        if (topic != "__consumer_offsets" && topic != "__transaction_state" &&
+            topic != "__share_group_state" && topic != "__remote_log_metadata")
             all.placement.topics[topic].push_back(observed[id]);
         else if (id.partition == 0)
             check_internal_topic(all, topic, observed[id].replicas);

@@ -4,9 +4,11 @@
 #include <memory>
 #include <utility>
 
+#include "model/cluster/situation.h"
 #include "model/observations/any.h"
 #include "model/scenario/reader.h"
 #include "tools/explore/space/classes.h"
+#include "tools/explore/space/features.h"
 #include "tools/terminal/signals.h"
 
 namespace odradek::cli::explore {
@@ -104,6 +106,14 @@ void Trial::observe(kafka::check::Fact const& fact)
         mark(is_election ? Moment::Kind::election : Moment::Kind::isr_change);
     } else if (get_if<kafka::QuorumLeaderElected>(&fact.is) != nullptr) {
         mark(Moment::Kind::controller_election);
+    } else if (auto const* log = get_if<kafka::TieredLogChanged>(&fact.is); is_subject(log)) {
+        if (log->kind == kafka::TieredLogChanged::Kind::rebuild_started)
+            mark(Moment::Kind::rebuild);
+    } else if (auto const* poll = get_if<kafka::ShareConsumerEvent>(&fact.is);
+               poll != nullptr && poll->kind == kafka::ShareConsumerEvent::Kind::delivered &&
+               is_subject(poll)) {
+        lock_holder_ = cluster_.names().client(poll->client);
+        mark(Moment::Kind::delivery);
     }
 }
 
@@ -116,12 +126,15 @@ void Trial::mark(Moment::Kind kind)
         return;
     state_.at = sim::Instant{(cluster_.now().ns / 1000 + 1) * 1000};
     state_.controller = active_controller(cluster_);
+    state_.features = feature_state(subject_, cluster_.situation());
+    state_.features.lock_holder = lock_holder_;
     moments_.push_back(state_);
 }
 
 Faults retime(Faults const& faults, Subject const& subject, Context const& context)
 {
     Faults moved;
+    std::optional<State> state;
     for (std::size_t i = 0; i < faults.size(); ++i) {
         Fault fault = faults[i];
         sim::Instant const previous = i == 0 ? subject.start : moved.back().at;
@@ -129,9 +142,12 @@ Faults retime(Faults const& faults, Subject const& subject, Context const& conte
         if (fault.moment.kind != Moment::Kind::together) {
             Trial trial{subject, with_faults(subject.scenario, moved, context.space), context};
             trial.advance_to(previous);
-            if (std::optional<State> const state = trial.await(fault.moment))
+            state = trial.await(fault.moment);
+            if (state)
                 fault.at = state->at;
         }
+        if (state)
+            retarget(fault, *state, context.space);
         moved.push_back(std::move(fault));
     }
     return moved;

@@ -59,6 +59,7 @@ private:
     std::vector<State> moments_;
     std::optional<kafka::Offset> first_new_offset_;  // Since the last fault or partition change.
     std::optional<std::uint32_t> committing_client_;
+    std::string lock_holder_;
 };
 
 // Moves each fault to its moment in a run of `subject`. A fault whose moment does not occur there

@@ -9,6 +9,8 @@
 #include "model/cluster/figures/metrics.h"
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
+#include "model/scenario/extensions.h"
+#include "tools/explore/space/features.h"
 #include "tools/text/counted.h"
 
 namespace odradek::cli::explore {
@@ -20,9 +22,9 @@ namespace {
 bool reconfigures_cluster(kafka::Action const& action)
 {
     using enum kafka::Verb;
-    constexpr std::array verbs{create_topic,      add_partitions,    config,
-                               reassign,          update_features,   add_controller,
-                               remove_controller, unregister_broker, migrate};
+    constexpr std::array verbs{
+        create_topic,      add_partitions,    config,  reassign,    update_features, add_controller,
+        remove_controller, unregister_broker, migrate, move_replica};
     auto const* const upgrade = std::get_if<kafka::CleanRestartDetails>(&action.with);
     return std::ranges::count(verbs, action.verb) != 0 || (upgrade != nullptr && upgrade->kafka);
 }
@@ -145,10 +147,13 @@ Baseline make_baseline(kafka::Scenario scenario)
     keep_clients_running(baseline);
     require_durability(baseline);
     select_bounds(baseline);
+    prepare_features(baseline);
     kafka::Run& run = baseline.scenario.run;
-    if (run.settle < 30_s)
-        baseline.changes.emplace_back("the settle phase lasts 30 s");
-    run.settle = std::max(run.settle, 30_s);
+    // A share group recovers only after a session and a record lock have expired.
+    sim::Duration const settle = kafka::uses_share_groups(baseline.scenario) ? 90_s : 30_s;
+    if (run.settle < settle)
+        baseline.changes.push_back(fmt::format("the settle phase lasts {} s", settle / 1_s));
+    run.settle = std::max(run.settle, settle);
     run.duration = baseline.start - sim::Instant{} + 30_s;
     run.seeds = 1;
     baseline.scenario.variant.clear();

@@ -14,12 +14,22 @@ namespace {
 struct FaultTarget {
     ServerSet servers;
     std::string rack;  // Empty: a single server.
+    std::string role{};
 };
 
 template <class T>
 bool has_item(std::vector<T> const& items, T item)
 {
     return std::find(items.begin(), items.end(), item) != items.end();
+}
+
+std::vector<std::string> feature_roles(Server const& server, State const& state)
+{
+    std::vector<std::string> roles;
+    for (auto const& [role, broker] : state.features.roles)
+        if (broker == server.broker)
+            roles.push_back(role);
+    return roles;
 }
 
 std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier,
@@ -41,11 +51,15 @@ std::vector<FaultTarget> fault_targets(State const& state, Faults const& earlier
         if (!has_item(state.replicas, servers[i].broker) &&
             (state.controller == i || (standbys && servers[i].voter)))
             targets.push_back({{i}, {}});
+        else if (auto const roles = feature_roles(servers[i], state);
+                 !roles.empty() && !has_item(state.replicas, servers[i].broker))
+            targets.push_back({{i}, {}, roles.front()});
         racks[servers[i].rack].push_back(i);
     }
     for (auto const& [rack, members] : racks)
         if (!rack.empty() && members.size() > 1 && std::ranges::any_of(members, [&](std::size_t i) {
-                return servers[i].voter || has_item(state.replicas, servers[i].broker);
+                return servers[i].voter || has_item(state.replicas, servers[i].broker) ||
+                       !feature_roles(servers[i], state).empty();
             }))
             targets.push_back({members, rack});
     return targets;
@@ -56,7 +70,9 @@ bool accepts_fault(std::size_t server, Fault const& fault, Faults const& earlier
 {
     return std::ranges::none_of(earlier, [&](Fault const& other) {
         return other.end() > fault.at && has_item(other.targets, server) &&
-               (!(is_cut(other.kind) || is_partial_cut(other.kind)) || other.kind == fault.kind ||
+               (!(is_cut(other.kind) || is_partial_cut(other.kind) ||
+                  other.kind == FaultKind::failed_directory) ||
+                other.kind == fault.kind ||
                 (other.kind == FaultKind::network_cut && is_cut(fault.kind)));
     });
 }
@@ -75,6 +91,12 @@ bool destroys_metadata(Faults const& faults, FaultSpace const& space)
 bool restrict_targets(Fault& fault, State const& state, Faults const& earlier,
                       FaultSpace const& space)
 {
+    if (fault.kind == FaultKind::store_outage || hits_consumer(fault.kind))
+        return false;
+    if (fault.kind == FaultKind::failed_directory &&
+        (fault.targets.size() != 1 ||
+         !state.features.directories.contains(space.servers[fault.targets[0]].broker)))
+        return false;
     bool const replicas_only = fault.kind == FaultKind::replication_cut;
     auto const is_exempt = [&](std::size_t i) {
         if (fault.kind == FaultKind::response_cut)
@@ -114,9 +136,41 @@ std::string target_with_roles(FaultTarget const& target, State const& state,
         if (has_item(state.replicas, server.broker))
             role = server.broker == state.leader ? " (leader)" : " (follower)";
         names.push_back(server.selector + role);
+        if (!target.role.empty())
+            names.back() += " (" + target.role + ")";
     }
     return target.rack.empty() ? names.front()
                                : fmt::format("rack {} [{}]", target.rack, fmt::join(names, ", "));
+}
+
+std::string fault_form(Fault const& fault, State const& state, Faults const& faults)
+{
+    auto const later =
+        std::ranges::count_if(faults, [&](Fault const& other) { return other.at > fault.at; });
+    return static_cast<char>((fault.end() > state.at ? 'a' : 'p') + static_cast<int>(fault.kind)) +
+           std::to_string(later);
+}
+
+// Faults of the remote store and of share consumers.
+void add_serverless_faults(Faults& faults, Fault const& pattern, State const& state,
+                           Faults const& earlier, FaultSpace const& space)
+{
+    auto const add = [&](std::string const& selector, std::string const& text) {
+        Fault fault = pattern;
+        fault.selector = selector;
+        fault.target_text = text;
+        retarget(fault, state, space);
+        if (std::ranges::none_of(earlier, [&](Fault const& other) {
+                return other.end() > fault.at && other.target_text == fault.target_text;
+            }))
+            faults.push_back(std::move(fault));
+    };
+    if (pattern.kind == FaultKind::store_outage && state.features.tiered)
+        add("", "the remote store");
+    if (hits_consumer(pattern.kind))
+        for (std::string const& workload : state.features.share_workloads)
+            add(fmt::format("client:{}[0]", workload),
+                fmt::format("share consumer {}[0]", workload));
 }
 
 // Empty if the server does not matter to the partition.
@@ -124,7 +178,14 @@ std::string server_form(std::size_t index, State const& state, Faults const& fau
                         Server const& server)
 {
     bool const is_replica = has_item(state.replicas, server.broker);
-    if (!is_replica && !server.voter && state.controller != index)
+    std::string hosted = fmt::format("{}", fmt::join(feature_roles(server, state), ","));
+    if (state.features.internal_replicas.contains(server.broker))
+        hosted += state.features.internal_replicas.at(server.broker);
+    bool const was_coordinator = std::ranges::any_of(faults, [&](Fault const& fault) {
+        return !fault.role.empty() && has_item(fault.targets, index);
+    });
+    if (!is_replica && !server.voter && state.controller != index && hosted.empty() &&
+        !was_coordinator)
         return {};
     char role = '-';
     if (is_replica)
@@ -132,16 +193,14 @@ std::string server_form(std::size_t index, State const& state, Faults const& fau
                : has_item(state.isr, server.broker) ? 'I'
                : has_item(state.elr, server.broker) ? 'E'
                                                     : 'R';
-    std::string form = server.traits + '/' + role + (state.controller == index ? "A" : "");
-    bool const has_recovered = state.isr.size() == state.replicas.size();
+    std::string form = server.traits + hosted + '/' + role + (state.controller == index ? "A" : "");
+    bool const has_recovered =
+        state.isr.size() == state.replicas.size() && !state.features.has_history();
     for (Fault const& fault : faults) {
         bool const is_active = fault.end() > state.at;
         if (!has_item(fault.targets, index) || (!is_active && has_recovered))
             continue;
-        auto const later = std::count_if(faults.begin(), faults.end(),
-                                         [&](Fault const& other) { return other.at > fault.at; });
-        form += static_cast<char>((is_active ? 'a' : 'p') + static_cast<int>(fault.kind));
-        form += std::to_string(later);
+        form += fault_form(fault, state, faults);
     }
     return form;
 }
@@ -151,18 +210,51 @@ std::string server_form(std::size_t index, State const& state, Faults const& fau
 Faults next_faults(State const& state, Faults const& earlier, FaultSpace const& space)
 {
     Faults faults;
-    for (FaultTarget const& target : fault_targets(state, earlier, space))
-        for (FaultKind const kind : space.kinds) {
-            Fault fault{kind, target.servers, {}, {}, state.moment, state.at, space.duration};
-            if (is_partial_cut(kind))
-                fault.duration = space.partial_cut_duration;
+    std::vector<FaultTarget> const targets = fault_targets(state, earlier, space);
+    for (FaultKind const kind : space.kinds) {
+        Fault const pattern{kind,
+                            {},
+                            {},
+                            {},
+                            state.moment,
+                            state.at,
+                            is_long(kind) ? space.partial_cut_duration : space.duration};
+        add_serverless_faults(faults, pattern, state, earlier, space);
+        for (FaultTarget const& target : targets) {
+            Fault fault = pattern;
+            fault.targets = target.servers;
+            fault.role = target.role;
             if (!restrict_targets(fault, state, earlier, space))
                 continue;
             fault.target_text = target_with_roles({fault.targets, target.rack}, state, space);
+            retarget(fault, state, space);
             faults.push_back(std::move(fault));
         }
-    std::ranges::stable_sort(faults, {}, &Fault::kind);
+    }
     return faults;
+}
+
+void retarget(Fault& fault, State const& state, FaultSpace const& space)
+{
+    FeatureState const& features = state.features;
+    if (auto const host = features.roles.find(fault.role); host != features.roles.end()) {
+        auto const server = static_cast<std::size_t>(
+            std::ranges::find(space.servers, host->second, &Server::broker) -
+            space.servers.begin());
+        std::ranges::replace(fault.cut_from, server, fault.targets[0]);
+        fault.targets = {server};
+        fault.target_text = target_with_roles({fault.targets, {}, fault.role}, state, space);
+    } else if (fault.kind == FaultKind::failed_directory) {
+        std::int32_t const broker = space.servers[fault.targets[0]].broker;
+        if (features.directories.contains(broker))
+            fault.selector =
+                fmt::format("directory:{}/{}", broker, features.directories.at(broker));
+    } else if (std::string const holder = "client:" + features.lock_holder;
+               hits_consumer(fault.kind) &&
+               holder.starts_with(fault.selector.substr(0, fault.selector.rfind('[') + 1))) {
+        fault.selector = holder;
+        fault.target_text = "share consumer " + features.lock_holder;
+    }
 }
 
 std::string canonical_form(State const& state, Faults const& faults, FaultSpace const& space)
@@ -174,6 +266,9 @@ std::string canonical_form(State const& state, Faults const& faults, FaultSpace 
     std::multiset<std::string> forms;
     for (auto const& [rack, members] : racks)
         forms.insert(fmt::format("{}{}", rack.empty() ? "" : "rack ", fmt::join(members, " ")));
+    for (Fault const& fault : faults)
+        if (fault.targets.empty())
+            forms.insert(fault.selector + fault_form(fault, state, faults));
     // The first of several simultaneous faults names the event that they follow.
     auto const first = std::ranges::find(faults, state.at, &Fault::at);
     return fmt::format("{} {}", first == faults.end() ? 0 : static_cast<int>(first->moment.kind),

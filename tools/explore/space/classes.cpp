@@ -7,6 +7,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/situation.h"
+#include "model/config/server_config.h"
 #include "tools/explore/space/branches.h"
 #include "tools/text/counted.h"
 
@@ -94,7 +95,10 @@ std::vector<Server> servers_of(kafka::Cluster const& cluster)
         if (auto const index = roster.number_of(Role::controller, node)) {
             server.selector = fmt::format("controller:{}", *index);
             server.rack = spec.rack_of_controller(*index);
-            server.voter = *index < spec.controllers.initial_voters.value_or(INT32_MAX);
+            server.voter = *index < spec.controllers.initial_voters.value_or(INT32_MAX) ||
+                           kafka::resolve_quorum_config(cluster.scenario().run.kafka,
+                                                        spec.config_of_controller(*index))
+                               .controller_quorum_auto_join_enable;
             server.traits += (server.voter ? "c" : "o") +
                              override_group(spec.controller_config, *index) +
                              override_group(spec.controller_machines, *index) +
@@ -107,6 +111,9 @@ std::vector<Server> servers_of(kafka::Cluster const& cluster)
             server.traits += "b" + override_group(spec.broker_config, server.broker) +
                              override_group(spec.broker_machines, server.broker) +
                              override_group(storage.brokers, server.broker);
+            if (std::ranges::count(storage.directories, std::optional(server.broker),
+                                   &kafka::DirectoryDisk::broker) != 0)
+                server.traits += server.selector;
         }
         server.traits += network_traits(server, cluster.scenario());
     }

@@ -23,8 +23,10 @@ kafka::Selector select_servers(ServerSet const& servers, FaultSpace const& space
 kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
 {
     using kafka::Verb;
-    constexpr std::array verbs{Verb::crash,     Verb::partition,  Verb::pause,    Verb::partition,
-                               Verb::partition, Verb::power_loss, Verb::disk_wipe};
+    constexpr std::array verbs{Verb::crash,       Verb::partition, Verb::pause,
+                               Verb::partition,   Verb::partition, Verb::power_loss,
+                               Verb::disk_wipe,   Verb::disk_fail, Verb::remote_store,
+                               Verb::kill_client, Verb::pause};
     static_assert(verbs.size() == fault_kind_names.size());
     kafka::Step step;
     step.trigger = kafka::At{fault.at - sim::Instant{}};
@@ -36,11 +38,15 @@ kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
     else if (fault.kind == FaultKind::response_cut)
         step.action.between = {select_servers(fault.targets, space),
                                {{*kafka::parse_selector_term("clients").value}}};
+    else if (!fault.selector.empty())
+        step.action.target = {{*kafka::parse_selector_term(fault.selector).value}};
     else
         step.action.target = select_servers(fault.targets, space);
     step.action.symmetric = fault.kind != FaultKind::response_cut;
     if (fault.kind == FaultKind::power_loss)
         step.action.with = kafka::PowerLossDetails{};
+    if (fault.kind == FaultKind::store_outage)
+        step.action.with.emplace<kafka::RemoteStoreDetails>().outage = true;
     return step;
 }
 
@@ -66,6 +72,17 @@ bool destroys_data(FaultKind kind)
     return kind == FaultKind::power_loss || kind == FaultKind::lost_disk;
 }
 
+bool hits_consumer(FaultKind kind)
+{
+    return kind == FaultKind::consumer_crash || kind == FaultKind::consumer_pause;
+}
+
+bool is_long(FaultKind kind)
+{
+    return is_partial_cut(kind) || kind == FaultKind::store_outage ||
+           kind == FaultKind::consumer_pause;
+}
+
 std::size_t FaultSpace::quorum_majority() const
 {
     return static_cast<std::size_t>(std::ranges::count_if(servers, &Server::voter)) / 2 + 1;
@@ -78,7 +95,9 @@ std::string_view moment_text(Moment moment)
                                "just after a follower copies a batch",
                                "just after an ISR change",
                                "just after a leader change",
-                               "just after a controller election"};
+                               "just after a controller election",
+                               "during a rebuild from the remote store",
+                               "just after a delivery to a share consumer"};
     return texts[static_cast<std::size_t>(moment.kind)];
 }
 
@@ -90,7 +109,11 @@ std::string fault_text(Fault const& fault)
                                  "is cut off from the other replicas",
                                  "cannot send responses to clients",
                                  "loses power",
-                                 "loses its disks and is down"};
+                                 "loses its disks and is down",
+                                 "cannot use the replica's log directory",
+                                 "is unavailable",
+                                 "crashes and is down",
+                                 "is paused"};
     return fmt::format("{}, {} {} for {}", moment_text(fault.moment), fault.target_text,
                        effects[static_cast<std::size_t>(fault.kind)], to_string(fault.duration));
 }

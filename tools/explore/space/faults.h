@@ -22,14 +22,23 @@ enum class FaultKind : std::uint8_t {
     response_cut,     // From the leader to the clients: requests arrive, but responses do not.
     power_loss,
     lost_disk,
+    failed_directory,  // The log directory with the replica.
+    store_outage,
+    consumer_crash,  // A member of a share group.
+    consumer_pause,
 };
-inline constexpr std::array<std::string_view, 7> fault_kind_names{
-    "crash", "network-cut", "pause", "replication-cut", "response-cut", "power-loss", "lost-disk"};
+inline constexpr std::array<std::string_view, 11> fault_kind_names{
+    "crash",        "network-cut",    "pause",         "replication-cut",
+    "response-cut", "power-loss",     "lost-disk",     "failed-directory",
+    "store-outage", "consumer-crash", "consumer-pause"};
 
 std::string_view name_of(FaultKind kind);
 bool is_cut(FaultKind kind);          // Between servers.
 bool is_partial_cut(FaultKind kind);  // The controller does not notice it.
 bool destroys_data(FaultKind kind);
+bool hits_consumer(FaultKind kind);
+// It lasts as long as a partial cut, to outlast a record lock or the restart of a broker.
+bool is_long(FaultKind kind);
 
 struct Server {
     std::string selector;  // "broker:1"
@@ -60,6 +69,8 @@ struct Moment {
         isr_change,
         election,
         controller_election,
+        rebuild,   // Of a replica, from the remote store.
+        delivery,  // To a share consumer, which then holds locks.
     };
     Kind kind{Kind::together};
     unsigned changes{0};  // ISR and leader changes since the previous fault.
@@ -75,6 +86,8 @@ struct Fault {
     Moment moment;
     sim::Instant at;
     sim::Duration duration;
+    std::string selector{};  // Of a directory or a client; it replaces `targets` in the step.
+    std::string role{};      // Set if the server was chosen only for this FeatureState role.
 
     sim::Instant end() const { return at + duration; }
 };

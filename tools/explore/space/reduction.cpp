@@ -8,8 +8,10 @@
 
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
+#include "model/scenario/extensions.h"
 #include "model/scenario/reader.h"
 #include "model/text/name_pattern.h"
+#include "tools/explore/space/features.h"
 
 namespace odradek::cli::explore {
 
@@ -37,7 +39,9 @@ bool reads_topic(kafka::Workload const& workload, std::string const& topic)
 
 kafka::Workload reduce_workload(kafka::Workload workload, std::string const& topic)
 {
-    workload.count = 1;
+    // The members of a share group compete for the same partition.
+    workload.count =
+        kafka::share_spec_of(workload) != nullptr ? std::clamp(workload.count, 1, 2) : 1;
     workload.start = 5_s;
     if (auto* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is)) {
         reader->topics = {topic};
@@ -136,6 +140,9 @@ Subject reduce(Subject const& full)
     scenario.cluster.config["offsets.topic.num.partitions"] = "1";
     scenario.cluster.config["transaction.state.log.num.partitions"] = "1";
     remove_dangling_references(scenario, full.topic);
+    reduce_features(scenario, full);
+    if (kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario))
+        reduced.start = reduced.start + 5_s;
     return reduced;
 }
 
@@ -148,8 +155,13 @@ std::string settings_key(kafka::Scenario const& scenario, std::string const& top
     std::string key = has_own_expectations ? topic : "";
     for (auto const& [name, value] : declared_config(scenario, topic))
         key += fmt::format("\n{}={}", name, value);
-    for (auto const& [settings, workload] : distinct_clients(scenario, topic))
+    for (auto const& [settings, workload] : distinct_clients(scenario, topic)) {
         key += settings;
+        if (kafka::ShareSpec const* const share = kafka::share_spec_of(*workload);
+            share != nullptr &&
+            std::ranges::count(share->rules, topic, &kafka::ShareRule::topic) != 0)
+            key += topic;
+    }
     return key;
 }
 
