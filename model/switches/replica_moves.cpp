@@ -12,7 +12,8 @@ void add_replica_move_switches(std::vector<Switch>& switches)
          .read_in = "ReplicaFetcherThread.truncate",
          .off = "the future log is truncated only if it is longer than the current log",
          .on = "the future log is truncated by leader epoch, like a follower",
-         .judge = "move-preserves-log: the promoted log has records that were truncated"}));
+         .judge = "move-preserves-log, replicas-identical-after-settle: the promoted log has "
+                  "records that were truncated"}));
     switches.push_back(row<&ProtocolSwitches::move_survives_leader_change>(
         {.name = "move-survives-leader-change",
          .doc = "Whether a move between log directories continues in a new leader epoch.",

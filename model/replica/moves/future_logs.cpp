@@ -185,8 +185,8 @@ ReplicaManager::FutureLogs::Copied ReplicaManager::FutureLogs::copy(TopicPartiti
     auto const limit =
         std::min(at_.config.replica_fetch_max_bytes, at_.config.replica_fetch_response_max_bytes);
     std::vector<BatchRef> batches;
-    copied.bytes = source.read(at_.env, copied.from, source.end(),
-                               static_cast<std::uint64_t>(limit), true, batches);
+    source.read(at_.env, copied.from, source.end(), static_cast<std::uint64_t>(limit), true,
+                batches);
     for (BatchRef const& batch : batches)
         if (batch->damaged)
             return {copied.from, 0, batch->base_offset};
@@ -197,8 +197,14 @@ ReplicaManager::FutureLogs::Copied ReplicaManager::FutureLogs::copy(TopicPartiti
         return {copied.from};  // The logs have diverged.
     if (first != log.end())
         restart(log, partition, first);
-    for (BatchRef const& batch : batches)
+    for (BatchRef const& batch : batches) {
+        // A failed append is reported after this input, so a roll behind it could leave a gap.
+        if (copied.bytes != 0 &&
+            log.segments().back().full_for(*batch, partition.topic(), at_.env.wall) != nullptr)
+            break;
         log.append_as_follower(at_.env, batch, partition.topic(), at_.out);
+        copied.bytes += batch->size_bytes;
+    }
     follow_offsets(id);
     return copied;
 }
