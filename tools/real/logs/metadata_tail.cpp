@@ -203,6 +203,12 @@ struct MetadataTail::Reading {
             if (!is_prelude(fact))
                 change.means.push_back(std::move(fact));
         image.apply(*change.batch);
+        // A busy controller can fence and unfence a broker in one batch. observations_of()
+        // compares with the image before the batch, and so misses the second change.
+        for (std::size_t i = 0, count = change.means.size(); i < count; ++i)
+            if (auto const* fenced = get_if<kafka::BrokerFenced>(&change.means[i]);
+                fenced != nullptr && image.is_active(fenced->broker))
+                change.means.emplace_back(kafka::BrokerUnfenced{fenced->broker});
         return change;
     }
     // With ZooKeeper a partition is assigned first, and then has a state. Whom it begins with was
