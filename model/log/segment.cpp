@@ -244,11 +244,19 @@ void LogSegment::flush(Env const& env, bool notify, Out& out)
 }
 
 // Kafka renames at once and deletes later, so that who is still reading may go on.
+// The disk does not show this step's changes yet, and opening a log removes its .deleted files.
+static bool is_being_removed(Out const& out, sim::FileId file)
+{
+    return std::any_of(out.wishes().begin(), out.wishes().end(), [&](sim::Wish const& wish) {
+        return wish.kind == sim::WishKind::remove && wish.file == file;
+    });
+}
+
 void LogSegment::mark_deleted(Env const& env, Duration delay, Out& out)
 {
     auto const mark = [&](sim::FileId file, std::string_view suffix) {
         std::string const marked = path(suffix) + ".deleted";
-        if (auto const older = env.disk->find(marked))
+        if (auto const older = env.disk->find(marked); older && !is_being_removed(out, *older))
             out.remove(*older);
         out.rename(file, marked);
         out.arm(timer(TimerKind::log_file_delete, file.value), delay);
