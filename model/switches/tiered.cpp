@@ -75,7 +75,7 @@ void add_tiered_switches(std::vector<Switch>& switches)
          .doc = "Whether the cleanup of a failed upload is recorded in the metadata topic and "
                 "retried.",
          .source = "KAFKA-17428",
-         .read_in = "RLMCopyTask.copyLogSegment, RLMExpirationTask.cleanupExpiredRemoteLogSegments",
+         .read_in = "RLMCopyTask.copyLogSegment",
          .since = {4, 0},
          .off = "the cleanup is tried once, and the attempt stays in COPY_SEGMENT_STARTED",
          .on = "the attempt moves to DELETE_SEGMENT_STARTED, and the expiration task retries its "
@@ -126,7 +126,7 @@ void add_tiered_switches(std::vector<Switch>& switches)
         {.name = "deletion-lowers-remote-offset",
          .doc = "Whether deleted remote segments stop counting towards the highest remote offset.",
          .source = "proposed fix to RemoteLogLeaderEpochState, not in Kafka",
-         .read_in = "RemoteLogLeaderEpochState",
+         .read_in = "RemoteLogManager.findHighestRemoteOffset",
          .since = no_release,
          .off =
              "after tiering is disabled and enabled again, local segments still count as uploaded",

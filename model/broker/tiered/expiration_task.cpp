@@ -31,7 +31,9 @@ RetainedBytes retained_bytes(TaskContext const& at, RemoteLog const& remote,
 {
     RetainedBytes bytes;
     Offset counted_from{INT64_MAX};
-    Offset const first_local = remote.log.highest_remote_offset() + (at.since(4, 4) ? 1 : 0);
+    Offset first_local = remote.log.highest_remote_offset() + (at.since(4, 4) ? 1 : 0);
+    if (at.switches.remote_overlaps_count_once)
+        first_local = std::max(first_local, remote.log.start());
     for (LogSegment const& segment : remote.log.segments())
         if (segment.base() >= first_local) {
             bytes.local += static_cast<std::int64_t>(segment.size_bytes());
