@@ -1,0 +1,39 @@
+// The process of a `share-group` workload: a KafkaShareConsumer (KIP-932) and its application. It
+// is implemented in share/.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/config/client_config.h"
+#include "model/process/extension_process.h"
+#include "model/scenario/scenario.h"
+
+namespace odradek::kafka {
+
+class ShareConsumer : public ExtensionProcess {
+public:
+    struct Setup {
+        std::uint32_t client{0};
+        std::int32_t member{0};  // The index within the workload.
+        std::string name;
+        ConsumerConfig config;
+        ReaderWorkload workload;
+        Instant stop;
+        Instant settle;  // The end of `run.duration`.
+        std::vector<NodeId> bootstrap;
+        KafkaVersion version;
+        ProtocolSwitches switches;
+    };
+
+    virtual void set_processing(std::optional<DurationSpec> const& processing, bool per_record) = 0;
+    virtual std::uint64_t records() const = 0;  // Returned by poll(), including redeliveries.
+    virtual bool is_unstable() const = 0;       // It should be in its group, but is not.
+};
+
+std::unique_ptr<ExtensionProcess> make_share_consumer(ShareConsumer::Setup setup);
+
+}  // namespace odradek::kafka
