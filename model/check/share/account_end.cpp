@@ -1,0 +1,117 @@
+// Determines the final state of each record of a share partition.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/check/share/account.h"
+
+namespace odradek::kafka::share_check {
+
+void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool members_are_idle)
+{
+    Offset limit = scope.log.high_watermark();
+    RangeMap<bool> in_log;
+    if (leader != nullptr) {
+        if (scope.config.read_committed)
+            limit = std::min(limit, leader->last_stable_offset);
+        check::OffsetRanges kept;
+        for (BatchRef const& batch : leader->batches.one_by_one())
+            check::add_records(kept, *batch, leader->log_start, limit);
+        kept.for_each(0, limit.value, [&](std::int64_t begin, std::int64_t end) {
+            in_log.assign(Offset{begin}, Offset{end}, true);
+        });
+    } else {
+        in_log.assign(Offset{scope.removed.end_from(0)}, limit, true);
+    }
+    // A leader delivers new records in order, and idle consumers have nothing buffered.
+    if (sees_leader() || !members_are_idle)
+        delivered_end_ = no_offset;
+    std::array bounds{first_offset_.value_or(no_offset), start_, delivered_end_, max_offset};
+    std::sort(bounds.begin(), bounds.end());
+    fates_ = {};
+    scope.log.entries().for_each(Offset{0}, limit, [&](Offset from, Offset to, LogEntry entry) {
+        if (entry.kind == LogEntry::Kind::no_record)
+            return;
+        records_.for_each(from, to, [&](Offset first, Offset last, Record record) {
+            if (record.batch_epoch != no_epoch && record.batch_epoch != entry.epoch)
+                record = {};
+            if (!sees_leader())
+                check_isolation(scope, first, last, record);
+            if (entry.kind != LogEntry::Kind::committed &&
+                (record.read_committed || scope.config.read_committed))
+                return;
+            for (Offset const bound : bounds) {
+                in_log.for_each(first, std::min(last, bound),
+                                [&](Offset begin, Offset end, bool kept) {
+                                    add_final(scope, begin, end, record, kept);
+                                });
+                first = std::max(first, bound);
+            }
+        });
+    });
+    if (example_)
+        report_missed(scope, final_ranges_[example_->first], example_->second);
+}
+
+Fate Account::fate_of(Record const& record, Offset offset, bool in_log) const
+{
+    if (record.outcome != Fate::unfinished)
+        return record.outcome;
+    if (record.requested != Fate::unfinished && (offset < start_ || record.passed))
+        return record.requested;
+    if (record.passed)
+        return Fate::skipped;
+    if (!in_log)
+        return Fate::deleted;
+    if (first_offset_ ? offset < *first_offset_ : fetched_at_ != sim::Instant::never())
+        return Fate::before_start;
+    return offset < start_ || (offset < delivered_end_ && record.deliveries == 0)
+               ? Fate::skipped
+               : Fate::unfinished;
+}
+
+void Account::add_final(Scope const& scope, Offset begin, Offset end, Record const& record,
+                        bool in_log)
+{
+    Fate const fate = fate_of(record, begin, in_log);
+    fates_[static_cast<std::size_t>(fate)] += end - begin;
+    if (fate == Fate::exhausted && !record.failed && !record.external)
+        exhausted_without_fault_ += end - begin;
+    FinalRange* const last = final_ranges_.empty() ? nullptr : &final_ranges_.back();
+    if (last != nullptr && last->fate == fate && last->deliveries == record.deliveries) {
+        last->end = end;
+        last->records += end - begin;
+    } else {
+        final_ranges_.push_back({begin, end, end - begin, fate, record.deliveries});
+    }
+    scope.verdicts.exercised(law("share-record-skipped"), static_cast<std::uint64_t>(end - begin));
+    if (fate != Fate::skipped && (fate != Fate::exhausted || record.deliveries > 0))
+        return;
+    missed_ += end - begin;
+    // The violation describes the first skipped range, or else the first exhausted one.
+    if (!example_ || final_ranges_[example_->first].fate < fate)
+        example_ = {final_ranges_.size() - 1, record};
+}
+
+void Account::report_missed(Scope const& scope, FinalRange const& range, Record const& record) const
+{
+    Offset const begin = range.begin;
+    Offset const end = range.end;
+    std::vector<check::Proof> proofs{
+        first_offset_reason_,
+        scope.log.truncation(),
+        {record.passed, "the leader moves the group past " + offsets(begin, end)}};
+    if (record.delivered && !record.external)
+        proofs.push_back(
+            {record.delivered, fmt::format("{} receives {}", scope.names.client(record.client),
+                                           offsets(begin, end))});
+    Reporter{scope.key, record.passed ? record.passed : scope.now, scope.names, scope.verdicts}
+        .violated(law("share-record-skipped"), missed_,
+                  fmt::format("the group moved past {} without {}", offsets(begin, end),
+                              range.fate == Fate::exhausted ? "a delivery, after the last attempt"
+                              : record.deliveries == 0      ? "a delivery"
+                                                            : "an acknowledgement"),
+                  std::move(proofs));
+}
+
+}  // namespace odradek::kafka::share_check

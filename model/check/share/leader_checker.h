@@ -1,0 +1,66 @@
+// Checks one in-memory instance of a share partition, from its loading on: holders, delivery
+// counts, locks, the start offset, the window and dead letters.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/check/share/account.h"
+
+namespace odradek::kafka::share_check {
+
+class LeaderChecker {
+public:
+    // Before 4.2, Kafka promises only that a fetch begins inside the window.
+    enum class Window : std::uint8_t { limits_fetch, limits_first_offset };
+
+    explicit LeaderChecker(Window window) : window_(window) {}
+
+    void see(Scope const& scope, SharePartitionChanged const& event);
+    void finish(Scope const& scope, sim::Instant healed) const;
+    void unload() { loaded_ = false; }
+
+    bool is_loaded() const { return loaded_; }
+    // The reason why it cannot deliver, if no acknowledgement or lock timeout can change that.
+    std::optional<check::Proof> deadlock() const;
+
+private:
+    struct Lock {
+        RecordState state{RecordState::available};
+        std::int16_t count{0};
+        bool writing{false};
+        std::string member;
+        Stamp changed;
+        Stamp session_ended;
+        sim::Instant deadline;
+
+        bool operator==(Lock const&) const = default;
+    };
+    struct Transition {
+        Scope const& scope;
+        SharePartitionChanged const& event;
+        ShareStateBatch range;
+        Lock const& before;
+
+        void violates(LawId invariant, std::string_view verb, std::string const& rest) const;
+    };
+
+    void check_acquisition(Transition const& step) const;
+    static void check_release(Transition const& step);
+    static void check_dead_letter(Transition const& step);
+    void check_window(Scope const& scope, SharePartitionChanged const& event) const;
+    void move_start(Scope const& scope, SharePartitionChanged const& event);
+    void apply(Scope const& scope, SharePartitionChanged const& event, ShareStateBatch range);
+
+    Window window_;
+    RangeMap<Lock> locks_;
+    Offset start_;
+    Offset end_;
+    bool loaded_{true};
+    std::int32_t highest_limit_{0};
+    std::optional<check::Proof> blocked_;
+    bool read_fails_{false};  // Otherwise the window blocks it.
+};
+
+}  // namespace odradek::kafka::share_check

@@ -1,0 +1,47 @@
+// Reports the violations of one share partition.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/check/verdicts.h"
+#include "model/protocol/share_state.h"
+
+namespace odradek::kafka::share_check {
+
+// A check::Moment that can be compared, and can be unset.
+struct Stamp : check::Moment {
+    explicit operator bool() const { return time != sim::Instant{}; }
+    bool operator==(Stamp const& other) const { return time == other.time && event == other.event; }
+};
+
+inline std::string offsets(Offset begin, Offset end)
+{
+    return check::offsets_text(begin.value, end.value);
+}
+
+struct Reporter {
+    SharePartitionKey const& key;
+    Stamp now;
+    Names const& names;
+    check::Verdicts& verdicts;
+
+    void violated(LawId invariant, std::int64_t count, std::string const& what,
+                  std::vector<check::Proof> proofs = {}) const
+    {
+        verdicts.violated(invariant,
+                          check::violation_with_life(
+                              key.partition, now, static_cast<std::uint64_t>(count),
+                              "share group " + key.group + ": " + what, std::move(proofs)));
+    }
+    // The current event contradicts an earlier one.
+    void contradicts(LawId invariant, std::int64_t count, std::string const& what,
+                     check::Proof earlier = {}) const
+    {
+        violated(invariant, count, what, {std::move(earlier), {now, what}});
+    }
+};
+
+}  // namespace odradek::kafka::share_check
