@@ -148,7 +148,8 @@ num.recovery.threads.per.data.dir B int 1,4.0:2 >=1 sim dynamic
 num.replica.alter.log.dirs.threads B int - sim
     The number of threads that move replicas between directories.
 replica.alter.log.dirs.io.max.bytes.per.second B long 9223372036854775807 >=0 sim dynamic
-    The maximum rate of moving replicas between log directories, in bytes per second.
+    The maximum rate of moving replicas between log directories, in bytes per second. Dynamic only.
+    ! as in Kafka, only a dynamic value applies
 compression.type BC enum producer {producer,uncompressed,gzip,snappy,lz4,zstd} sim dynamic
     The compression codec for stored records; `producer` keeps the producer's codec.
 compression.gzip.level BC int -1 {-1,1,2,3,4,5,6,7,8,9} none dynamic

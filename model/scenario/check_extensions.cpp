@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -66,6 +67,19 @@ void check_broker_storage(Decoder& decoder)
         store != nullptr && !tiered)
         decoder.warning(*store, "\"remoteStore\" has no effect without tiered storage",
                         fmt::format("set \"{}\": true in cluster.config", tiered_storage_key));
+}
+
+// Only BrokerConfigHandler applies this quota, so Kafka ignores it in server.properties.
+void warn_of_static_move_throttle(Decoder& decoder)
+{
+    constexpr std::string_view key = "replica.alter.log.dirs.io.max.bytes.per.second";
+    std::vector<std::string> places{"/cluster/config"};
+    for (auto const& [id, config] : decoder.scenario().cluster.broker_config)
+        places.push_back(fmt::format("/cluster/nodeConfig/broker:{}", id));
+    for (std::string const& place : places)
+        if (Node const* const value = value_at(decoder.root(), fmt::format("{}/{}", place, key)))
+            decoder.warning(*value, fmt::format("Kafka ignores a static {}", key),
+                            "set it with a \"config\" step");
 }
 
 void check_auto_join(Decoder& decoder)
@@ -232,6 +246,7 @@ void Decoder::add_internal_topics()
 void Decoder::check_extensions()
 {
     check_broker_storage(*this);
+    warn_of_static_move_throttle(*this);
     check_auto_join(*this);
     Node const* share_type = nullptr;
     for (Workload const& workload : scenario_.workloads) {

@@ -107,6 +107,8 @@ bool read_directory_name(Decoder& decoder, Member const& member, DirectoryDisk& 
             R"(write the broker ID and the index in log.dirs: "2/0", "*/1" or "*/*")");
         return false;
     }
+    if (decoder.scenario().cluster.brokers.count == 0)  // Already reported.
+        return true;
     std::int32_t const count = most_log_directories(decoder, disk.broker);
     if (count == 0)
         decoder.key_error(member, fmt::format("broker {} does not exist", parts[0]));
