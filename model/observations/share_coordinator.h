@@ -45,7 +45,7 @@ struct ShareGroupEvent {
         left,
         expired,
         assigned,  // `partitions` is the member's whole assignment.
-        // The next three are reported when the request to the share coordinator is issued.
+        // The next two are reported when the request to the share coordinator is issued.
         initializing,  // For a heartbeat.
         resetting,     // For an operator.
         deleting,      // For an operator.

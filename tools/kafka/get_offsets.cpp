@@ -171,10 +171,9 @@ kafka::BrokerAnswer answer_on_disk(SavedReal const& real, std::string const& top
         answer.error = kafka::Error::leader_not_available;
         return answer;
     }
-    if (timestamp != kafka::latest_timestamp && kafka::uses_tiered_storage(real.scenario()))
-        throw usage_error("the local logs of a real run with tiered storage show only the latest "
-                          "offset",
-                          "use --time latest, or a simulated run");
+    if (timestamp < kafka::earliest_timestamp && kafka::uses_tiered_storage(real.scenario()))
+        throw usage_error("this --time is not supported for a real run with tiered storage",
+                          "use earliest, latest or a timestamp, or a simulated run");
     auto const take = [&](kafka::RecordBatch const& batch) {
         answer.offset = batch.base_offset;
         answer.timestamp = batch.max_timestamp.ms();
