@@ -139,7 +139,7 @@ def check_sweep(program, run):
 
 
 def check_risk(program, run):
-    steps = program.scenario["timeline"]
+    steps = [step for step in program.scenario["timeline"] if step["do"] != "move-replica"]
     if "chaos" not in program.scenario and not any({"target", "between"} & set(s) for s in steps):
         return  # `risk` adds faults of its own.
     # Trying the scenario's own value makes `risk` repeat exactly this run.

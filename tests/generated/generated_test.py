@@ -14,6 +14,13 @@ from functools import partial
 from pathlib import Path
 
 from cases import SECOND
+from feature_cases import AUDIT_START_NS, feature_case
+from feature_oracles import (
+    audited_records,
+    check_share_states,
+    check_tiered_loss,
+    committed_offsets,
+)
 from formats import check_formats, longest_ns
 from loss import check_loss, expected_ranges, read_sends
 from mixed_cases import mixed_case
@@ -68,16 +75,26 @@ def check_case(program, case, seed, counts):
     run = program.run("--out", str(out), "--backend", "posix", "--no-fsync", "--data", str(data))
     if run["counts"]["events"] >= case.scenario["run"]["maxEvents"]:
         raise ProgramError("the event budget is exhausted")
-    sends = read_sends(next(out.rglob("history.ndjson")))
-    ranges = expected_ranges(run, sends, data, case.removal)
-    low, high = ranges["lost"]
+    history = next(out.rglob("history.ndjson"))
+    sends = read_sends(history)
+    workloads = case.scenario["workloads"]
     counts[f"outcome {run['outcome']}"] += 1
     counts["scenarios with safe settings"] += case.safe
-    counts["scenarios with loss"] += low > 0
-    counts["scenarios with bounds instead of an exact loss"] += low < high
     counts["scenarios with an outage of 1 s or more"] += longest_ns(run) >= SECOND
     counts["scenarios with a probe"] += case.probed
-    yield from check_loss(run, ranges)
+    if "auditor" in workloads:
+        counts["scenarios with an audit of a tiered topic"] += 1
+        audited = audited_records(history, AUDIT_START_NS, run["endNs"])
+        yield from check_tiered_loss(run, sends, audited, case.removal)
+    else:
+        ranges = expected_ranges(run, sends, data, case.removal)
+        low, high = ranges["lost"]
+        counts["scenarios with loss"] += low > 0
+        counts["scenarios with bounds instead of an exact loss"] += low < high
+        yield from check_loss(run, ranges)
+    if "workers" in workloads and not run["violations"]:
+        counts["scenarios with checked share group states"] += 1
+        yield from check_share_states(run, workloads["workers"], committed_offsets(run, data))
     if case.probed:
         yield from check_outage(run, sends)
     if case.safe:
@@ -85,8 +102,8 @@ def check_case(program, case, seed, counts):
     yield from check_formats(program, run, seed)
 
 
-def run_seed(path, seed):
-    case, counts, failures = generate(seed), Counter(), []
+def run_seed(path, generator, seed):
+    case, counts, failures = generator(seed), Counter(), []
     with tempfile.TemporaryDirectory(prefix="odradek-generated-", dir=SCRATCH) as directory:
         try:
             failures.extend(
@@ -114,15 +131,20 @@ def main():
     parser.add_argument("--seeds", type=seed_range, default="1..200", metavar="A..B")
     parser.add_argument("--jobs", type=int, default=1, metavar="N")
     parser.add_argument("--print", type=int, metavar="SEED", help="print a scenario and exit")
+    parser.add_argument(
+        "--features", action="store_true", help="use tiered storage, share groups and disks"
+    )
     arguments = parser.parse_args()
+    generator = feature_case if arguments.features else generate
     if arguments.print is not None:
-        print(json.dumps(generate(arguments.print).scenario, indent=2))
+        print(json.dumps(generator(arguments.print).scenario, indent=2))
         return 0
     if not arguments.program:
         parser.error("the program is required")
     failed, totals = 0, Counter()
     with ProcessPoolExecutor(arguments.jobs) as pool:
-        for has_failed, counts in pool.map(partial(run_seed, arguments.program), arguments.seeds):
+        check = partial(run_seed, arguments.program, generator)
+        for has_failed, counts in pool.map(check, arguments.seeds):
             failed += has_failed
             totals.update(counts)
     for name, count in sorted(totals.items()):
