@@ -27,7 +27,7 @@ enum class ShareChange : std::uint8_t {
     session_released,
     lock_expired,
     aborted,
-    log_start,  // `offset` is the log start offset; `ranges` may be empty.
+    log_start,      // `offset` is the log start offset; `ranges` may be empty.
     compacted,      // The read at `offset` began above it; `ranges` is empty in a gap.
     rolled_back,    // The write failed with `error`; the coordinator may still have applied it.
     dead_lettered,  // ARCHIVED after the write to the dead-letter topic ended with `error`.
@@ -43,11 +43,11 @@ enum class ShareChange : std::uint8_t {
 };
 inline std::string to_string(ShareChange change)
 {
-    constexpr std::array names{
-        "loaded",      "acquired",      "renewed",          "accepted",      "rejected",
-        "gap",         "released",      "session_released", "lock_expired",  "aborted",
-        "log_start",   "compacted",     "rolled_back",      "dead_lettered", "writing",
-        "start_moved", "session_ended", "window_full",      "read_failed",   "unloaded"};
+    constexpr std::array names{"loaded",        "acquired",      "renewed",     "accepted",
+                               "rejected",      "gap",           "released",    "session_released",
+                               "lock_expired",  "aborted",       "log_start",   "compacted",
+                               "rolled_back",   "dead_lettered", "writing",     "start_moved",
+                               "session_ended", "window_full",   "read_failed", "unloaded"};
     return names.at(static_cast<std::size_t>(change));
 }
 
