@@ -463,7 +463,9 @@ Completion Disk::load(Instant now, Chance& chance, FileId id, std::uint64_t from
 Completion Disk::begin(Instant now, Operation operation)
 {
     Device& device = device_of(operation.file);
-    if (!device.conditions.stalled || operation.error == DiskError::gone)
+    // A mounted file system knows without its device that it is full.
+    bool const full = operation.error == DiskError::no_space && device_index(operation.file) != 0;
+    if (!device.conditions.stalled || operation.error == DiskError::gone || full)
         return carry_out(now, operation);
     operation.number = ++held_last_;
     device.held.push_back(operation);

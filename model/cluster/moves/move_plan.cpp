@@ -51,6 +51,9 @@ std::vector<Movable> movable(MoveReplicaDetails const& details, std::vector<Node
             Partition const* const replica = broker->replicas().partition(id);
             if (replica == nullptr)
                 continue;
+            if (details.topic.empty() && !details.from && replica->name().starts_with("__") &&
+                replica->log().empty())
+                continue;
             std::uint32_t const source = replica->log().files().directory;
             Movable one{id, broker, destinations_of(details, *broker, source)};
             if (!one.destinations.empty() &&

@@ -121,6 +121,7 @@ void ReplicaManager::FutureLogs::create(TopicPartition id, std::uint32_t directo
     at_.out.replace(files.metadata, sim::share<PartitionMetadataFile>(id));
     replicas_.logs_.came(log);
     replicas_.partitions_.future_logs().emplace(id, std::move(log));
+    write_checkpoints(directory);  // They may still describe an earlier log of the partition.
 }
 
 void ReplicaManager::FutureLogs::attach(TopicPartition id)
