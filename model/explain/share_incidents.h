@@ -20,7 +20,7 @@ public:
         "share-stale-epoch-reloads share-truncation-resets-start "
         "share-dead-letters-retried share-initialization-idempotent share-start-passes-filled-gap "
         "share-late-deletion "
-    "share-deleted-group-overwrites "
+        "share-deleted-group-overwrites "
         "share-aborted-batch-spans-start share-start-survives-clearing";
 };
 

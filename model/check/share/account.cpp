@@ -97,7 +97,8 @@ void Account::count_delivery(Record& record, std::int64_t size, Stamp now)
 {
     if (record.deliveries++ > 0)
         redeliveries_[static_cast<std::size_t>(record.reason)] += size;
-    record.reason = Redelivery::unknown;
+    if (!sees_leader())
+        record.reason = Redelivery::unknown;
     record.delivered = now;
 }
 
@@ -185,7 +186,7 @@ void Account::acquire(Scope const& scope, SharePartitionChanged const& event,
         if (entry.kind == LogEntry::Kind::no_record)
             return;
         update(from, to, [&](Offset begin, Offset end, Record& record) {
-            if (record.batch_epoch != entry.epoch)
+            if (record.batch_epoch != no_epoch && record.batch_epoch != entry.epoch)
                 record = {};
             record.batch_epoch = entry.epoch;
             record.read_committed = event.read_committed;
@@ -206,7 +207,9 @@ void Account::acquire(Scope const& scope, SharePartitionChanged const& event,
                                 event.broker.value, offsets(begin, end)),
                     {record.finalized,
                      fmt::format("the acknowledgement of {} succeeds", offsets(begin, end))});
-            record.finalized = record.passed = {};
+            record.finalized = {};
+            if (event.leader_epoch == leader_epoch_)
+                record.passed = {};
             record.leader_epoch = event.leader_epoch;
             record.count = range.delivery_count;
             record.outcome = Fate::unfinished;

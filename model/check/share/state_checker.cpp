@@ -52,10 +52,12 @@ StateChecker::Result StateChecker::see(Scope const& scope, ShareStateStored cons
     }
     bool const initializes =
         event.kind == Kind::initialized || (last_ && event.initialized_at > last_->initialized_at);
+    // A duplicate that leaves the state as it was does not outdate a leader that has loaded it.
+    bool const repeats = last_ && event.state == last_->state;
     // A leader may also move the start offset back to the end of a truncated log.
     bool const resets =
         event.kind == Kind::deleted ||
-        (initializes && (reset_requested_ || was_reset_ ||
+        (initializes && (reset_requested_ || (was_reset_ && !repeats) ||
                          (event.state.start != no_offset && !scope.log.truncation().what.empty())));
     if (last_ && !resets) {
         if (event.kind == Kind::loaded)

@@ -80,11 +80,12 @@ void ShareDetector::on_change(SharePartitionChanged const& change)
             change.partition,
             {Cause::Kind::known_bug, "share-start-survives-clearing",
              "When the last tracked record finishes, the start offset moves to the next offset, "
-             "even if that is below the log start offset."},
+             "even if that is below the log start offset. Clients are not affected. This follows "
+             "from Kafka's source, and was not observed on real brokers."},
             "share-start-offset",
             fmt::format("broker-{} cleared its tracked records below the log start offset {}",
                         change.broker.value, partition.log_start.value)));
-    if (change.leader_epoch < partition.leader_epoch)
+    if (change.leader_epoch < partition.leader_epoch || change.change == ShareChange::unloaded)
         return;
     partition.leader_epoch = change.leader_epoch;
     partition.end = std::max(partition.end, change.end_offset);
@@ -115,13 +116,29 @@ void ShareDetector::on_change(SharePartitionChanged const& change)
         on_blocked(change, partition);
         break;
     default:
-        break;
+        on_gap_finished(change, partition);
     }
+}
+
+// The record at the start offset can also finish after the load, within a gap.
+void ShareDetector::on_gap_finished(SharePartitionChanged const& change, Partition& partition)
+{
+    if (change.change == ShareChange::writing || change.change == ShareChange::log_start ||
+        change.start_offset >= partition.loaded_end)
+        return;
+    partition.loaded.insert(partition.loaded.end(), change.ranges.begin(), change.ranges.end());
+    if (partition.read_fails || change.end_offset - change.start_offset < change.window_limit)
+        return;
+    SharePartitionChanged full = change;
+    full.change = ShareChange::window_full;
+    full.error = Error::none;
+    on_blocked(full, partition);
 }
 
 void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partition)
 {
     partition.deleted_since_load = false;
+    partition.read_fails = false;
     partition.loaded = load.ranges;
     partition.loaded_end = load.ranges.empty() ? no_offset : load.end_offset;
     if (load.offset == no_offset && partition.start != no_offset &&

@@ -57,6 +57,7 @@ private:
     void explain_pending(std::uint32_t client, Consumer const& consumer);
     void on_change(SharePartitionChanged const& change);
     void on_load(SharePartitionChanged const& load, Partition& partition);
+    void on_gap_finished(SharePartitionChanged const& change, Partition& partition);
     void on_blocked(SharePartitionChanged const& change, Partition& partition);
     void on_last_attempt(SharePartitionChanged const& change, Partition const& partition);
     void on_archived(SharePartitionChanged const& change);
