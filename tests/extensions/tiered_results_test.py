@@ -135,9 +135,15 @@ class Results(unittest.TestCase):
         self.assertGreater(with_outage(estimate * 1.2)["counts"]["processHalts"], 0)
 
     def test_a_topic_without_uploads_gets_a_notice(self):
-        result = run(STEADY, {TOPIC + "segment.bytes": 1 << 30})
-        notices = {one["name"]: one["what"] for one in result["notices"]}
-        self.assertIn("no segment was closed", notices["nothing-uploaded"])
+        for change, reason in [({TOPIC + "segment.bytes": 1 << 30}, "no segment was closed"),
+                               ({"/cluster/remoteStore/errors": 1}, "the last upload failed")]:
+            notices = {one["name"]: one["what"] for one in run(STEADY, change)["notices"]}
+            self.assertIn(reason, notices["nothing-uploaded"])
+
+    def test_a_backlog_that_is_not_checked_gets_a_notice(self):
+        for bandwidth, expected in [("100KB/s", ["tiering-unfinished"]), ("100MB/s", [])]:
+            result = run(STEADY, {"/cluster/remoteStore/bandwidth": bandwidth, "/expect": {}})
+            self.assertEqual([one["name"] for one in result.get("notices", [])], expected)
 
 
 if __name__ == "__main__":

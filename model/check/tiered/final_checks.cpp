@@ -119,6 +119,9 @@ void TierChecker::check_uploads(ReplicaView const& leader, QuietPeriod const& qu
 
 void TierChecker::check_local_retention(ReplicaView const& replica, QuietPeriod const& quiet)
 {
+    // Kafka pauses retention during a move. The invariant move-completes covers a stuck move.
+    if (replica.partition.move().future_start != no_offset)
+        return;
     auto const& segments = replica.log.segments();
     sim::Duration const delay = std::max(replica.config.log_retention_check_interval,
                                          replica.config.log_initial_task_delay);

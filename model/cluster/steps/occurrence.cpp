@@ -13,9 +13,9 @@ namespace odradek::kafka {
 namespace {
 
 constexpr std::array<std::string_view, 19> field_names{
-    "topic",  "partition", "broker",          "leader", "epoch",   "error",
-    "client", "reason",    "transactionalId", "result", "group",   "generation",
-    "state",  "key",       "value",           "api",    "clientId", "offsets",
+    "topic",        "partition", "broker",          "leader", "epoch",    "error",
+    "client",       "reason",    "transactionalId", "result", "group",    "generation",
+    "state",        "key",       "value",           "api",    "clientId", "offsets",
     "deliveryCount"};
 
 constexpr std::array<std::string_view, 3> world_event_names{"ProcessCrashed", "ProcessStarted",

@@ -15,8 +15,11 @@ std::string reason_for_keeping(ReplicaView const& replica, OffsetSpan span, bool
                                PartitionTiers const& tiers, Situation const& cluster)
 {
     Log const& log = replica.log;
+    char const* const overdue = replica.partition.move().cleaning_paused
+                                    ? "a replica move paused retention"
+                                    : "waiting for a retention check";
     if (span.to <= log.start())
-        return "waiting for a retention check";
+        return overdue;
     if (replica.uploads() && span.to > log.highest_remote_offset() + 1) {
         if (tiers.remote_gaps(replica.broker, {std::max(span.from, log.start()), span.to}).empty())
             return "unaware of the finished upload";
@@ -33,8 +36,7 @@ std::string reason_for_keeping(ReplicaView const& replica, OffsetSpan span, bool
     }
     if (!deletable)
         return replica.uploads() ? "within local retention" : "uploads are disabled";
-    return span.to > log.high_watermark() ? "above the high watermark"
-                                          : "waiting for a retention check";
+    return span.to > log.high_watermark() ? "above the high watermark" : overdue;
 }
 
 void add_local_segments(ReplicaView const& replica, PartitionTiers const& tiers,

@@ -214,6 +214,45 @@ void add_tier_notices(MonitoredPartitions const& partitions, Situation const& cl
     }
 }
 
+// Empty if the tasks have nothing left to do.
+std::string pending_work(MonitoredPartition const& partition,
+                         std::optional<ReplicaView> const& leader)
+{
+    for (ReplicaCatchUp const& rebuild : partition.statistics.rebuilds())
+        if (!rebuild.joined && !partition.tiers.deleted)
+            return fmt::format("an unfinished rebuild on broker-{}", rebuild.broker.value);
+    if (leader && leader->uploads() && leader->copy_lag().segments > 0 &&
+        leader->copy_status() != CopyStatus::delayed)
+        return fmt::format("segments to upload ({})", upload_obstacle(leader->copy_status()));
+    sim::Duration const round =
+        leader ? leader->config.remote_log_manager_task_interval : sim::Duration{};
+    for (auto const& [key, segment] : partition.tiers.segments())
+        if (segment.stored)
+            if (char const* const reason =
+                    garbage_reason(segment, partition.tiers, leader ? &*leader : nullptr, round))
+                return fmt::format("remote segments to delete ({})", reason);
+    return {};
+}
+
+// The liveness invariants cannot tell slow work from stuck work until the cluster is at rest.
+void add_pending_work_notice(MonitoredPartitions const& partitions, Situation const& cluster,
+                             RunResult& result)
+{
+    std::set<TopicPartition> reported;
+    for (check::Violation const& violation : result.violations)
+        if (violation.name == "tiering-progress" || violation.name == "remote-garbage")
+            reported.insert(violation.partition);
+    for (auto const& [id, partition] : partitions)
+        if (std::string const work = pending_work(partition, view_leader(cluster, id));
+            !work.empty() && !reported.contains(id))
+            return result.notices.push_back(
+                {"tiering-unfinished", cluster.names.topic(id.topic),
+                 fmt::format(
+                     "{} still had {} when the run ended; tiering-progress and remote-garbage need "
+                     "a cluster at rest, so raise run.settle to check that this work finishes",
+                     cluster.names.partition(id), work)});
+}
+
 // The durations in one column of a table.
 std::set<sim::Duration> durations_in(ResultTable const& table, std::string_view key)
 {
@@ -226,7 +265,36 @@ std::set<sim::Duration> durations_in(ResultTable const& table, std::string_view 
     return values;
 }
 
-void summarize_tiers(MonitoredPartitions const& partitions, ResultSection& section)
+std::string rounded_time(sim::Duration time)
+{
+    std::int64_t const seconds = time.ms() / 1000;
+    if (seconds >= 3600)
+        return fmt::format("{} h {} min", seconds / 3600, seconds / 60 % 60);
+    if (seconds >= 60)
+        return fmt::format("{} min {} s", seconds / 60, seconds % 60);
+    return seconds > 0 ? fmt::format("{}.{} s", seconds, time.ms() / 100 % 10) : check::to_ms(time);
+}
+
+// The disk table omits offline replicas, so it can lack the disk that filled up first.
+std::string outage_summary(sim::Duration tolerated, MonitoredPartitions const& partitions,
+                           Situation const& cluster)
+{
+    if (tolerated == sim::Duration{})
+        return "At this write rate, a disk can fill even without a store outage.";
+    for (auto const& [id, partition] : partitions) {
+        PartitionRegistration const* const state = cluster.image().partition(id);
+        if (state == nullptr || !partition.tiers.ever_tiered)
+            continue;
+        for (BrokerId const broker : state->replicas)
+            if (!view_replica(cluster, broker, id))
+                return fmt::format("No outage estimate: {} is offline on broker-{}.",
+                                   cluster.names.partition(id), broker.value);
+    }
+    return fmt::format("The disks can absorb a store outage of about {}.", rounded_time(tolerated));
+}
+
+void summarize_tiers(MonitoredPartitions const& partitions, Situation const& cluster,
+                     ResultSection& section)
 {
     SegmentTotals remote;
     for (auto const& [id, partition] : partitions) {
@@ -238,17 +306,14 @@ void summarize_tiers(MonitoredPartitions const& partitions, ResultSection& secti
                                    (remote.bytes + (1 << 19)) >> 20)};
     for (ResultTable const& table : section.tables) {
         if (auto const times = durations_in(table, "catchUpNs"); !times.empty())
-            section.summary.push_back(fmt::format("After failures, uploads caught up within {}.",
-                                                  check::to_ms(*times.rbegin())));
-        if (auto const times = durations_in(table, "toleratedOutageNs"); !times.empty())
             section.summary.push_back(
-                *times.begin() == sim::Duration{}
-                    ? "At this write rate, a disk can fill even without a store outage."
-                    : fmt::format("The disks can absorb a store outage of about {}.",
-                                  check::to_ms(*times.begin())));
+                fmt::format("Once failed uploads resumed, the backlog drained in {}.",
+                            rounded_time(*times.rbegin())));
+        if (auto const times = durations_in(table, "toleratedOutageNs"); !times.empty())
+            section.summary.push_back(outage_summary(*times.begin(), partitions, cluster));
         if (auto const times = durations_in(table, "inSyncAfterNs"); !times.empty())
             section.summary.push_back(fmt::format("The slowest completed replica rebuild took {}.",
-                                                  check::to_ms(*times.rbegin())));
+                                                  rounded_time(*times.rbegin())));
     }
 }
 
@@ -258,6 +323,8 @@ void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_s
                       Situation const& cluster, RunResult& result)
 {
     add_tier_notices(partitions, cluster, result.notices);
+    if (result.inconclusive_because.empty())
+        add_pending_work_notice(partitions, cluster, result);
     result.sections.push_back(
         {"tieredStorage",
          "Tiered storage",
@@ -266,7 +333,7 @@ void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_s
           outage_tolerance_table(partitions, cluster), rebuild_table(partitions, cluster),
           remote_read_table(partitions, cluster), unneeded_segment_table(partitions, cluster),
           store_request_table(cluster), metadata_load_table(cluster)}});
-    summarize_tiers(partitions, result.sections.back());
+    summarize_tiers(partitions, cluster, result.sections.back());
 }
 
 }  // namespace odradek::kafka::tiered

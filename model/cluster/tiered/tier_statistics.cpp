@@ -61,7 +61,12 @@ void TierStatistics::see(RemoteSegmentChanged const& change, sim::Instant now)
         ++traffic[change.broker].failed_uploads;
         upload_failed_ = true;
     } else if (change.step == Step::stored) {
-        ++traffic[change.broker].uploads;
+        unfinished_[change.segment->id] = change.broker;
+    } else if (change.step == Step::applied && change.state != RemoteSegmentState::copy_started) {
+        auto const upload = unfinished_.extract(change.segment->id);
+        if (!upload || change.state != RemoteSegmentState::copy_finished)
+            return;
+        ++traffic[upload.mapped()].uploads;
         if (std::exchange(upload_failed_, false) && !resumed_)
             resumed_ = upload_began_;
     }

@@ -58,6 +58,7 @@ private:
     std::int64_t written_{0};
     sim::Instant first_append_;
     sim::Instant last_append_;
+    std::map<RemoteSegmentId, BrokerId> unfinished_;  // A failed upload can leave objects too.
     bool upload_failed_{false};
     sim::Instant upload_began_;
     std::optional<sim::Instant> resumed_;

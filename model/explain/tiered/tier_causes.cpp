@@ -86,9 +86,9 @@ constexpr TieredPattern tiered_patterns[] = {
      "cache can lose track of the longer one.",
      "remote-garbage remote-read-correct lost-write unseen"},
     {"former-leader-expires-segments",
-     "A former leader's retention can take effect after its successor has looked up the log start "
-     "offset, which then points to deleted records.",
-     "remote-offset-covered"},
+     "Nothing fences the retention of a former leader, so it can delete remote segments above its "
+     "successor's log start offset.",
+     "remote-offset-covered tiered-log-start"},
     {"remote-metadata-offline",
      "Uploads, deletions and rebuilds wait while a partition of __remote_log_metadata has no "
      "leader.",

@@ -288,6 +288,8 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
                         to_string(now_), circumstance),
             fmt::format("log start offset to {} ", change.segment->to.value));
     };
+    if (change.leader_epoch < partition.epoch)
+        blame("former-leader-expires-segments", "a later leader had already replaced it");
     if (change.highest_remote == no_offset && !switches_.size_retention_finds_remote_offset)
         return blame("size-retention-finds-remote-offset", "its highest remote offset was unknown");
     if (change.highest_remote + 1 < partition.log_start)
