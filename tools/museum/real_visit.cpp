@@ -171,11 +171,11 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         std::shared_ptr<kafka::Scenario const> const scenario = read_exhibit(seeded, is_control);
         say(fmt::format("{}, run {} of {}{}: {}", staged.exhibit.name, i + 1, all,
                         is_control ? " (control)" : "", to_string(estimate_resources(*scenario))));
-        RealRun run = run_for_real(
-            scenario, kafka,
-            plan.out.empty()
-                ? ""
-                : fmt::format("{}/{}-{}", plan.out, is_control ? "control" : "bug", seed));
+        RealRun run =
+            run_for_real(scenario, kafka,
+                         plan.out.empty() ? ""
+                                          : fmt::format("{}/{}-{}", plan.out,
+                                                        is_control ? "control" : "bug", seed));
         if (!run.record.storage_failure.empty())
             fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
                        run.record.storage_failure);

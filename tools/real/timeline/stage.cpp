@@ -188,11 +188,10 @@ std::vector<kafka::Notice> Stage::notices() const
 Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& selection,
                             std::uint32_t step)
 {
-    return selection.resolve(
-        process_roster_.resolve_selector(with_internal_leaders(selector, metadata_),
-                                         metadata_.image, metadata_.controller(),
-                                         metadata_.ensemble_leader, step, random_),
-        process_roster_.situation(), random_);
+    return selection.resolve(process_roster_.resolve_selector(
+                                 with_internal_leaders(selector, metadata_), metadata_.image,
+                                 metadata_.controller(), metadata_.ensemble_leader, step, random_),
+                             process_roster_.situation(), random_);
 }
 
 void Stage::before_step(kafka::ResolvedStep const& step, kafka::Deed const& record)

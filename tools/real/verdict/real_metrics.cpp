@@ -22,12 +22,20 @@ constexpr std::array<std::string_view, 8> measured_counts{
     "group.records.repeated", "group.rebalances",       "group.partitions.moved",
     "consumer.lag",           "partition.log-end"};
 // Only the final values of these are known.
-constexpr std::array<std::string_view, 14> final_metrics{
-    "tiered.log-start",        "tiered.local-start",     "tiered.highest-remote-offset",
-    "share.deliveries",        "share.redeliveries",     "share.acknowledgements.failed",
-    "share.delivery-count",    "share.records.accepted", "share.records.rejected",
-    "share.records.exhausted", "share.dead-letters",     "share.start-offset",
-    "share.lag",               "directory.replicas"};
+constexpr std::array<std::string_view, 14> final_metrics{"tiered.log-start",
+                                                         "tiered.local-start",
+                                                         "tiered.highest-remote-offset",
+                                                         "share.deliveries",
+                                                         "share.redeliveries",
+                                                         "share.acknowledgements.failed",
+                                                         "share.delivery-count",
+                                                         "share.records.accepted",
+                                                         "share.records.rejected",
+                                                         "share.records.exhausted",
+                                                         "share.dead-letters",
+                                                         "share.start-offset",
+                                                         "share.lag",
+                                                         "directory.replicas"};
 
 bool is_among(auto const& known, std::string_view metric)
 {
