@@ -102,7 +102,7 @@ DelayedListOffsets::DelayedListOffsets(TaskContext const& at, ReaderPool& reader
         lookup.observation.timestamp = wanted.timestamp;
         lookup.observation.read_committed = request.read_committed;
         if (auto const time = remote_search_time(at, partition, wanted.timestamp, local.timestamp))
-            lookup.job = readers.submit(at, ReadJob({wanted.partition, no_offset}, time));
+            lookup.job = readers.submit(at, ReadJob({wanted.partition, log.start()}, time));
         lookups_.push_back(std::move(lookup));
     }
 }

@@ -57,8 +57,7 @@ bool ReadJob::step(TaskContext const& at, IndexCache& indexes, RemoteLog const& 
         return false;
 
     if (stage_ == Stage::indexing) {
-        std::uint64_t const bytes =
-            is_lookup() ? find_timestamp(remote.log) : select_batches(remote);
+        std::uint64_t const bytes = is_lookup() ? find_timestamp() : select_batches(remote);
         load_.objects().log.let_go();
         call_ = at.call_store(StoreOperation::read_segment, segment_, {}, bytes);
         stage_ = Stage::reading;
@@ -108,10 +107,10 @@ std::uint64_t ReadJob::select_batches(RemoteLog const& remote)
     return fetched_bytes(response);
 }
 
-std::uint64_t ReadJob::find_timestamp(Log const& log)
+std::uint64_t ReadJob::find_timestamp()
 {
     SegmentObjects const& objects = load_.objects();
-    result_.found = objects.log.find_by_time(*timestamp_ms_, log.start());
+    result_.found = objects.log.find_by_time(*timestamp_ms_, request_.offset);
     return result_.found ? objects.batch(objects.log.index_of(result_.found->offset))->size_bytes
                          : 0;
 }

@@ -17,7 +17,7 @@ struct ReadResult {
 
 class ReadJob {
 public:
-    // With a timestamp, only the request's partition is used.
+    // With a timestamp, the request's offset is the log start offset when the lookup arrived.
     ReadJob(RemoteReadRequest const& request, std::optional<std::int64_t> timestamp_ms)
         : request_(request), timestamp_ms_(timestamp_ms)
     {
@@ -41,7 +41,7 @@ private:
     void locate(RemoteLog const& remote);
     // Both return the number of bytes to download.
     std::uint64_t select_batches(RemoteLog const& remote);
-    std::uint64_t find_timestamp(Log const& log);
+    std::uint64_t find_timestamp();
     void on_downloaded(RemoteLog const& remote);
     // Returns true if later indexes cannot add to the list.
     bool add_aborted(TransactionIndex const& index);
