@@ -12,6 +12,7 @@
 #include "model/check/groups/delivery.h"
 #include "model/check/history.h"
 #include "model/check/records/record_account.h"
+#include "model/cluster/result_section.h"
 #include "model/machine/use.h"
 #include "model/scenario/terms.h"
 #include "sim/property.h"
@@ -129,6 +130,7 @@ struct ReceiptResult {
     std::uint64_t acknowledged{0};  // In the partitions that it reads.
     std::uint64_t received{0};
     std::map<Why, std::uint64_t> missed;
+    std::optional<std::uint64_t> unfinished{};  // Set only for a share group.
     std::uint64_t missed_tombstones{0};  // Among the records that were compacted away.
     std::uint64_t stale_keys{0};         // It has a value for them, and missed their deletion.
 };
@@ -260,6 +262,7 @@ struct RunResult {
     std::optional<ExternalResult> external;  // Only if the run served external clients.
     AvailabilityResult availability;
     std::vector<MachineResult> machines;  // Of processes that have one.
+    std::vector<ResultSection> sections;  // Of optional features.
 
     // What happened, counted.
     std::uint64_t elections{0};

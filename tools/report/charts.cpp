@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/client/share_consumer.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/cluster/steps/conditions.h"
 #include "model/explain/planned_end.h"
 #include "model/machine/use.h"
 #include "model/observations/clients.h"
+#include "model/scenario/extensions.h"
 #include "sim/random/ratio.h"
 
 namespace odradek::report {
@@ -40,6 +43,8 @@ Charts::Totals Charts::totals_of(kafka::Cluster& cluster) const
             totals.written[workload] += static_cast<std::int64_t>(did.records_acknowledged);
             totals.latency[workload].add(did.latency);
         }
+        if (auto const* const member = process.as<kafka::ShareConsumer>())
+            totals.read[workload] += static_cast<std::int64_t>(member->records());
         if (auto const* const reader = process.as<kafka::Reader>())
             totals.read[workload] += static_cast<std::int64_t>(reader->statistics().records);
     }
@@ -114,8 +119,32 @@ void Charts::close_step(kafka::Cluster& cluster)
         add("network", "B/s", broker, per_second(bytes - before_.sent[broker]));
     if (totals.sent.empty())
         add("network", "B/s", "all", per_second(totals.bytes - before_.bytes));
+    add_feature_samples(cluster);
     before_ = std::move(totals);
     ++closed_;
+}
+
+void Charts::add_feature_samples(kafka::Cluster const& cluster)
+{
+    auto const sample = [&](std::string metric, kafka::Labels labels = {}) {
+        kafka::MetricCondition wanted;
+        wanted.metric = std::move(metric);
+        wanted.labels = std::move(labels);
+        return cluster.metrics().value(wanted);
+    };
+    if (cluster.situation().roster.remote_store()) {
+        add("tiers", "B", "local", sample("tiered.local.bytes"));
+        add("tiers", "B", "remote", sample("tiered.remote.bytes"));
+        add("tiers", "B", "awaiting upload", sample("tiered.copy-lag.bytes"));
+    }
+    for (kafka::Workload const& workload : cluster.scenario().workloads)
+        if (kafka::ShareSpec const* const share = kafka::share_spec_of(workload))
+            add("lag", "records", share->group, sample("share.lag", {{"group", share->group}}));
+    if (!cluster.scenario().storage.directories.empty())
+        for (kafka::NodeId const node : cluster.brokers())
+            add("fullest disk", "B", cluster.situation().name(node),
+                sample("directory.disk.bytes",
+                       {{"broker", std::to_string(cluster.broker_id(node).value)}}));
 }
 
 void Charts::add(std::string const& chart, std::string const& unit, std::string const& series,

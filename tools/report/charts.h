@@ -38,6 +38,7 @@ private:
 
     Totals totals_of(kafka::Cluster& cluster) const;
     void close_step(kafka::Cluster& cluster);
+    void add_feature_samples(kafka::Cluster const& cluster);
     void add(std::string const& chart, std::string const& unit, std::string const& series,
              std::optional<std::int64_t> value);
     std::int64_t per_second(std::int64_t count) const;

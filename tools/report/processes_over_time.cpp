@@ -35,7 +35,7 @@ RecordedProcess process_at(Cluster const& cluster, Place place)
     RecordedProcess process;
     process.name = cluster.engine().name_of_node(node);
     process.rack = cluster.engine().network().rack_of(cluster.engine().host_of(node));
-    process.kind = "admin";
+    process.kind = node == now.roster.remote_store() ? "remote-store" : "admin";
     if (auto const client = now.roster.client_number(node))
         process.kind = kind_of_client(now.workload(now.roster.plans()[*client]));
     for (auto const& [role, name] : {std::pair{Roster::Role::zookeeper, "zookeeper"},
@@ -84,6 +84,7 @@ std::string_view kind_of_verb(Verb verb)
     case Verb::disk_corrupt:
     case Verb::disk_fail:
     case Verb::disk_wipe:
+    case Verb::remote_store:
         return "disk";
     case Verb::clock:
         return "clock";
@@ -107,6 +108,7 @@ bool goes_on(Verb verb)
     case Verb::disk:
     case Verb::disk_full:
     case Verb::disk_fail:
+    case Verb::remote_store:
     case Verb::clock:
         return true;
     default:

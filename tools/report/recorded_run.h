@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "model/cluster/result_section.h"
 #include "sim/time.h"
 #include "tools/report/over_time.h"
 
@@ -223,6 +224,7 @@ struct RecordedRun {
     std::vector<RecordedTransactions> transactions;
     sim::Duration chart_step{};
     std::vector<Chart> charts;
+    std::vector<kafka::ResultSection> sections;
     std::vector<RecordedStep> steps;
     std::vector<RecordedFinding> findings;
     std::vector<RecordedMessage> messages;

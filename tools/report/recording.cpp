@@ -77,6 +77,7 @@ public:
         std::move(partitions_).finish(cluster_, std::move(logs_).finish(cluster_, moments), run);
         std::move(groups_).finish(run);
         std::move(charts_).finish(result, run);
+        run.sections = result.sections;
         std::move(messages_).finish(run);
         std::move(processes_).finish(cluster_, run);
     }

@@ -6,6 +6,7 @@
 
 #include "model/explain/invariant_sets.h"
 #include "tools/build_version.h"
+#include "tools/run/section_output.h"
 
 namespace odradek::report {
 
@@ -260,6 +261,21 @@ Json program_output_json(RecordedOutput const& output)
     return {{"lines", std::move(lines)}, {"omitted", output.omitted}};
 }
 
+Json feature_sections(std::vector<kafka::ResultSection> const& sections)
+{
+    Json list = Json::array();
+    for (kafka::ResultSection const& section : sections) {
+        Json tables = Json::array();
+        for (kafka::ResultTable const& source : section.tables)
+            if (cli::Table const table = cli::section_table(source, 200); !table.rows.empty())
+                tables.push_back(table_json(table));
+        list.push_back({{"title", section.title},
+                        {"summary", section.summary},
+                        {"tables", std::move(tables)}});
+    }
+    return list;
+}
+
 Json run_of(RecordedRun const& run)
 {
     Json topics = Json::array();
@@ -319,6 +335,8 @@ std::string report_json(ReportData const& data)
     Json runs = Json::array();
     for (RecordedRun const& run : data.runs) {
         runs.push_back(run_of(run));
+        if (!run.sections.empty())
+            runs.back()["sections"] = feature_sections(run.sections);
         if (run.output) {
             runs.back()["draining"] = us(run.draining);
             runs.back()["output"] = program_output_json(*run.output);

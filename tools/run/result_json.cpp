@@ -9,6 +9,7 @@
 #include "tools/run/counts.h"
 #include "tools/run/outage_numbers.h"
 #include "tools/run/record_numbers.h"
+#include "tools/run/section_output.h"
 #include "tools/run/violation_causes.h"
 #include "tools/text/json_text.h"
 #include "tools/text/values.h"
@@ -338,6 +339,8 @@ Json run_json(RunRecord const& run, std::string const& command)
         json["receipts"] = receipts_json(result);
     if (!result.machines.empty())
         json["machines"] = machines_json(result);
+    for (kafka::ResultSection const& section : result.sections)
+        json[section.key] = section_json(section);
     if (result.external)
         add_external_json(*result.external, json);
     json["repeat"] = command;

@@ -13,6 +13,7 @@
 #include "tools/run/modes_table.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/result_numbers.h"
+#include "tools/run/section_output.h"
 #include "tools/run/variants_table.h"
 #include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
@@ -190,6 +191,8 @@ std::string report_text(Report const& report, bool verbose, Paint const& paint)
                         finding.detail);
     for (std::size_t v = 0; v < report.sweep->variants.size(); ++v)
         text += numbers_text(report.of_variant(v), report.sweep->variants[v], verbose);
+    if (report.runs.size() == 1)
+        text += sections_text(report.runs.front().result.sections);
     return text + groups_table(report) + modes_table(report) + machines_table(report) +
            result_footer(report, paint);
 }

@@ -12,6 +12,7 @@
 #include "tools/run/result_numbers.h"
 #include "tools/run/result_text.h"
 #include "tools/run/screen.h"
+#include "tools/run/section_output.h"
 #include "tools/run/summary_table.h"
 #include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
@@ -153,11 +154,12 @@ bool is_essential_notice(NoticeKind const& kind)
 {
     static constexpr std::string_view essential[] = {
         "protocol-differs", "client-errors", "step-unfinished", "server-halted",
-        "server-shutdown-failed", "reconciliation-failed", "lost-work",
+        "server-shutdown-failed", "reconciliation-failed", "lost-work", "nothing-uploaded",
+        "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached",
         // For external clients:
         "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
         "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
-        "keys-not-copied"};
+        "share-groups-not-checked", "keys-not-copied"};
     return kind.decides() ||
            std::count(std::begin(essential), std::end(essential), kind.first.name) != 0;
 }
@@ -341,6 +343,7 @@ std::string run_summary(Report const& report, std::string const& next, Paint con
            fit_on_screen({verdict_section(report, runs, paint), cause_section(report, paint),
                           summary_table(report)},
                          body_height) +
+           (runs.size() == 1 ? section_summaries(runs.front()->result.sections) : "") +
            "  Add -v for the full result.\n" + (next.empty() ? "" : "  next: " + next + "\n") +
            "\n" + result_footer(report, paint);
 }

@@ -43,7 +43,8 @@ struct Scale {
 // The unit of the largest value, and as many decimals as the smallest needs.
 Scale scale_of(Table const& table, std::size_t column)
 {
-    if (table.columns[column].is != Is::time)
+    Is const is = table.columns[column].is;
+    if (is != Is::time && is != Is::bytes)
         return {};
     std::int64_t most = 0;
     std::int64_t least = std::numeric_limits<std::int64_t>::max();
@@ -53,6 +54,10 @@ Scale scale_of(Table const& table, std::size_t column)
             if (*value > 0)
                 least = std::min(least, *value);
         }
+    if (is == Is::bytes)
+        return most >= 1 << 30   ? Scale{"GiB", 1 << 30, 1}
+               : most >= 1 << 20 ? Scale{"MiB", 1 << 20, 1}
+                                 : Scale{"KiB", 1 << 10, 1};
     constexpr std::int64_t s = 1'000'000'000;
     constexpr std::int64_t ms = 1'000'000;
     std::int64_t const one = most >= s || most == 0 ? s : ms;
@@ -102,7 +107,7 @@ Mark mark_of(Table const& table, std::size_t row, std::size_t column)
 // What is the same in every row says nothing for a decision.
 bool is_constant(Table const& table, std::size_t column)
 {
-    return table.rows.size() > 1 && table.columns[column].is != Is::text &&
+    return table.compares_rows && table.rows.size() > 1 && table.columns[column].is != Is::text &&
            std::all_of(table.rows.begin(), table.rows.end(), [&](TableRow const& row) {
                return row.cells[column] == table.rows.front().cells[column];
            });

@@ -15,7 +15,7 @@
 namespace odradek::cli {
 
 struct TableColumn {
-    enum class Is : std::uint8_t { text, count, time };  // A time is in ns.
+    enum class Is : std::uint8_t { text, count, time, bytes };  // A time is in ns.
     enum class Better : std::uint8_t { neither, less, more };
 
     std::string name;  // For people: "no leader".
@@ -37,6 +37,7 @@ struct Table {
     std::string title;  // What its values are, in words; may be empty.
     std::vector<TableColumn> columns;
     std::vector<TableRow> rows;
+    bool compares_rows{true};  // Then text moves a column with equal values into a footnote.
 };
 
 // In lines of at most eighty columns, with marks that need no colour: what is too wide stands below

@@ -7,7 +7,7 @@ import { LessonPart } from './lesson';
 import { closeUpAt, Moment } from './moment/moment';
 import { ProgramOutput } from './program_output';
 import type { Report } from './report';
-import { Tables } from './tables';
+import { FeatureSections, Tables } from './tables';
 import { Teaching } from './teaching/teaching';
 import { changeInk, listenToInk } from './timeline/drawing';
 import { Timeline } from './timeline/timeline';
@@ -53,6 +53,7 @@ export function Page({ report: first }: { report: Report }) {
                 <Timeline viewer={viewer} />
                 <Moment viewer={viewer} />
               </div>
+              <FeatureSections viewer={viewer} />
               <ProgramOutput viewer={viewer} />
               <Events viewer={viewer} />
             </>

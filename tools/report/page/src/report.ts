@@ -68,6 +68,7 @@ export interface Run {
   groups?: Group[];
   transactions?: Transactions[];
   charts?: Chart[];
+  sections?: { title: string; summary: string[]; tables: Table[] }[];
   steps?: Step[];
   findings?: Finding[];
   messages?: Messages;

@@ -53,6 +53,28 @@ export function Tables({ viewer }: { viewer: Viewer }) {
   );
 }
 
+// The results of tiered storage, share groups and log directories in the selected run.
+export function FeatureSections({ viewer }: { viewer: Viewer }) {
+  const run = useView(viewer, (view) => view.run);
+  return (
+    <>
+      {viewer.report.runs[run]?.sections?.map(({ title, summary, tables }) => (
+        <section key={title} class="tables" aria-label={title}>
+          <div class="said">
+            <h2>{title}</h2>
+            {summary.map((line) => (
+              <p key={line}>{line}</p>
+            ))}
+          </div>
+          {tables.map((table) => (
+            <TableOf key={table.title} viewer={viewer} table={table} />
+          ))}
+        </section>
+      ))}
+    </>
+  );
+}
+
 function TableOf({ viewer, table }: { viewer: Viewer; table: Table }) {
   const run = useView(viewer, (view) => view.run);
   const [by, setBy] = useState<{ column: number; isDown: boolean } | null>(null);

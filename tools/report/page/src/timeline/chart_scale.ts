@@ -7,6 +7,12 @@ const units: Record<string, readonly [divisor: number, unit: string][]> = {
     [1e3, 'ms'],
     [1, 'µs'],
   ],
+  B: [
+    [1e9, 'GB'],
+    [1e6, 'MB'],
+    [1e3, 'kB'],
+    [1, 'B'],
+  ],
   'B/s': [
     [1e9, 'GB/s'],
     [1e6, 'MB/s'],
