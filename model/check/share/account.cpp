@@ -26,6 +26,10 @@ void Account::expect_from(Offset offset, check::Proof reason)
         return;
     first_offset_ = offset;
     first_offset_reason_ = std::move(reason);
+    update(offset, max_offset, [](Offset, Offset, Record& record) {
+        if (record.outcome == Fate::before_start)
+            record.outcome = Fate::unfinished;
+    });
 }
 
 void Account::on_append(Offset offset, Stamp now)
@@ -40,11 +44,22 @@ void Account::on_truncation(Offset log_end)
 {
     if (first_offset_ && log_end < *first_offset_)
         first_offset_ = log_end;
-    update(log_end, max_offset, [](Offset, Offset, Record& record) { record.passed = {}; });
+    update(log_end, max_offset, [](Offset, Offset, Record& record) {
+        record.passed = {};
+        if (record.outcome == Fate::before_start)
+            record.outcome = Fate::unfinished;
+    });
 }
 
 void Account::on_reset(Offset start)
 {
+    // The records before a deleted state's start stay excluded, unless a new start includes them.
+    if (start == no_offset && first_offset_)
+        update(Offset{0}, *first_offset_, [](Offset, Offset, Record& record) {
+            if (record.outcome == Fate::unfinished && record.requested == Fate::unfinished &&
+                !record.passed)
+                record.outcome = Fate::before_start;
+        });
     first_offset_.reset();
     if (start != no_offset)
         expect_from(start, {});

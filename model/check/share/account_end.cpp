@@ -55,6 +55,8 @@ void Account::finish(Scope const& scope, check::ReplicaEnd const* leader, bool m
 
 Fate Account::fate_of(Record const& record, Offset offset, bool in_log) const
 {
+    if (record.outcome == Fate::before_start && !in_log)
+        return Fate::deleted;
     if (record.outcome != Fate::unfinished)
         return record.outcome;
     if (record.requested != Fate::unfinished && (offset < start_ || record.passed))

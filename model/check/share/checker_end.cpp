@@ -39,6 +39,30 @@ std::string idle_reason(PartitionChecks const& checks, Names const& names)
                                             : "its members receive nothing";
 }
 
+// Retention can delete the whole backlog of a stalled group, which leaves no record unfinished.
+void check_deleted_backlog(Scope const& scope, PartitionChecks& checks, bool has_members,
+                           sim::Instant healed)
+{
+    std::vector<FinalRange> const& ranges = checks.account.final_ranges();
+    if (ranges.empty() || ranges.back().fate != Fate::deleted)
+        return;
+    std::optional<check::Proof> stall;
+    if (!has_members)
+        stall = checks.deadlock_at_exit;
+    for (auto const& [instance, leader] : checks.leaders)
+        if (std::optional<check::Proof> const deadlock = leader.checker.deadlock();
+            has_members && deadlock &&
+            std::max(deadlock->at.time, healed) + deadlock_timeout <= scope.now.time)
+            stall = deadlock;
+    if (!stall)
+        return;
+    checks.backlog = Backlog::stalled;
+    checks.backlog_reason = stall->what;
+    scope.violated(law("share-group-drains"), ranges.back().records,
+                   "the group stalled, and its remaining records were deleted: " + stall->what,
+                   {*stall});
+}
+
 }  // namespace
 
 void Checker::finish(check::ClusterEnd const& end, Names const& names, check::Verdicts& verdicts)
@@ -94,8 +118,11 @@ void Checker::finish_partition(Reporter const& reporter, check::ClusterEnd const
         each.checker.finish(scope, healed);
     if (!subscribers.empty())
         reporter.verdicts.exercised(law("share-group-drains"));
-    if (checks.account.count(Fate::unfinished) == 0)
+    if (checks.account.count(Fate::unfinished) == 0) {
+        if (leader != nullptr)
+            check_deleted_backlog(scope, checks, !subscribers.empty(), healed);
         return;
+    }
     checks.backlog = subscribers.empty() ? Backlog::no_member
                      : working           ? Backlog::in_progress
                                          : Backlog::undecided;

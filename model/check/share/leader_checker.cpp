@@ -187,6 +187,9 @@ std::optional<check::Proof> LeaderChecker::deadlock() const
     bool can_change = !loaded_;
     locks_.for_each(start_, end_, [&](Offset, Offset, Lock const& lock) {
         can_change |= lock.state == RecordState::acquired || lock.state == RecordState::archiving;
+        // A full window does not block the redelivery of a record that was freed since.
+        can_change |= blocked_ && !read_fails_ && lock.state == RecordState::available &&
+                      lock.changed.time > blocked_->at.time;
     });
     return can_change ? std::nullopt : blocked_;
 }

@@ -137,6 +137,10 @@ std::optional<std::int64_t> GroupMonitor::metric(std::string_view name, Labels c
             groups.insert(member.group);
         }
     bool const by_member = labels.contains("workload") || labels.contains("client");
+    // Labels that select no group, such as a misspelled name, must not satisfy a bound with 0.
+    bool has_group = !by_member && !labels.contains("group");
+    for (std::string const& group : groups)
+        has_group |= selects("group", group);
     std::string previous_group;
     for (auto const& [key, checks] : checker_.partitions()) {
         if (!selects("group", key.group) || (by_member && !groups.contains(key.group)) ||
@@ -145,12 +149,13 @@ std::optional<std::int64_t> GroupMonitor::metric(std::string_view name, Labels c
             continue;
         if (name == "share.dead-letters" && std::exchange(previous_group, key.group) != key.group)
             add(checker_.dead_letters(key.group, names));
+        has_group = true;
         add(partition_metric(name, key));
         for (auto const& [client, counts] : statistics(key).clients)
             if (clients.contains(client))
                 add(counts.metric(name));
     }
-    return total;
+    return has_group ? total : std::nullopt;
 }
 
 std::optional<std::int64_t> GroupMonitor::ClientStatistics::metric(std::string_view name) const
