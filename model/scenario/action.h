@@ -331,15 +331,13 @@ struct NoteDetails {
     bool operator==(NoteDetails const&) const = default;
 };
 
-using Details =
-    std::variant<NoDetails, HealDetails, PowerLossDetails, LinkDetails, DiskDetails,
-                 DiskFullDetails, DiskCorruptDetails, ClockDetails, CreateTopicDetails,
-                 ElectLeadersDetails, DeleteTopicDetails, DeleteRecordsDetails,
-                 AddPartitionsDetails, ConfigDetails, ReassignDetails, UpdateFeaturesDetails,
-                 UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
-                 BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
-                 CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails,
-                 MoveReplicaDetails>;
+using Details = std::variant<
+    NoDetails, HealDetails, PowerLossDetails, LinkDetails, DiskDetails, DiskFullDetails,
+    DiskCorruptDetails, ClockDetails, CreateTopicDetails, ElectLeadersDetails, DeleteTopicDetails,
+    DeleteRecordsDetails, AddPartitionsDetails, ConfigDetails, ReassignDetails,
+    UpdateFeaturesDetails, UnregisterBrokerDetails, SetWorkloadDetails, NoteDetails, SeekDetails,
+    BounceDetails, ResetOffsetsDetails, DeleteOffsetsDetails, DeleteGroupDetails,
+    CleanRestartDetails, MigrateDetails, DropDetails, RemoteStoreDetails, MoveReplicaDetails>;
 
 // What is done to whom, for how long; shared by timeline steps and chaos faults.
 struct Action {

@@ -153,6 +153,29 @@ void check_share_rule_targets(Decoder& decoder, Workload const& workload,
     }
 }
 
+// A label that selects nothing would measure 0, which passes every upper bound.
+void check_storage_labels(Decoder& decoder, MetricBound const& bound, std::size_t index)
+{
+    if (!bound.metric.starts_with("tiered.") && !bound.metric.starts_with("directory."))
+        return;
+    ClusterSpec::Brokers const& brokers = decoder.scenario().cluster.brokers;
+    for (auto const& [name, text] : bound.labels) {
+        if (name != "broker" && name != "partition")
+            continue;
+        auto const number = static_cast<std::int32_t>(to_number(text).value_or(-1));
+        bool exists = number >= 0 && std::to_string(number) == text;
+        if (exists && name == "broker")
+            exists = number >= brokers.first_id && number - brokers.first_id < brokers.count;
+        else if (exists && bound.labels.contains("topic"))
+            exists = can_have_partition(decoder, bound.labels.at("topic"), number);
+        if (!exists)
+            decoder.error(
+                nearest_node(decoder, fmt::format("/expect/metrics/{}/labels/{}", index, name)),
+                fmt::format("{} \"{}\" does not exist", name, text),
+                fmt::format("use the number of an existing {}", name));
+    }
+}
+
 // Checks a consumer that is not in a share group.
 void refuse_share_settings(Decoder& decoder, Workload const& workload, std::string const& group,
                            ConfigMap const& config, std::string_view field)
@@ -248,6 +271,8 @@ void Decoder::check_extensions()
     check_broker_storage(*this);
     warn_of_static_move_throttle(*this);
     check_auto_join(*this);
+    for (std::size_t i = 0; i < scenario_.expect.metrics.size(); ++i)
+        check_storage_labels(*this, scenario_.expect.metrics[i], i);
     Node const* share_type = nullptr;
     for (Workload const& workload : scenario_.workloads) {
         auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);

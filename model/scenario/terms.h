@@ -113,11 +113,11 @@ enum class SelectorKind : std::uint8_t {
     isr,
     preferred,  // Of a partition: leader:orders-0
     coordinator,
-    txn_coordinator,  // Of a group or transactional id.
-    directory,        // directory:1/0
-    there,            // Whose event the step's `when` has waited for.
-    programs,         // Every instance of every program workload.
-    requester,        // The client that sent the request in the step's `when`.
+    txn_coordinator,    // Of a group or transactional id.
+    directory,          // directory:1/0
+    there,              // Whose event the step's `when` has waited for.
+    programs,           // Every instance of every program workload.
+    requester,          // The client that sent the request in the step's `when`.
     share_coordinator,  // share-coordinator:workers/orders-0
     remote_metadata,    // The leader of the __remote_log_metadata partition for a partition.
 };

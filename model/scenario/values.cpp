@@ -5,7 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "model/config/values.h"
 #include "model/scenario/decoder.h"
+#include "model/scenario/extensions.h"
 #include "model/text/spelling.h"
 
 namespace odradek::kafka {
@@ -219,6 +221,24 @@ Labels Decoder::labels(Node const& node, std::vector<Word> const& known, std::st
     return result;
 }
 
+// The settings that check_extensions() rejects as not simulated.
+static bool is_unsimulated_extension(Decoder& decoder, std::string_view key,
+                                     std::string const& value)
+{
+    if (key == "remote.log.metadata.manager.class.name" ||
+        key == "remote.log.metadata.manager.impl.prefix")
+        return find_key(key, Scope::broker)->default_in(decoder.kafka()) != value;
+    if (lower(value) != "true")
+        return false;
+    if (key == "group.share.enable")
+        return decoder.kafka() < KafkaVersion{4, 1};
+    if (key == "remote.storage.enable")
+        return !uses_tiered_storage(decoder.scenario());
+    Node const* const mode = value_at(decoder.root(), "/cluster/controllers/mode");
+    return mode != nullptr && mode->text == "zookeeper" &&
+           key == "remote.log.storage.system.enable";
+}
+
 ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
 {
     ConfigMap result;
@@ -228,6 +248,12 @@ ConfigMap Decoder::config(Node const& node, std::vector<Scope> const& scopes)
         auto value = scalar_text(member.value);
         if (!value)
             continue;
+        if (options_.lenient_config && is_unsimulated_extension(*this, member.name, *value)) {
+            warning(member.value,
+                    fmt::format("{} = {} is not simulated in this cluster", member.name, *value),
+                    "ignored, because --lenient-config was given");
+            continue;
+        }
         bool good = true;
         for (ConfigProblem& problem :
              check_config(scopes, scenario_.run.kafka, member.name, *value)) {

@@ -20,26 +20,37 @@ std::string show(std::int64_t value, Quantity::Unit unit)
 // It only grows, so that a window has what was added in it.
 bool is_count(MetricBound const& bound)
 {
+    if (bound.metric.starts_with("tiered.uploads") || bound.metric.starts_with("tiered.reads"))
+        return true;
+    if (bound.metric.starts_with("share."))
+        return bound.metric.starts_with("share.records.") || bound.metric.ends_with("deliveries") ||
+               bound.metric == "share.acknowledgements.failed" ||
+               bound.metric == "share.dead-letters" || bound.metric == "share.window.full.time";
     return is_latency(bound) || bound.metric.starts_with("produce.records.") ||
-           bound.metric == "client.throttle.time";
+           bound.metric == "client.throttle.time" || bound.metric == "directory.moves";
 }
 
 // Without a window, most statistics of a gauge need samples from the whole run.
 bool needs_samples(MetricBound const& bound, Statistic statistic)
 {
-    bool const is_gauge = bound.metric == "brokers.alive" || bound.metric == "consumer.lag" ||
-                          bound.metric == "partition.isr" || bound.metric == "partition.leader";
+    bool const is_gauge =
+        bound.metric == "brokers.alive" || bound.metric == "consumer.lag" ||
+        bound.metric == "share.lag" || bound.metric == "share.start-offset" ||
+        bound.metric.starts_with("tiered.local.") || bound.metric.starts_with("tiered.remote.") ||
+        bound.metric.starts_with("tiered.copy-lag.") || bound.metric == "directory.replicas" ||
+        bound.metric == "directory.log.bytes" || bound.metric == "directory.disk.bytes" ||
+        bound.metric == "partition.isr" || bound.metric == "partition.leader";
     return bound.window ||
            (is_gauge && statistic != Statistic::last && statistic != Statistic::total);
 }
+
+}  // namespace
 
 bool is_sampled(MetricBound const& bound)
 {
     return std::any_of(bound.bounds.begin(), bound.bounds.end(),
                        [&](Bound const& limit) { return needs_samples(bound, limit.of); });
 }
-
-}  // namespace
 
 Measures::Measures(std::vector<MetricBound> bounds) : bounds_(std::move(bounds))
 {

@@ -32,4 +32,7 @@ private:
     std::optional<sim::Instant> look_at_;
 };
 
+// Whether the bound needs more than the metric's final value.
+bool is_sampled(MetricBound const& bound);
+
 }  // namespace odradek::kafka

@@ -44,6 +44,24 @@ void fit_remote_metadata_topic(Merge& merge, Origin const& origin)
                             "scenario lowers it");
 }
 
+// The inputs may not show the retention that a topic inherits from its brokers.
+void fit_local_retention(Merge& merge)
+{
+    std::string const key = "local.retention.ms";
+    kafka::ConfigMap const server = values_of(merge.plan.config);
+    for (PlannedTopic& topic : merge.plan.topics) {
+        if (!topic.config.contains(key) || topic.config.contains("retention.ms"))
+            continue;
+        auto const problem =
+            kafka::check_tiered_topic(merge.plan.target.kafka, {}, values_of(topic.config), server);
+        if (!problem || problem->key != key)
+            continue;
+        merge.ledger.difference(topic.config.at(key),
+                                "not applied, because it exceeds the simulated brokers' retention");
+        topic.config.erase(key);
+    }
+}
+
 void plan_tiered_storage(Merge& merge)
 {
     ClusterPlan& plan = merge.plan;
@@ -74,6 +92,7 @@ void plan_tiered_storage(Merge& merge)
             first, "tiered topics need " + key +
                        " on all brokers and controllers; some lack it, but not in the scenario");
     fit_remote_metadata_topic(merge, first.origin);
+    fit_local_retention(merge);
 }
 
 void check_cordoned_paths(Merge& merge)

@@ -114,8 +114,8 @@ private:
 
     void assign_disks(PlannedServer& broker)
     {
-        std::size_t const count =
-            kafka::split(server_value(broker.config, "log.dirs", plan_.target.kafka), ',').size();
+        std::string const paths = server_value(broker.config, "log.dirs", plan_.target.kafka);
+        std::size_t const count = kafka::split(paths, ',').size() - (paths.ends_with(',') ? 1 : 0);
         auto const& stated = record_of(broker).directory_bytes;
         if (stated.value.size() == count) {
             broker.directory_bytes = stated;
