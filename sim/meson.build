@@ -9,6 +9,7 @@ sim_sources = files(
   'disk/cached_file.cpp',
   'disk/damage.cpp',
   'disk/disk.cpp',
+  'disk/disk_devices.cpp',
   'disk/disk_faults.cpp',
   'disk/disk_paths.cpp',
   'disk/disk_power_loss.cpp',

@@ -21,6 +21,7 @@ sim_tests = files(
   'sim/clock_test.cpp',
   'sim/long_list_test.cpp',
   'sim/describe_test.cpp',
+  'sim/disk_devices_test.cpp',
   'sim/disk_damage_test.cpp',
   'sim/disk_model_test.cpp',
   'sim/disk_test.cpp',
@@ -344,6 +345,7 @@ model_suites = [
   ['shrink', shrink_tests, 60],
   ['guided', ['guided/search_test.cpp'], 120],
   ['explain', explain_tests, 60],
+  ['extensions', ['extensions/share_checker_test.cpp', 'extensions/share_partition_test.cpp'], 60],
 ]
 # One target compiles all of them, so that they share a precompiled header.
 cluster_support = files('support/model_cluster.cpp')
@@ -367,13 +369,18 @@ model_test_objects = static_library('model_test_objects', model_test_sources,
   build_by_default: false,
 )
 
+slow_suites = [
+  'explain', 'shrink', 'guided', 'kraft', 'zookeeper', 'machine', 'cluster', 'extensions',
+]
 # name, program, timeout in seconds
 unit_suites = []
 foreach row : model_suites
   cases = static_library(row[0] + '_cases',
     objects: model_test_objects.extract_objects(sources_of[row[0]], cluster_support))
   # The linker keeps the first copy of a template, so the optimized libraries come first.
-  program = executable(row[0] + '_tests', link_whole: [sim_lib, model_libs, cases, test_main])
+  extensions = row[0] in slow_suites ? model_extensions_lib : absent_extensions_lib
+  program = executable(row[0] + '_tests',
+    link_whole: [sim_lib, model_run_libs, model_analysis_lib, extensions, cases, test_main])
   unit_suites += [[row[0], program, row[2]]]
 endforeach
 foreach row : [['sim', sim_tests, 120], ['steady_state', steady_state_tests, 30],
@@ -391,9 +398,7 @@ endforeach
 odradek_base = partial_programs[0]
 quick_targets = [odradek_base] + test_backends
 foreach row : unit_suites
-  is_quick = row[0] not in [
-    'explain', 'shrink', 'guided', 'kraft', 'zookeeper', 'machine', 'cluster',
-  ]
+  is_quick = row[0] not in slow_suites
   quick_targets += is_quick ? row[1] : []
   test(row[0], row[1],
     depends: test_backends,
@@ -464,6 +469,21 @@ foreach row : [
   ['directories/last-replica-in-a-failed-directory.json', 60],
   ['directories/log-directory-failure.json', 60],
   ['directories/stopped-before-it-had-loaded.json', 60],
+  ['disks/auto-join-chaos.json', 60],
+  ['disks/controller-auto-join.json', 60],
+  ['disks/disks-chaos.json', 60],
+  ['disks/drain-a-disk.json', 60],
+  ['disks/future-log-truncation.json', 60],
+  ['disks/move-after-power-loss.json', 60],
+  ['disks/move-from-failed-disk.json', 60],
+  ['disks/move-replica.json', 60],
+  ['disks/move-survives-leader-change.json', 60],
+  ['disks/move-tiered-replica.json', 60],
+  ['disks/move-to-full-disk.json', 60],
+  ['disks/move-with-zookeeper.json', 60],
+  ['disks/one-disk-stalls.json', 60],
+  ['disks/promotion-keeps-leader-epoch.json', 60],
+  ['disks/startup-keeps-current-log.json', 60],
   ['found/commits-in-order.json', 120],
   ['found/coordinator-loads-what-is-committed.json', 120],
   ['found/deposed-coordinator-is-silent.json', 120],
@@ -636,6 +656,51 @@ foreach row : [
   ['search/replication.json', 60],
   ['search/storage.json', 60],
   ['search/transactions.json', 60],
+  ['share/fixed/share-acquire-from-start-offset.json', 60],
+  ['share/fixed/share-added-partitions-start-at-zero.json', 60],
+  ['share/fixed/share-gap-stops-at-range.json', 60],
+  ['share/fixed/share-gaps-tracked.json', 60],
+  ['share/fixed/share-initialization-retried.json', 60],
+  ['share/fixed/share-release-skips-other-members.json', 60],
+  ['share/fixed/share-rollback-checks-lock.json', 60],
+  ['share/fixed/share-session-end-keeps-count.json', 60],
+  ['share/fixed/share-start-keeps-log-start.json', 60],
+  ['share/fixed/share-stored-start-never-falls.json', 60],
+  ['share/fixed/share-unsent-acknowledgements-fail.json', 60],
+  ['share/fixed/share-window-limits-fetch.json', 60],
+  ['share/found/share-aborted-batch-spans-start.json', 60],
+  ['share/found/share-aborted-moves-start.json', 60],
+  ['share/found/share-compaction-blocks-start.json', 60],
+  ['share/found/share-dead-letters-retried.json', 60],
+  ['share/found/share-deleted-group-overwrites.json', 60],
+  ['share/found/share-gap-follows-log-start.json', 60],
+  ['share/found/share-initialization-idempotent.json', 60],
+  ['share/found/share-late-deletion.json', 60],
+  ['share/found/share-reset-bumps-epoch.json', 60],
+  ['share/found/share-stale-epoch-reloads.json', 60],
+  ['share/found/share-start-lost-in-failover.json', 60],
+  ['share/found/share-start-passes-filled-gap.json', 60],
+  ['share/found/share-start-persisted.json', 60],
+  ['share/found/share-start-survives-clearing.json', 60],
+  ['share/found/share-truncation-resets-start.json', 60],
+  ['share/measured/share-acquire-modes.json', 60],
+  ['share/measured/share-consumer-closed.json', 60],
+  ['share/measured/share-consumer-killed.json', 60],
+  ['share/measured/share-consumer-stalls.json', 60],
+  ['share/measured/share-coordinator-killed.json', 60],
+  ['share/measured/share-dead-letter-outage.json', 60],
+  ['share/measured/share-late-acknowledgement.json', 60],
+  ['share/measured/share-leader-killed.json', 60],
+  ['share/measured/share-leader-moved.json', 60],
+  ['share/rules/share-group-coordinator-killed.json', 60],
+  ['share/rules/share-lock-renewed.json', 60],
+  ['share/rules/share-offsets-administered.json', 60],
+  ['share/rules/share-state-pruned.json', 60],
+  ['share/rules/share-zombie-leader.json', 60],
+  ['share/share-chaos.json', 60],
+  ['share/share-first-member.json', 60],
+  ['share/share-one-partition.json', 60],
+  ['share/share-work-queue.json', 60],
   ['storage/bit-rot-and-recovery.json', 60],
   ['storage/bit-rot.json', 60],
   ['storage/compact-and-delete.json', 60],
@@ -670,6 +735,46 @@ foreach row : [
   ['storage/segments-and-power-losses.json', 60],
   ['storage/slow-disk-shrinks-isr.json', 60],
   ['storage/torn-tail.json', 60],
+  ['tiered/fixed/compacted-then-tiered.json', 60],
+  ['tiered/fixed/failed-upload-stays-in-store.json', 60],
+  ['tiered/fixed/failed-uploads-count-as-data.json', 60],
+  ['tiered/fixed/local-segments-count-twice.json', 60],
+  ['tiered/fixed/metadata-manager-gives-up.json', 60],
+  ['tiered/fixed/moved-log-keeps-uploaded-segments.json', 60],
+  ['tiered/fixed/remote-segment-never-expires.json', 60],
+  ['tiered/fixed/restart-forgets-remote-records.json', 60],
+  ['tiered/found/deleted-segments-count-as-retained.json', 60],
+  ['tiered/found/deleted-topic-leaks-segments.json', 60],
+  ['tiered/found/finished-upload-counts-twice.json', 60],
+  ['tiered/found/half-built-replica-leads.json', 60],
+  ['tiered/found/half-built-replica-restarts.json', 60],
+  ['tiered/found/last-tiered-offset-empty-store.json', 60],
+  ['tiered/found/max-timestamp-ignores-remote.json', 60],
+  ['tiered/found/offline-topic-leaks-segments.json', 60],
+  ['tiered/found/reenabled-tiering-leaves-gap.json', 60],
+  ['tiered/found/remote-offset-survives-truncation.json', 60],
+  ['tiered/found/remote-segment-shadowed.json', 60],
+  ['tiered/found/truncation-forgets-remote-log.json', 60],
+  ['tiered/measured/tiered-idle-topic.json', 60],
+  ['tiered/measured/tiered-leader-killed.json', 60],
+  ['tiered/measured/tiered-replica-added-kip-1023.json', 60],
+  ['tiered/measured/tiered-replica-added.json', 60],
+  ['tiered/measured/tiered-steady-state.json', 60],
+  ['tiered/measured/tiered-store-outage.json', 60],
+  ['tiered/rules/delayed-upload.json', 60],
+  ['tiered/rules/metadata-topic-offline.json', 60],
+  ['tiered/rules/one-remote-partition-per-fetch.json', 60],
+  ['tiered/rules/open-transaction-delays-upload.json', 60],
+  ['tiered/rules/read-only-remote-log.json', 60],
+  ['tiered/rules/remote-fetch-quota.json', 60],
+  ['tiered/rules/remote-lookup-by-time.json', 60],
+  ['tiered/rules/remote-readers-exhausted.json', 60],
+  ['tiered/rules/slow-store-starves-consumer.json', 60],
+  ['tiered/rules/tiered-single-broker.json', 60],
+  ['tiered/rules/tiering-disabled.json', 60],
+  ['tiered/rules/upload-quota.json', 60],
+  ['tiered/tiered-chaos.json', 60],
+  ['tiered/tiered-storage-sizing.json', 60],
   ['transactions/abandoned-again-and-again.json', 120],
   ['transactions/batch-expires-unseen.json', 120],
   ['transactions/batch-from-the-last-transaction.json', 60],
@@ -761,9 +866,10 @@ foreach row : [
   ['zookeeper/tried-once-more.json', 60],
   ['zookeeper/version-of-a-moment-ago.json', 60],
 ]
-  test(row[0], odradek_base,
+  is_quick = row[1] <= 120 and row[0].split('/')[0] not in ['disks', 'share', 'tiered']
+  test(row[0], is_quick ? odradek_base : odradek,
     args: ['run', files('../scenarios' / row[0])],
-    suite: row[1] > 120 ? 'scenario' : ['scenario', 'quick'],
+    suite: is_quick ? ['scenario', 'quick'] : 'scenario',
     timeout: row[1],
   )
 endforeach
@@ -849,6 +955,7 @@ real_tests = executable('real_tests',
     'real/client_commands_test.cpp',
     'real/clients_test.cpp',
     'real/cluster_folder_test.cpp',
+    'real/tier_checker_test.cpp',
     'real/resource_estimate_test.cpp',
     'real/free_port_test.cpp',
     'real/growing_log_test.cpp',
@@ -904,6 +1011,12 @@ test('generated', import('python').find_installation(),
   timeout: 600,
 )
 
+test('generated-features', import('python').find_installation(),
+  args: [files('generated/generated_test.py'), odradek, '--features', '--seeds=1..60'],
+  suite: 'extensions',
+  timeout: 600,
+)
+
 test('deployment', import('python').find_installation(),
   args: files('cluster/deployment_test.py'),
   depends: odradek,
@@ -941,11 +1054,14 @@ test('readme', import('python').find_installation(),
     '../tools/manual/guides/consumer-groups.md',
     '../tools/manual/guides/debug.md',
     '../tools/manual/guides/kafka-tools.md',
+    '../tools/manual/guides/log-directories.md',
     '../tools/manual/guides/museum.md',
     '../tools/manual/guides/report.md',
     '../tools/manual/guides/run.md',
+    '../tools/manual/guides/share-groups.md',
     '../tools/manual/guides/sweep.md',
     '../tools/manual/guides/test.md',
+    '../tools/manual/guides/tiered-storage.md',
   )],
   suite: 'readme',
   timeout: 300,
@@ -992,11 +1108,36 @@ foreach name : [
   )
 endforeach
 
+extension_tests = [
+  'config_test.py',
+  'disks_test.py',
+  'report_test.py',
+  'search_test.py',
+  'share_groups_tool_test.py',
+  'share_leader_test.py',
+  'share_results_test.py',
+  'tiered_results_test.py',
+  'verdicts_test.py',
+]
+foreach name : extension_tests
+  test('extensions-' + name.split('_test')[0], import('python').find_installation(),
+    args: [files('extensions' / name), odradek],
+    suite: 'extensions',
+    timeout: 600,
+  )
+endforeach
+
+test('extensions-agreement-scenarios', odradek,
+  args: ['sweep', meson.current_source_dir() / 'real' / 'features', '--seeds', '1', '--keep-going'],
+  suite: 'extensions',
+)
+
 # `odradek serve`, with the minimal client in tests/serve. tests/clients has the real clients.
 serve_tests = [
-  'conformance/compare.py',
   'admin_test.py',
+  'conformance/compare.py',
   'control_test.py',
+  'extensions_test.py',
   'fixture_test.py',
   'fuzz_test.py',
   'groups_test.py',
@@ -1031,6 +1172,7 @@ test('optimize', import('python').find_installation(),
 importer_tests = [
   'clients_test.py',
   'compose_test.py',
+  'features_test.py',
   'merge_properties_test.py',
   'merge_test.py',
   'mutation_test.py',

@@ -120,6 +120,7 @@ tools_sources = [
   'explore/space/branches.cpp',
   'explore/space/classes.cpp',
   'explore/space/faults.cpp',
+  'explore/space/features.cpp',
   'explore/space/reduction.cpp',
   'kafka/cluster_view.cpp',
   'kafka/configs.cpp',
@@ -136,6 +137,7 @@ tools_sources = [
   'kafka/group_changes.cpp',
   'kafka/java_properties.cpp',
   'kafka/leader_election.cpp',
+  'kafka/log_dir_moves.cpp',
   'kafka/log_dirs.cpp',
   'kafka/log_dump.cpp',
   'kafka/log_dump_json.cpp',
@@ -147,6 +149,8 @@ tools_sources = [
   'kafka/reassign_partitions.cpp',
   'kafka/reassignment_json.cpp',
   'kafka/saved_cluster.cpp',
+  'kafka/share_groups.cpp',
+  'kafka/share_groups_options.cpp',
   'kafka/topics.cpp',
   'kafka/transactions.cpp',
   'kafka/words.cpp',
@@ -190,6 +194,7 @@ tools_sources = [
   'new/merge/inventory.cpp',
   'new/merge/key_support.cpp',
   'new/merge/ledger.cpp',
+  'new/merge/optional_features.cpp',
   'new/merge/plan.cpp',
   'new/merge/server_configs.cpp',
   'new/merge/settings.cpp',
@@ -315,6 +320,7 @@ tools_sources = [
   'run/result_text.cpp',
   'run/run.cpp',
   'run/screen.cpp',
+  'run/section_output.cpp',
   'run/storage.cpp',
   'run/story_choice.cpp',
   'run/summary.cpp',
@@ -499,8 +505,10 @@ foreach row : components
     build_by_default: false,
   )
   libs_of += {row[0]: row[3] + [lib]}
-  programs += {'odradek-' + row[0]: row[1] + [row[0]]}
+  programs += {'odradek-' + row[0]: row[1] + [row[0]] + (row[0] == 'base' ? [] : ['extensions'])}
 endforeach
+libs_of += {'extensions': []}
+programs += {'odradek-extensions': ['base', 'extensions']}
 programs += {'odradek': libs_of.keys() + ['all']}
 
 # Separate, so that tests can link everything else.
@@ -511,6 +519,7 @@ partial_programs = []
 foreach name, linked : programs
   # The linker keeps the first copy of a template, so the optimized libraries come first.
   libs = [sim_lib] + model_run_libs
+  libs += 'extensions' in linked ? model_extensions_lib : absent_extensions_lib
   foreach component : linked
     libs += libs_of.get(component, [])
   endforeach

@@ -39,6 +39,8 @@ class Components(unittest.TestCase):
             "help shrink": ["analysis"], "kafka-topics.sh --describe": ["kafka"],
             "course --help": ["course"], "completions bash": ["all"], "serve --help": ["serve"],
             "test --help": ["test"],
+            "run tiered-steady-state": ["extensions"], "run share-first-member": ["extensions"],
+            "run move-replica": ["extensions"], "validate tiered-steady-state": [],
         }.items():
             with self.subTest(line):
                 self.assertEqual(self.call("-base", line), (*self.call("", line)[:2], components))
@@ -48,6 +50,12 @@ class Components(unittest.TestCase):
         code, _, components = self.call("-base", "run - --report html=r.html", scenario)
         self.assertEqual((code, components), (0, ["analysis"]))
         self.assertIn("leader-crash", (self.folder / "r.html").read_text())
+
+    def test_a_piped_scenario_reaches_the_extensions(self):
+        scenario = self.call("", "run share-first-member --print-resolved")[1]
+        for name in ("-", "/dev/stdin"):
+            code, _, components = self.call("-base", f"run {name}", scenario)
+            self.assertEqual((code, components), (0, ["extensions"]))
 
     def test_a_sweep_is_merged_by_a_program_with_other_components(self):
         for shard, suffix in ((1, "-base"), (2, "")):

@@ -17,8 +17,8 @@ namespace odradek::cli {
 
 namespace {
 
-constexpr std::array component_names{"base",  "analysis", "kafka",    "course", "real",
-                                     "serve", "test",     "importer", "all"};
+constexpr std::array component_names{"base", "extensions", "analysis", "kafka",    "course",
+                                     "real", "serve",      "test",     "importer", "all"};
 char** original_arguments = nullptr;
 
 }  // namespace

@@ -8,6 +8,7 @@ namespace odradek::cli {
 
 enum class Component : std::uint8_t {
     base,
+    extensions,  // Tiered storage, share groups and replica moves.
     analysis,
     kafka,
     course,

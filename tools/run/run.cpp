@@ -2,12 +2,14 @@
 #include <algorithm>
 #include <cstdio>
 #include <deque>
+#include <filesystem>
 #include <optional>
 #include <random>
 #include <utility>
 
 #include <fmt/core.h>
 
+#include "model/scenario/extensions.h"
 #include "tools/app.h"
 #include "tools/components/component.h"
 #include "tools/components/entry_points.h"
@@ -356,7 +358,12 @@ ExitCode run_as_told(RunArguments const& arguments)
         return entry_points.real_run(arguments);
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
+    // The larger program could not read a pipe again.
+    if (std::error_code ignored; file == "-" || std::filesystem::is_other(file, ignored))
+        require_component(Component::extensions);
     kafka::ReadResult const read = refuse_external_workloads(load(file, arguments), file);
+    if (std::any_of(read.variants.begin(), read.variants.end(), kafka::needs_extensions))
+        require_component(Component::extensions);
     print_load_diagnostics(file, read, arguments);
     if (read.has_errors())
         return ExitCode::invalid;
