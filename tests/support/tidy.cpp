@@ -75,9 +75,13 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"process/message", {words}},  // One of any kind; the kinds come later.
         {"observations/observation", {words}},
         {"observations", {2}},
+        {"messages/tagged", {words}},
         {"messages", {3}},
+        {"words/moves", {3}},
         {"process/out", {4}},
         {"process/owners", {5}},
+        {"process/extension_process", {5}},
+        {"process/remote_store_faults", {6}},
         {"precompiled", {6}},
         {"process/draw_uuid", {5}},
         // Pieces of a role.
@@ -92,6 +96,8 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"controller", {7, true}},
         {"group", {7, true}},
         {"transaction", {7, true}},
+        {"tiered", {7, true}},
+        {"share", {7, true}},
         {"zookeeper", {6, true}},
         {"zk_controller", {7}},  // Keeps what it decides in ZooKeeper, as a client of it.
         {"client", {7, true}},
@@ -107,6 +113,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
         {"guided", {judges + 2}},
         {"restore", {judges + 2}},
         {"wire", {judges + 2}},
+        {"partial", {judges + 3}},
         {"workload", {judges + 1}},
         {"report", {judges + 1}},
         {"run", {judges + 1}},
