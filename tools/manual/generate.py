@@ -119,6 +119,11 @@ CHECK_MODES = {
                    '`"invariants": ["all", "NAME"]` to `expect`.'),
     "programs": ("Checked only with programs", "`odradek test` checks these invariants of "
                  "[your application](../guides/test.md)."),
+    "tiered-storage": ("Checked with tiered storage",
+                       "See [tiered storage](../guides/tiered-storage.md)."),
+    "share-groups": ("Checked with share groups", "See [share groups](../guides/share-groups.md)."),
+    "replica-moves": ("Checked with replica moves",
+                      "See [separate disks](../guides/log-directories.md)."),
     "histories": ("Checked only in client histories", "Only `odradek check` looks for these "
                   "anomalies. Kafka permits some of them; see "
                   "[client histories](../guides/client-histories.md)."),
