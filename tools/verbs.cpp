@@ -56,6 +56,8 @@ std::vector<Verb> verbs()
                                           "List or describe topics in a saved run."),
         command<kafka, kafka_consumer_groups_verb>(
             "kafka-consumer-groups", "Describe consumer groups and lag in a saved run."),
+        command<kafka, kafka_share_groups_verb>("kafka-share-groups",
+                                                "Describe share groups and lag in a saved run."),
         command<kafka, kafka_configs_verb>("kafka-configs",
                                            "Describe configurations and quotas in a saved run."),
         command<kafka, kafka_features_verb>("kafka-features",

@@ -35,6 +35,7 @@ Verb invariants_verb();
 Verb switches_verb();
 Verb kafka_topics_verb();
 Verb kafka_consumer_groups_verb();
+Verb kafka_share_groups_verb();
 Verb kafka_configs_verb();
 Verb kafka_features_verb();
 Verb kafka_metadata_quorum_verb();

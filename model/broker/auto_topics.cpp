@@ -4,6 +4,8 @@
 #include <string>
 
 #include "model/protocol/internal_topics.h"
+#include "model/protocol/remote_log_metadata.h"
+#include "model/protocol/share_state.h"
 #include "model/protocol/transaction_state.h"
 #include "model/words/broker.h"
 
@@ -23,6 +25,19 @@ CreateTopicsRequest creatable(std::string_view name, BrokerConfig const& config)
         create.configs = {{"cleanup.policy", "compact"},
                           {"compression.type", "producer"},
                           {"segment.bytes", std::to_string(config.offsets_topic_segment_bytes)}};
+    } else if (name == remote_log_metadata_topic_name && config.remote_log_storage_system_enable) {
+        RemoteLogMetadataConfig const& metadata = config.remote_log_metadata;
+        create.partitions = metadata.topic_num_partitions;
+        create.replication_factor = static_cast<std::int16_t>(metadata.topic_replication_factor);
+        for (auto const& [key, value] : metadata.topic_config)
+            create.configs.push_back({key, value});
+    } else if (name == share_state_topic_name &&
+               config.share_coordinator_state_topic_num_partitions > 0) {
+        create.partitions = config.share_coordinator_state_topic_num_partitions;
+        create.replication_factor =
+            static_cast<std::int16_t>(config.share_coordinator_state_topic_replication_factor);
+        for (auto const& [key, value] : share_state_topic_config(config))
+            create.configs.push_back({key, value});
     } else if (name == transaction_state_topic_name) {
         create.partitions = config.transaction_state_log_num_partitions;
         create.replication_factor =
@@ -54,6 +69,12 @@ void AutoTopics::set_controller(Env const& env, std::optional<NodeId> controller
 
 void AutoTopics::create(Env const& env, std::string_view name, BrokerConfig const& config, Out& out)
 {
+    create(env, creatable(name, config), out);
+}
+
+void AutoTopics::create(Env const& env, CreateTopicsRequest request, Out& out)
+{
+    std::string_view const name = request.name;
     drop_expired(env, out);
     // Unlike Kafka, the queue is bounded. Clients repeat their requests.
     constexpr std::size_t max_queued = 10'000;
@@ -64,7 +85,6 @@ void AutoTopics::create(Env const& env, std::string_view name, BrokerConfig cons
     for (Queued const& known : wanted_)
         if (known.request.name == name)
             return;  // Under way.
-    CreateTopicsRequest request = creatable(name, config);
     out.note(words::TopicMissing{request.name, request.partitions});
     if (hands_over_) {
         handed_.push_back(std::move(request));

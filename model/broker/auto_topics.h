@@ -27,6 +27,7 @@ public:
 
     // With what `config` says of topics of that name.
     void create(Env const& env, std::string_view name, BrokerConfig const& config, Out& out);
+    void create(Env const& env, CreateTopicsRequest request, Out& out);
 
     void on_channel(Env const& env, ChannelEvent const& event, Out& out);
 

@@ -17,6 +17,7 @@ Broker::Broker(Config config)
       add_partitions_(config_.broker->request_timeout),
       auto_topics_(config_.broker->request_timeout),
       quotas_(config_.id, *config_.broker, config_.clients, config_.switches),
+      services_(config_.services),
       server_(config_.server)
 {
     if (config_.zookeeper)
@@ -117,6 +118,11 @@ void Broker::on_channel(Env const& env, ChannelEvent const& event, Out& out)
     case Owner::transactions:
         on_transaction_channel(env, event, out);
         break;
+    case Owner::tiered:
+    case Owner::share:
+        if (serves())
+            service(owner_of(event.channel()))->on_channel(service_context(env, out), event);
+        break;
     default:
         ENSURE(false, "a broker receives events only from its own channels");
     }
@@ -157,10 +163,16 @@ void Broker::on_timer(Env const& env, Timer which, Out& out)
         return assignments_.on_timer(env, image_, out);
     case Owner::transactions:
     case Owner::groups:
+    case Owner::share_coordinator:
         on_coordinator_timer(env, which, out);
         break;
     case Owner::replicas:
         replicas_.on_timer(env, which, out);
+        break;
+    case Owner::tiered:
+    case Owner::share:
+    case Owner::moves:
+        service(owner)->on_timer(service_context(env, out), which);
         break;
     default:
         ENSURE(false, "a broker receives only its own timers");
@@ -172,6 +184,9 @@ void Broker::on_timer(Env const& env, Timer which, Out& out)
 void Broker::on_flushed(Env const& env, sim::FileId file, Out& out)
 {
     replicas_.on_flushed(env, file, out);
+    if (serves())
+        for (auto& one : services_)
+            one->on_flushed(service_context(env, out), file);
     settle(env, out);
     exit_when_closed(env, out);
 }
@@ -179,6 +194,9 @@ void Broker::on_flushed(Env const& env, sim::FileId file, Out& out)
 void Broker::on_read(Env const& env, sim::FileId file, Out& out)
 {
     replicas_.on_read(env, file, out);
+    if (serves())
+        for (auto& one : services_)
+            one->on_read(service_context(env, out), file);
     settle(env, out);
     maybe_publish_first(env, out);
 }
@@ -207,6 +225,7 @@ void Broker::on_disk_error(Env const& env, sim::FileId file, sim::DiskError erro
 
 void Broker::go_on(Env const& env, Out& out)
 {
+    settle_services(env, out);
     maybe_publish_first(env, out);
     exit_when_closed(env, out);
 }
@@ -224,6 +243,9 @@ void Broker::stop(Env const& env, Out& out)
 {
     if (stopping())
         return;
+    if (serves())
+        for (auto& one : services_)
+            one->on_stop(service_context(env, out));
     life_ = Life::stopping;
     replicas_.on_shutdown(env, out);
     // Before KAFKA-10723 nobody waited for what was still being closed.

@@ -14,6 +14,7 @@
 
 #include "model/broker/add_partitions_manager.h"
 #include "model/broker/auto_topics.h"
+#include "model/broker/broker_service.h"
 #include "model/broker/client_quota_manager.h"
 #include "model/broker/directory_assignments.h"
 #include "model/broker/producer_ids.h"
@@ -30,6 +31,7 @@
 #include "model/process/out.h"
 #include "model/replica/replica_manager.h"
 #include "model/transaction/transaction_coordinator.h"
+#include "sim/containers/cloned.h"
 
 namespace odradek::kafka {
 
@@ -46,6 +48,7 @@ public:
         bool zookeeper{false};  // A controller tells it what it hosts; it reads no metadata log.
         sim::Ref<ClientDirectory> clients{};  // Where they may have quotas.
         bool combined{false};                 // Its process also runs a KRaft controller.
+        std::vector<sim::Cloned<BrokerService>> services{};  // In their initial state.
     };
 
     explicit Broker(Config config);
@@ -108,6 +111,11 @@ public:
     void on_request(Env const& env, RequestId request, Message const& message, Out& out);
     // Names the sender of the next request for quotas, if it is an external client.
     void identify_client(RequestId request, std::string const& user, std::string const& client_id);
+    // Limits the size of the fetch that is being handled to its client's quota window.
+    std::int32_t max_fetch_bytes(RequestId request, std::int32_t requested)
+    {
+        return quotas_.max_fetch_bytes(request, requested);
+    }
     void on_parked(Env const& env, Peer peer, std::int32_t correlation, Out& out);
     void on_unparked(Env const& env, RequestId request, sim::ParkedRound const& round, Out& out);
     void on_unparked(Env const& env, Peer peer, sim::ParkedRound const& round, Out& out);
@@ -136,6 +144,12 @@ public:
     TransactionCoordinator const& transactions() const { return transactions_; }
     GroupCoordinator const& groups() const { return groups_; }
 
+    // -- Optional services (broker_services.cpp); null if the broker has none of that owner
+    BrokerService const* service(Owner owner) const;
+    BrokerService* service(Owner owner);
+    DirectoryAssignments& directory_assignments() { return assignments_; }
+    class CoordinatorRoom;
+
 private:
     struct Answers;            // broker_requests.cpp
     struct MetadataPublisher;  // broker_metadata.cpp
@@ -158,7 +172,7 @@ private:
     void look_at_directories(Out& out);
     void send_assignments(Env const& env, Out& out);
     // -- Coordinators of every kind (broker_coordinators.cpp)
-    std::array<Coordinator*, 2> coordinators();
+    std::vector<Coordinator*> coordinators();
     void find_coordinator(Env const& env, RequestId request, FindCoordinatorRequest const& message,
                           Out& out);
     void ask(Coordinator& coordinator, Env const& env, RequestId request, Message const& message,
@@ -169,14 +183,18 @@ private:
     void forget_topics(Env const& env, std::vector<std::string> const& deleted, Out& out);
     void on_coordinator_timer(Env const& env, Timer which, Out& out);
     void on_coordinator_appended(Env const& env, AppendResult const& result, Out& out);
-    class CoordinatorRoom;
-    friend class CoordinatorRoom;
+    // -- broker_services.cpp
+    ServiceContext service_context(Env const& env, Out& out);
+    void start_services(Env const& env, Out& out);
+    bool offer_to_services(Env const& env, RequestId request, Message const& message, Out& out);
+    void settle_services(Env const& env, Out& out);
     // -- Transactions (broker_transactions.cpp)
     void on_init_producer_id(Env const& env, RequestId request,
                              InitProducerIdRequest const& message, Out& out);
     // Carries to and fro what the replica manager, the coordinator and its askers want of one
     // another, until nobody wants anything.
     void settle(Env const& env, Out& out);
+    void settle_roles(Env const& env, Out& out);
     void on_transaction_channel(Env const& env, ChannelEvent const& event, Out& out);
     // -- Groups (broker_groups.cpp)
     void verify_offset_commit(Env const& env, RequestId request,
@@ -197,6 +215,7 @@ private:
     GroupCoordinator groups_;
     AutoTopics auto_topics_;
     ClientQuotaManager quotas_;
+    std::vector<sim::Cloned<BrokerService>> services_;
     // Commits of offsets in transactions whose coordinators are asked.
     struct OffsetCommitAsked {
         RequestId request;

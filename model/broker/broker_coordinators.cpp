@@ -9,7 +9,14 @@
 namespace odradek::kafka {
 
 // A further kind takes its place here.
-std::array<Coordinator*, 2> Broker::coordinators() { return {&transactions_, &groups_}; }
+std::vector<Coordinator*> Broker::coordinators()
+{
+    std::vector<Coordinator*> all{&transactions_, &groups_};
+    for (auto& one : services_)
+        if (Coordinator* const coordinator = one->coordinator())
+            all.push_back(coordinator);
+    return all;
+}
 
 void Broker::find_coordinator(Env const& env, RequestId request,
                               FindCoordinatorRequest const& message, Out& out)

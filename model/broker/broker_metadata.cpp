@@ -286,10 +286,17 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
         return;
     life_ = Life::serving;
     quotas_.configure(image_);
-    if (config_.zookeeper)
-        return open_logs(env, out);
+    for (auto& one : services_)
+        one->before_load(service_context(env, out));
+    if (config_.zookeeper) {
+        open_logs(env, out);
+        start_services(env, out);
+        return settle_services(env, out);
+    }
     MetadataPublisher{*this, env, out}.publish_all();
+    start_services(env, out);
     publish_coordinators(env, out);
+    settle_services(env, out);
     send_assignments(env, out);
     look_at_directories(out);
 }
@@ -297,6 +304,9 @@ void Broker::maybe_publish_first(Env const& env, Out& out)
 void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDelta const& delta,
                          Out& out)
 {
+    for (auto& one : services_)
+        if (serves() && one->defers_metadata(service_context(env, out), image, delta))
+            return settle_services(env, out);
     std::vector<std::string> deleted;
     if (groups_.coordinates_anything())
         for (TopicId const id : delta.topics_deleted)
@@ -309,6 +319,8 @@ void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDel
     MetadataPublisher{*this, env, out}.publish(delta);
     if (!delta.partitions.empty())
         publish_coordinators(env, delta.partitions, out);
+    for (auto& one : services_)
+        one->on_metadata(service_context(env, out), delta);
     settle(env, out);
     send_assignments(env, out);
     look_at_directories(out);

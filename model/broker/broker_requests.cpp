@@ -73,6 +73,8 @@ struct Broker::Answers {
     {
         broker.ask(broker.groups_, env, request, message, out);
     }
+    // No service took it. Kafka closes the connection on a request for a disabled API.
+    void operator()(ServiceRequests, Message const& /*message*/) const { out.hang_up(request); }
 };
 
 // A consumer is not given more at once than a window allows.
@@ -100,11 +102,13 @@ void Broker::on_request(Env const& env, RequestId request, Message const& messag
     if (!serves())
         return out.hang_up(request);
     Answers const answers{*this, env, request, out};
-    if (quotas_.enabled()) {
+    if (quotas_.enabled())
         quotas_.on_request(env, request, message);
-        answer_within_quota(message, answers);
-    } else {
-        BrokerRequests::answer(message, answers);
+    if (services_.empty() || !offer_to_services(env, request, message, out)) {
+        if (quotas_.enabled())
+            answer_within_quota(message, answers);
+        else
+            BrokerRequests::answer(message, answers);
     }
     settle(env, out);
     look_at_directories(out);

@@ -36,6 +36,13 @@ void Broker::on_transaction_channel(Env const& env, ChannelEvent const& event, O
 
 void Broker::settle(Env const& env, Out& out)
 {
+    settle_roles(env, out);
+    if (!services_.empty())
+        settle_services(env, out);
+}
+
+void Broker::settle_roles(Env const& env, Out& out)
+{
     while (replicas_.any_appended() || replicas_.any_markers() || replicas_.any_verifications() ||
            replicas_.any_vouched() || add_partitions_.any_answers()) {
         for (AppendResult const& result : replicas_.take_appended())

@@ -10,6 +10,7 @@
 #include "model/config/values.h"
 #include "model/messages/fetch.h"
 #include "model/messages/produce.h"
+#include "model/messages/share_fetch.h"
 #include "model/observations/clients.h"
 #include "model/protocol/client_quota_entity.h"
 #include "model/words/broker.h"
@@ -238,7 +239,8 @@ void ClientQuotaManager::on_request(Env const& env, RequestId request, Message c
     }
     if (holds_alternative<ProduceRequest>(message))
         asked.type = Type::produce;
-    else if (holds_alternative<FetchRequest>(message))
+    else if (holds_alternative<FetchRequest>(message) ||
+             holds_alternative<ShareFetchRequest>(message))
         asked.type = Type::fetch;
 }
 
@@ -293,6 +295,15 @@ void ClientQuotaManager::answer(Env const& env, Asked const& asked, Message* ans
     if (beyond != nullptr && fetched != nullptr) {
         record(env, *of_bytes, -bytes);
         take_records_out(*fetched);
+        bytes = 0;
+    }
+    auto* const acquired = answer != nullptr ? get_if<ShareFetchResponse>(answer) : nullptr;
+    if (beyond != nullptr && acquired != nullptr) {
+        // ShareFetchContext.throttleResponse: the records stay acquired until their locks expire.
+        record(env, *of_bytes, -bytes);
+        for (ShareFetchPartitionResponse& one : acquired->partitions)
+            one = {.partition = one.partition, .acknowledge_error = one.acknowledge_error};
+        acquired->throttle_time.value = throttle;
         bytes = 0;
     }
     if (of_bytes != nullptr && of_bytes->per_second != unlimited)

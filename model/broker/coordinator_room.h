@@ -43,7 +43,10 @@ public:
     {
         std::vector<BatchRef> batches;
         if (Log const* const log = log_of(id))
-            log->for_each_batch([&](BatchRef const& batch) { batches.push_back(batch); });
+            log->for_each_batch([&](BatchRef const& batch) {
+                if (batch->end_offset() > log->start())
+                    batches.push_back(batch);
+            });
         return batches;
     }
     Offset end(TopicPartition id) const override

@@ -21,6 +21,9 @@ struct Law {
         on_request,     // An application may want it, and Kafka does not promise it.
         in_histories,   // Of clients only (model/check/history/), not while a cluster runs.
         with_programs,  // Only in runs with program workloads (model/wire/).
+        with_tiering,
+        with_share_groups,
+        with_replica_moves,
     };
 
     std::string_view name;
@@ -32,6 +35,11 @@ struct Law {
     // What is said of it where a history of clients has broken it.
     std::string_view broken{};
 
+    constexpr bool needs_feature() const
+    {
+        return judged == Judged::with_tiering || judged == Judged::with_share_groups ||
+               judged == Judged::with_replica_moves;
+    }
     constexpr bool is_judged_in_runs() const { return judged != Judged::in_histories; }
 };
 
@@ -438,6 +446,118 @@ inline constexpr Law laws[] = {
      .sentence = "a program does not keep repeating a request without progress more than "
                  "application.maxRepeatedRequests times per second",
      .judged = Law::Judged::with_programs},
+    // -- Tiered storage
+    {.name = "tiered-durability",
+     .sentence = "every retained offset is on the disk of each in-sync replica, or in a completely "
+                 "uploaded remote segment of the same leader epoch",
+     .counts = "offset",
+     .judged = Law::Judged::with_tiering},
+    {.name = "tiered-log-start",
+     .sentence = "the log start offset of a tiered partition advances only by DeleteRecords, by "
+                 "disabling tiered storage, or by retention that counts each offset once",
+     .counts = "offset",
+     .judged = Law::Judged::with_tiering},
+    {.name = "remote-read-correct",
+     .sentence = "a remote read returns the records of the replica's own log, and no fetch of a "
+                 "retained offset fails with OFFSET_OUT_OF_RANGE",
+     .judged = Law::Judged::with_tiering},
+    {.name = "tiered-offset-lookup",
+     .sentence = "a ListOffsets request by timestamp finds a record in either tier",
+     .judged = Law::Judged::with_tiering},
+    {.name = "remote-upload-valid",
+     .sentence = "only offsets below the last stable offset are uploaded, and a segment is in the "
+                 "remote store when its copy is recorded as finished",
+     .counts = "segment",
+     .judged = Law::Judged::with_tiering},
+    {.name = "remote-offset-covered",
+     .sentence = "the remote store has a replica's records from its log start offset to its "
+                 "highest remote offset, and its local log start offset matches its segments",
+     .judged = Law::Judged::with_tiering},
+    {.name = "tiered-replica-state",
+     .sentence = "an in-sync replica knows the leader epochs and the producers of its remote "
+                 "records",
+     .judged = Law::Judged::with_tiering},
+    {.name = "remote-garbage",
+     .sentence = "after all faults are healed, the remote store deletes the segments that have "
+                 "expired, belong to a deleted topic, or are partly deleted",
+     .counts = "segment",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_tiering},
+    {.name = "tiering-progress",
+     .sentence = "after all faults are healed, uploads catch up, local logs shrink to their "
+                 "retention, and new replicas complete their rebuild",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_tiering},
+    // -- Moves between log directories
+    {.name = "move-preserves-log",
+     .sentence = "a promoted future log has all the records and the end offset of the log that it "
+                 "replaces, and no lower log start offset or high watermark",
+     .judged = Law::Judged::with_replica_moves},
+    {.name = "move-completes",
+     .sentence = "after all faults are healed, a move between log directories makes progress until "
+                 "it is complete, unless the log is corrupt",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_replica_moves},
+    // -- Share groups
+    {.name = "share-record-skipped",
+     .sentence = "from its first start offset on, a share group moves past a readable record only "
+                 "if it was accepted, was rejected or reached the delivery limit",
+     .counts = "record",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-acknowledged-final",
+     .sentence = "after an ACCEPT or REJECT has succeeded, neither that leader nor a later one "
+                 "delivers the record again",
+     .counts = "record",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-single-holder",
+     .sentence = "a share partition locks only available records, and applies only the "
+                 "acknowledgements of the member that holds the lock",
+     .counts = "record",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-delivery-count",
+     .sentence = "each delivery by a share partition raises the delivery count by 1, up to the "
+                 "limit, and a stored count never decreases",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-start-offset",
+     .sentence = "the start offset of a share partition never decreases, in memory or in storage, "
+                 "and passes only finished or deleted records",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-state-epoch",
+     .sentence = "the share coordinator applies no write with an old leader or state epoch, or "
+                 "from before an offset reset",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-state-replay",
+     .sentence = "a new share coordinator loads the state that its predecessor committed",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-lock-released",
+     .sentence = "an acquisition lock ends when it expires, or when its share session ends",
+     .counts = "record",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-window-bounded",
+     .sentence = "a share partition exceeds group.share.partition.max.record.locks by less than "
+                 "one producer batch; before Kafka 4.2, by at most one fetch",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-isolation",
+     .sentence = "a share group receives no record from above the high watermark, and with "
+                 "read_committed none from an open or aborted transaction",
+     .counts = "record",
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-group-drains",
+     .sentence = "after all faults are healed, the polling members of a share group receive its "
+                 "unfinished records",
+     .counts = "record",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-acknowledgement-completes",
+     .sentence = "a running share consumer learns the outcome of every acknowledgement",
+     .counts = "record",
+     .kind = sim::PropertyKind::eventually,
+     .judged = Law::Judged::with_share_groups},
+    {.name = "share-dead-letter-written",
+     .sentence = "a record that is rejected or reaches the delivery limit is written to its share "
+                 "group's dead-letter topic, if there is one",
+     .counts = "record",
+     .judged = Law::Judged::with_share_groups},
     // -- Checked only in client histories (`odradek check`)
     {.name = "int-nonmonotonic-send",
      .sentence =

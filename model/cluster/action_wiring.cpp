@@ -28,6 +28,9 @@ void Cluster::Actions::process_changed(WorldEvent::Kind kind, NodeId node)
     } else if (kind == WorldEvent::Kind::process_crashed)
         if (auto const client = cluster_.roster_.client_number(node))
             cluster_.parts_->figures.gone(cluster_.now(), *client);
+    if (kind != WorldEvent::Kind::process_started)
+        for (auto& monitor : cluster_.parts_->figures.monitors())
+            monitor->on_crash(node, context_.cluster);
     cluster_.happened({kind, context_.cluster.name(node), cluster_.broker_id(node)});
 }
 

@@ -14,8 +14,10 @@
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/machine_results.h"
 #include "model/cluster/outcome/results.h"
+#include "model/cluster/replica_moves.h"
 #include "model/cluster/ticks.h"
 #include "model/external/setup.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
 
@@ -87,6 +89,13 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
     result_.scenario = scenario_->name;
     result_.variant = scenario_->variant;
     result_.seed = seed;
+    if (uses_tiered_storage(*scenario_))
+        parts_->figures.monitors().emplace_back(make_tiered_monitor(situation()));
+    if (uses_share_groups(*scenario_) ||
+        (scenario_->has_external_workload() && scenario_->run.kafka >= KafkaVersion{4, 1}))
+        parts_->figures.monitors().emplace_back(make_share_monitor(situation()));
+    if (tracks_log_directories(*scenario_))
+        parts_->figures.monitors().emplace_back(make_directory_monitor(situation()));
     if (scenario_->external) {
         for (std::uint32_t i = 0; i < clients().size(); ++i)
             if (std::holds_alternative<ExternalWorkload>(
@@ -131,7 +140,11 @@ Admin const& Cluster::admin() const { return *engine_->process(roster_.admin()).
 
 check::ClusterEnd Cluster::state() const
 {
-    return cluster_end(situation(), settling_ ? now() - settle_begin_ : sim::Duration{});
+    check::ClusterEnd end =
+        cluster_end(situation(), settling_ ? now() - settle_begin_ : sim::Duration{});
+    for (auto const& monitor : parts_->figures.monitors())
+        monitor->complete(end, situation());
+    return end;
 }
 history::History Cluster::history() const { return judges().history(state(), names_); }
 
@@ -216,7 +229,11 @@ void Cluster::begin()
     begun_ = true;
     if (InitialState const* const restored = initial_state_of(*scenario_))
         restored->install(gateway_world(), scenario_->start_date(), [&](Observation const& fact) {
-            docket_.add(roster_.admin(), fact, *engine_, names_);
+            NodeId const node = roster_.admin();
+            docket_.add(node, fact, *engine_, names_);
+            for (auto& monitor : parts_->figures.monitors())
+                monitor->see({engine_->now(), 0, &engine_->name_of_node(node), fact}, node,
+                             situation(), judges());
         });
     for (NodeId const node : roster_.servers())
         if (scenario_->cluster.zookeeper && roster_.number_of(Roster::Role::controller, node))
@@ -416,6 +433,8 @@ void Cluster::finish()
     check::ClusterEnd const end = state();
     if (result_.inconclusive_because.empty()) {
         judges().finish(end, names_);
+        for (auto& monitor : parts_->figures.monitors())
+            monitor->finish(end, cluster, judges());
         if (gateway_)
             gateway_->check_end(end, names_, judges().verdicts());
     }
@@ -460,6 +479,8 @@ void Cluster::finish()
         result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};
         gateway_->describe(*result_.external, result_.notices);
     }
+    for (auto const& monitor : parts_->figures.monitors())
+        monitor->report(end, cluster, judges(), result_);
     judge_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster, result_);
 }
 

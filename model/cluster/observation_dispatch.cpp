@@ -227,12 +227,21 @@ void Cluster::give_observations(NodeId node)
         if (auto const* failed = get_if<LogDirectoryFailed>(&observation);
             failed != nullptr && engine_->running(node))
             parts.incidents.lost_directory(node, failed->directory, situation());
+        if (auto const* share = get_if<ShareConsumerEvent>(&observation);
+            share != nullptr && share->kind == ShareConsumerEvent::Kind::crashed &&
+            !parts.steps.processes[node].stopping &&
+            situation().workload(roster_.plans()[share->client]).on_crash == OnCrash::restart)
+            Actions(*this).lifecycle.start_later(node, sim::Duration{1'000'000'000});
         if (holds_alternative<ClientFinished>(observation) && parts.links.any())
             parts.figures.outages().disturbed(time);
         if (!gateway_ || !parts.figures.see_external(time, observation, names_))
             parts.figures.see(time, observation, result_);
         parts.availability.see(time, observation);
         docket_.add(node, observation, *engine_, names_);
+        for (auto& monitor : parts.figures.monitors())
+            monitor->see(
+                {time, engine_->last().event.seq, &engine_->name_of_node(node), observation}, node,
+                situation(), judges());
         if (ear_.of_facts)
             ear_.of_facts(
                 {time, engine_->last().event.seq, &engine_->name_of_node(node), observation});

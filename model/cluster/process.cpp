@@ -13,6 +13,10 @@ Process::Process(Reader&& reader) : kind_(std::move(reader)) {}
 Process::Process(Admin&& admin) : kind_(std::move(admin)) {}
 Process::Process(Transformer&& transformer) : kind_(std::move(transformer)) {}
 Process::Process(ExternalClient client) : kind_(client) {}
+Process::Process(std::unique_ptr<ExtensionProcess> process)
+    : kind_(ExtensionHost{std::move(process)})
+{
+}
 Process::Process(Process const& other) = default;
 Process::Process(Process&& other) noexcept = default;
 Process::~Process() = default;

@@ -13,6 +13,7 @@
 #include "model/client/transformer.h"
 #include "model/cluster/external/wire_listener.h"
 #include "model/machine/machine.h"
+#include "model/process/extension_process.h"
 #include "model/process/out.h"
 #include "model/process/owners.h"
 #include "model/server/kafka_raft_server.h"
@@ -29,7 +30,7 @@ namespace odradek::kafka {
 class Process {
 public:
     using Kinds = std::variant<KafkaRaftServer, Producer, Reader, Admin, Transformer, KafkaServer,
-                               zookeeper::Server, zookeeper::Shell, ExternalClient>;
+                               zookeeper::Server, zookeeper::Shell, ExternalClient, ExtensionHost>;
 
     explicit Process(KafkaRaftServer&& server);
     explicit Process(KafkaServer&& server);
@@ -40,6 +41,7 @@ public:
     explicit Process(Admin&& admin);
     explicit Process(Transformer&& transformer);
     explicit Process(ExternalClient client);
+    explicit Process(std::unique_ptr<ExtensionProcess> process);
     Process(Process const& other);
     Process(Process&& other) noexcept;
     Process& operator=(Process const& other);
@@ -90,6 +92,9 @@ private:
         Role const* role = nullptr;
         if constexpr (std::is_same_v<Role, Kind>)
             role = &process;
+        else if constexpr (std::is_same_v<Kind, ExtensionHost> &&
+                           std::is_base_of_v<ExtensionProcess, Role>)
+            role = dynamic_cast<Role const*>(process.process.get());
         else if constexpr (requires { process.parts(); })
             std::apply([&](auto const*... parts) { (take<Role>(role, parts), ...); },
                        process.parts());

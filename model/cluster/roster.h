@@ -30,6 +30,7 @@ public:
     explicit Roster(BrokerId first_broker = BrokerId{1}) : first_broker_(first_broker) {}
     void add_server(NodeId node, std::initializer_list<Role> roles);  // A broker: of the next id.
     void add_client(Client const& client);
+    void set_remote_store(NodeId node) { remote_store_ = node; }
     void set_admin(NodeId node) { admin_ = node; }
     void set_zookeeper_shell(NodeId node) { zookeeper_shell_ = node; }
 
@@ -49,6 +50,7 @@ public:
     std::vector<NodeId> const& clients() const { return clients_; }
     std::vector<Client> const& plans() const { return plans_; }  // In the order of clients().
     NodeId admin() const { return admin_; }                      // The cluster's own.
+    std::optional<NodeId> remote_store() const { return remote_store_; }  // With tiered storage.
     // For who gives a migration up; nothing where nobody does.
     std::optional<NodeId> zookeeper_shell() const { return zookeeper_shell_; }
 
@@ -83,6 +85,7 @@ private:
     std::vector<NodeId> clients_;
     std::vector<Client> plans_;
     NodeId admin_;
+    std::optional<NodeId> remote_store_;
     std::optional<NodeId> zookeeper_shell_;
 };
 

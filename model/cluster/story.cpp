@@ -28,6 +28,8 @@ std::string_view part_changed_by(Verb verb)
     case Verb::disk_full:
     case Verb::disk_fail:
         return "disk";
+    case Verb::remote_store:
+        return "remote store";
     case Verb::clock:
         return "clock";
     case Verb::set_workload:
@@ -79,8 +81,8 @@ sim::Note words_of(FileTorn const& is, sim::Who const& who)
 
 sim::Note words_of(DiskReplaced const& is, sim::Who const& who)
 {
-    return fmt::format("{} is powered off and its disk is replaced with an empty one",
-                       name(is.process, who));
+    return fmt::format("{} is powered off and its disk{} is replaced with an empty one",
+                       name(is.process, who), is.directory.empty() ? "" : " for " + is.directory);
 }
 
 sim::Note words_of(BitTurned const& is, sim::Who const& who)

@@ -47,6 +47,7 @@ sim::Note words_of(FileTorn const& is, sim::Who const& who);
 
 struct DiskReplaced {
     NodeId process;
+    std::string directory{};  // Empty: all disks.
 };
 sim::Note words_of(DiskReplaced const& is, sim::Who const& who);
 

@@ -204,6 +204,7 @@ HeartbeatDecision decide_heartbeat(ControllerView const& cluster, Sessions const
         }
     }
     take_offline_directories(cluster, request, decision.records, out);
+    take_cordoned_directories(cluster, request, decision.records);
     decision.response.is_caught_up = request.current_metadata_offset >= caught_up;
     decision.response.is_fenced = decision.next == BrokerControlState::fenced ||
                                   decision.next == BrokerControlState::shutdown_now;

@@ -189,6 +189,17 @@ public:
             add(fmt::format("{}-{} to [{}]", one.topic, one.partition,
                             fmt::join(one.replicas, ", ")));
     }
+    void operator()(MoveReplicaDetails const& is)
+    {
+        operator_does(fmt::format(
+            "moves {} to {}",
+            is.from ? fmt::format("the replicas in log directory {}", *is.from) : "a replica",
+            is.directory ? fmt::format("log directory {}", *is.directory) : "another directory"));
+        if (!is.topic.empty())
+            add(is.partition ? fmt::format("{}-{}", is.topic, *is.partition) : is.topic);
+        if (is.broker)
+            add(fmt::format("broker-{}", *is.broker));
+    }
     void operator()(UpdateFeaturesDetails const& is)
     {
         operator_does("updates feature versions");
@@ -355,6 +366,13 @@ std::string sentence(Action const& action, Cluster const& cluster)
         return "the disk of " + who + " fails";
     case Verb::disk_wipe:
         return "the disk of " + who + " is wiped";
+    case Verb::remote_store: {
+        auto const& store = std::get<RemoteStoreDetails>(action.with);
+        std::string const state = store.outage  ? "is unavailable"
+                                  : store.stall ? "stops responding"
+                                                : "is degraded";
+        return "the remote store " + state + (action.target.empty() ? "" : " for " + who);
+    }
     case Verb::clock:
         return "the clock of " + who + " is skewed";
     case Verb::drop_request:

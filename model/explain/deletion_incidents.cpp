@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/observations/replica_moves.h"
+
 namespace odradek::kafka::explain {
 
 void DeletionIncidents::Replica::set_start(Offset offset)
@@ -36,7 +38,7 @@ void DeletionIncidents::track_log_start(check::Fact const& fact)
     } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
         Replica& replica = replica_of(*segment);
         replica.set_start(std::max(replica.start, segment->to));
-    } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
+    } else if (auto const* recovery = loaded_log(fact.is)) {
         Replica& replica = replica_of(*recovery);
         replica.set_start(recovery->log_start);
         replica.rebuilt_from = replica.start;

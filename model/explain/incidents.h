@@ -37,7 +37,8 @@ struct Evidence {
     bool stale_offset_fetched{false};
     bool transaction_state_dropped{false};  // A new leader lacked its predecessor's last records.
     std::map<TopicPartition, std::set<TopicPartition>> outputs;  // Of pipelines, by input.
-    std::set<TopicPartition> transactional;  // Partitions with records of transactions.
+    std::set<TopicPartition> transactional;        // Partitions with records of transactions.
+    std::set<TopicPartition> replaced_at_startup;  // A future log replaced the current log.
 };
 
 // Records that replicas lose or store twice.

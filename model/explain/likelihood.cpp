@@ -33,6 +33,7 @@ bool lasts(Action const& action)
     case Verb::disk:
     case Verb::disk_full:
     case Verb::disk_fail:
+    case Verb::remote_store:
     case Verb::clock:
     case Verb::set_workload:
         return true;

@@ -6,6 +6,7 @@
 
 #include "model/check/verdicts.h"
 #include "model/explain/invariant_sets.h"
+#include "model/observations/replica_moves.h"
 #include "model/protocol/list_of_brokers.h"
 #include "model/protocol/transaction_state.h"
 
@@ -54,7 +55,7 @@ Cause weak_acks_cause(std::int16_t acks)
 }
 
 constexpr std::string_view bugs_after_disk_loss =
-    "former-life-leaves-isr unclean-shutdown-detected";
+    "former-life-leaves-isr unclean-shutdown-detected startup-keeps-current-log";
 
 }  // namespace
 
@@ -84,6 +85,9 @@ void LogIncidents::see(check::Fact const& fact)
         if (recovery->log_end > Offset{0} || !replica.loss || replica.loss->time == now_ ||
             replica.loss->time <= replica.loaded_at)
             replica.loaded_at = now_;
+    } else if (auto const* move = get_if<ReplicaMoveChanged>(&fact.is)) {
+        if (move->state == MoveState::recovered && !move->from.empty())
+            evidence_.replaced_at_startup.insert(move->partition);
     } else if (auto const* registration = get_if<BrokerRegistered>(&fact.is)) {
         registered_at_[registration->broker] = now_;
     } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
@@ -131,6 +135,16 @@ void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
     Partition& partition = partitions_[advance.partition];
     if (!advance.as_leader)
         return;
+    if (advance.leader_epoch < partition.unclean_epoch && partition.unclean_epoch > partition.epoch)
+        evidence_.incidents.push_back(
+            {.cause = unclean_election_cause(),
+             .evidence = fmt::format("broker-{} still committed records at {}, after an unclean "
+                                     "election had replaced it",
+                                     advance.broker.value, to_string(now_)),
+             .time = now_,
+             .invariants = "isr-has-committed",
+             .partition = advance.partition,
+             .until = now_});
     if (advance.leader_epoch < partition.unclean_epoch &&
         partition.unclean_epoch <= partition.epoch) {
         add_loss(advance.partition, unclean_election_cause(),
@@ -231,7 +245,8 @@ void LogIncidents::on_committed_lost(BecameLeader const& leader, bool unclean)
         std::size_t const begin = evidence_.incidents.size();
         add_loss(id, disk_loss_cause(),
                  fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
-                 partition.isr_at_election > 1 ? bugs_after_disk_loss : "");
+                 partition.isr_at_election > 1 ? bugs_after_disk_loss
+                                               : "startup-keeps-current-log");
         if (unclean && partition.last_known_elected && !partition.lossy_election)
             partition.lossy_election = LossyElection{leader.leader_epoch, partition.committed,
                                                      begin, evidence_.incidents.size()};
@@ -369,6 +384,9 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
     else if (names_.topic(id.topic) == consumer_offsets_topic_name)
         incident.invariants =
             fmt::format("{} txn-atomic group-single-owner", broken_by_stale_offset);
+    else if (names_.topic(id.topic) == "__share_group_state")
+        incident.invariants = "share-state-replay share-acknowledged-final share-start-offset "
+                              "share-delivery-count share-group-drains";
     else
         return;
     evidence_.incidents.push_back(std::move(incident));

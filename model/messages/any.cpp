@@ -49,6 +49,10 @@ char const* name_of(Message const& message)
 {
     if (auto const* const frame = get_if<WireFrame>(&message))
         return frame->payload->name;
+    if (auto const* const state = get_if<ShareStateRequest>(&message))
+        return to_string(state->operation);
+    if (auto const* const admin = get_if<ShareGroupAdminRequest>(&message))
+        return to_string(admin->operation);
     return visit([](auto const& m) { return describe_name(&m); }, message);
 }
 

@@ -9,6 +9,7 @@
 #include "model/messages/alter_client_quotas.h"
 #include "model/messages/alter_partition.h"
 #include "model/messages/alter_partition_reassignments.h"
+#include "model/messages/alter_replica_log_dirs.h"
 #include "model/messages/api_versions.h"
 #include "model/messages/assign_replicas_to_dirs.h"
 #include "model/messages/begin_quorum_epoch.h"
@@ -44,8 +45,12 @@
 #include "model/messages/offsets_for_leader_epoch.h"
 #include "model/messages/produce.h"
 #include "model/messages/read_topic_configs.h"
+#include "model/messages/remote_store.h"
 #include "model/messages/remove_raft_voter.h"
 #include "model/messages/requests.h"
+#include "model/messages/share_fetch.h"
+#include "model/messages/share_group.h"
+#include "model/messages/share_state.h"
 #include "model/messages/stop_replica.h"
 #include "model/messages/sync_group.h"
 #include "model/messages/unregister_broker.h"
@@ -102,7 +107,11 @@ using AllMessages = sim::Kinds<
     zookeeper::Synchronization, zookeeper::UpToDate, zookeeper::Proposal, zookeeper::Commit,
     zookeeper::SessionRevalidated, zookeeper::FollowerPing, AlterClientQuotasRequest,
     AlterClientQuotasResponse, FindTopicsRequest, FindTopicsResponse, ReadTopicConfigsRequest,
-    ReadTopicConfigsResponse, WireFrame>;
+    ReadTopicConfigsResponse, WireFrame, RemoteStoreRequest, RemoteStoreResponse,
+    ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, ShareGroupAdminRequest,
+    ShareGroupAdminResponse, ShareStateRequest, ShareStateResponse, AlterReplicaLogDirsRequest,
+    AlterReplicaLogDirsResponse, ShareFetchRequest, ShareFetchResponse, ShareAcknowledgeRequest,
+    ShareAcknowledgeResponse>;
 
 // -- Who answers what (model/messages/requests.h) -------------------------------------------
 using TransactionRequests =
@@ -112,11 +121,15 @@ using GroupRequests =
              SyncGroupRequest, LeaveGroupRequest, TxnOffsetCommitRequest, OffsetFetchRequest,
              OffsetDeleteRequest, ListGroupsRequest, DescribeGroupsRequest, DeleteGroupsRequest,
              ConsumerGroupDescribeRequest>;
+// For the optional services of a broker (model/broker/broker_service.h).
+using ServiceRequests =
+    Requests<ShareGroupHeartbeatRequest, ShareGroupAdminRequest, ShareStateRequest,
+             ShareFetchRequest, ShareAcknowledgeRequest, AlterReplicaLogDirsRequest>;
 using BrokerRequests =
     Requests<ProduceRequest, FetchRequest, MetadataRequest, ListOffsetsRequest,
              OffsetsForLeaderEpochRequest, WriteTxnMarkersRequest, DeleteRecordsRequest,
              DescribeLogDirsRequest, FindCoordinatorRequest, InitProducerIdRequest,
-             TxnOffsetCommitRequest, TransactionRequests, GroupRequests>;
+             TxnOffsetCommitRequest, TransactionRequests, GroupRequests, ServiceRequests>;
 using ControllerRequests =
     Requests<BrokerHeartbeatRequest, AlterPartitionRequest, BrokerRegistrationRequest,
              AllocateProducerIdsRequest, AssignReplicasToDirsRequest, CreateTopicsRequest,

@@ -24,6 +24,7 @@ inline constexpr std::int64_t max_timestamp = -3;             // The record with
 inline constexpr std::int64_t earliest_local_timestamp = -4;  // Without tiers: the earliest.
 inline constexpr std::int64_t latest_tiered_timestamp = -5;   // Without tiers: none.
 
+inline constexpr std::int64_t earliest_pending_upload_timestamp = -6;  // KIP-1023
 inline constexpr std::int64_t no_timestamp = -1;
 
 // With this replica ID, followers respond too.

@@ -129,7 +129,8 @@ struct Fold {
                                       record.in_controlled_shutdown,
                                       record.log_dirs,
                                       record.features,
-                                      record.migrating_zk_broker};
+                                      record.migrating_zk_broker,
+                                      record.cordoned};
         std::sort(registered.directories.begin(), registered.directories.end());
         *at = share<BrokerNode>(std::move(registered));
     }
@@ -240,6 +241,8 @@ struct Fold {
             changed.fenced = *record.fenced;
         if (record.in_controlled_shutdown)
             changed.in_controlled_shutdown = *record.in_controlled_shutdown;
+        if (record.cordoned_log_dirs.value)
+            changed.cordoned = *record.cordoned_log_dirs.value;
         if (record.log_dirs) {
             changed.directories = *record.log_dirs;
             std::sort(changed.directories.begin(), changed.directories.end());

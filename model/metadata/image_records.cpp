@@ -25,6 +25,7 @@ RegisterBrokerRecord record_of(BrokerRegistration const& broker)
     record.log_dirs = broker.directories;
     record.features = broker.features;
     record.migrating_zk_broker = broker.migrating_zk_broker;
+    record.cordoned = broker.cordoned;
     return record;
 }
 

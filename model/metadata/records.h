@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "model/messages/tagged.h"
 #include "model/protocol/types.h"
 #include "model/record/record.h"
 #include "sim/trace/digest.h"
@@ -38,6 +39,7 @@ struct RegisterBrokerRecord {
     std::vector<DirectoryId> log_dirs{};       // Online ones (KIP-858).
     std::vector<SupportedFeature> features{};  // What its software understands.
     bool migrating_zk_broker{false};           // It is in ZooKeeper mode still (KIP-866).
+    std::vector<DirectoryId> cordoned{};       // Only in snapshots (KIP-1066).
 
     bool operator==(RegisterBrokerRecord const&) const = default;
 };
@@ -55,6 +57,8 @@ void describe_fields(RegisterBrokerRecord const& record, Visit&& visit)
     visit("features", record.features);
     if (record.migrating_zk_broker)
         visit("migrating_zk_broker", record.migrating_zk_broker);
+    if (!record.cordoned.empty())
+        visit("cordoned", record.cordoned);
 }
 constexpr char const* describe_name(RegisterBrokerRecord const*) { return "RegisterBrokerRecord"; }
 
@@ -179,11 +183,12 @@ struct BrokerRegistrationChangeRecord {
     std::optional<bool> fenced;
     std::optional<bool> in_controlled_shutdown;
     std::optional<std::vector<DirectoryId>> log_dirs{};  // Those still online.
+    Tagged<std::optional<std::vector<DirectoryId>>> cordoned_log_dirs{};
 
     bool operator==(BrokerRegistrationChangeRecord const&) const = default;
 };
 DESCRIBE(BrokerRegistrationChangeRecord, broker, broker_epoch, fenced, in_controlled_shutdown,
-         log_dirs)
+         log_dirs, cordoned_log_dirs)
 
 // 20. Written by an idle controller every metadata.max.idle.interval.ms, so that observers see it
 // live.

@@ -49,7 +49,7 @@ struct Write {
 
     void operator()(RegisterBrokerRecord const& record) const
     {
-        RecordWriter out(record.type, 3, bytes);
+        RecordWriter out(record.type, record.cordoned.empty() ? 3 : 4, bytes);
         FieldWriter& to = out.fields;
         to.int32(record.broker.value);
         to.boolean(record.migrating_zk_broker);
@@ -75,6 +75,8 @@ struct Write {
         to.boolean(record.in_controlled_shutdown);
         if (!record.log_dirs.empty())
             out.tagged.add(0, [&](FieldWriter& field) { field.uuids(record.log_dirs); });
+        if (!record.cordoned.empty())
+            out.tagged.add(1, [&](FieldWriter& field) { field.uuids(record.cordoned); });
     }
     void operator()(UnregisterBrokerRecord const& record) const
     {
@@ -196,7 +198,7 @@ struct Write {
     }
     void operator()(BrokerRegistrationChangeRecord const& record) const
     {
-        RecordWriter out(record.type, 2, bytes);
+        RecordWriter out(record.type, record.cordoned_log_dirs.value ? 3 : 2, bytes);
         out.fields.int32(record.broker.value);
         out.fields.int64(record.broker_epoch.value);
         if (record.fenced)
@@ -205,6 +207,8 @@ struct Write {
             out.tagged.add(1, [&](FieldWriter& f) { f.int8(1); });
         if (record.log_dirs && !record.log_dirs->empty())
             out.tagged.add(2, [&](FieldWriter& f) { f.uuids(*record.log_dirs); });
+        if (record.cordoned_log_dirs.value)
+            out.tagged.add(3, [&](FieldWriter& f) { f.uuids(*record.cordoned_log_dirs.value); });
     }
     void operator()(ZkMigrationStateRecord const& record) const
     {

@@ -22,7 +22,8 @@ struct BrokerRegistration {
     bool in_controlled_shutdown{false};
     std::vector<DirectoryId> directories{};  // Online, ascending; empty: it has not told of any.
     std::vector<SupportedFeature> features{};
-    bool migrating_zk_broker{false};  // It is in ZooKeeper mode still (KIP-866).
+    bool migrating_zk_broker{false};      // It is in ZooKeeper mode still (KIP-866).
+    std::vector<DirectoryId> cordoned{};  // Ascending (KIP-1066).
 
     bool active() const { return !fenced && !in_controlled_shutdown; }
     // A replica in that directory can be served (KIP-858, DirectoryId.isOnline).
@@ -46,6 +47,8 @@ void describe_fields(BrokerRegistration const& broker, Visit&& visit)
     visit("features", broker.features);
     if (broker.migrating_zk_broker)
         visit("migrating_zk_broker", broker.migrating_zk_broker);
+    if (!broker.cordoned.empty())
+        visit("cordoned", broker.cordoned);
 }
 constexpr char const* describe_name(BrokerRegistration const*) { return "BrokerRegistration"; }
 

@@ -8,7 +8,12 @@
 #include "model/observations/groups.h"
 #include "model/observations/observation.h"
 #include "model/observations/quorum.h"
+#include "model/observations/replica_moves.h"
 #include "model/observations/replicas.h"
+#include "model/observations/share.h"
+#include "model/observations/share_consumer.h"
+#include "model/observations/share_coordinator.h"
+#include "model/observations/tiered.h"
 #include "model/observations/transactions.h"
 #include "model/observations/wire.h"
 #include "model/observations/zookeeper.h"
@@ -34,7 +39,9 @@ using AllObservations = sim::Kinds<
     OffsetDeleted, OffsetExpired, PositionMoved, TargetAssigned, GroupMemberRemoved,
     MembershipChanged, RecordsTransformed, OffsetsInTransaction, EnsembleLeaderEstablished,
     EnsembleLeaderLost, ZnodesCommitted, ZnodesRead, ZooKeeperSessionBegan, ZooKeeperSessionExpired,
-    ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest, ExternalGroupUse>;
+    ClientQuotaUsed, ClientThrottled, ClientError, WireEvent, ExternalRequest, ExternalGroupUse,
+    RemoteSegmentChanged, TieredLogChanged, RemoteRead, ShareStateStored, ShareGroupEvent,
+    ShareConsumerEvent, SharePartitionChanged, ReplicaMoveChanged>;
 
 // Calls `f` with the fact as what it is.
 template <class F>

@@ -150,10 +150,19 @@ DESCRIBE(SegmentDeleted, broker, partition, reason, from, to, largest_timestamp,
          high_watermark)
 
 // Why a log starts later than before, if not by retention. Source: LogStartOffsetIncrementReason.
-enum class LogStartReason : std::uint8_t { client_record_deletion, leader_offset_incremented };
+enum class LogStartReason : std::uint8_t {
+    client_record_deletion,
+    leader_offset_incremented,
+    remote_retention,
+    first_remote_segment,  // A new leader found no earlier records in either tier.
+    tiering_disabled,
+};
 constexpr char const* to_string(LogStartReason reason)
 {
     return reason == LogStartReason::client_record_deletion ? "client record deletion"
+           : reason == LogStartReason::remote_retention     ? "remote retention"
+           : reason == LogStartReason::first_remote_segment ? "first remote segment"
+           : reason == LogStartReason::tiering_disabled     ? "tiering disabled"
                                                             : "leader offset incremented";
 }
 

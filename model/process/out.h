@@ -73,6 +73,14 @@ enum class TimerKind : std::uint16_t {
     open_files,  // whether the process may have as many open as there are
     // -- Where nothing is reckoned
     producer_record,  // the next record is due
+    // -- Of optional features, which define the meaning of the index
+    remote_log,
+    remote_store,
+    share_partition,
+    share_state_load,
+    share_coordinator,
+    share_consumer,
+    replica_move,
 };
 constexpr Timer timer(TimerKind kind, std::uint32_t index = 0)
 {
@@ -99,6 +107,12 @@ enum class Channel : std::uint8_t {
     learner,            // one of them to the one that leads
     control,            // the controller of a ZooKeeper cluster to its brokers
     forwarding,         // admin requests of external clients, from a broker to the controller
+    remote_store,
+    remote_metadata_producer,
+    remote_metadata_consumer,
+    share_persister,
+    dead_letters,
+    share_lag,  // ListOffsets from the group coordinator
 };
 
 }  // namespace odradek::kafka

@@ -39,6 +39,14 @@ Owner owner_of(Channel channel)
         return Owner::ensemble;
     case Channel::forwarding:
         return Owner::broker;
+    case Channel::remote_store:
+    case Channel::remote_metadata_producer:
+    case Channel::remote_metadata_consumer:
+        return Owner::tiered;
+    case Channel::share_persister:
+    case Channel::dead_letters:
+    case Channel::share_lag:
+        return Owner::share;
     case Channel::control:
         return Owner::controller;
     }
@@ -157,6 +165,20 @@ TimerRow row_of(Timer timer)
         return {Owner::migration, "migration"};
     case TimerKind::open_files:
         return {Owner::replicas, "open files"};
+    case TimerKind::remote_log:
+        return {Owner::tiered, "remote log manager"};
+    case TimerKind::remote_store:
+        return {Owner::tiered, "remote store"};
+    case TimerKind::share_partition:
+        return {Owner::share, "share partitions"};
+    case TimerKind::share_state_load:
+        return {Owner::share_coordinator, "share state loading"};
+    case TimerKind::share_coordinator:
+        return {Owner::share_coordinator, "share coordinator"};
+    case TimerKind::share_consumer:
+        return {Owner::client, "share consumer"};
+    case TimerKind::replica_move:
+        return {Owner::moves, "replica move"};
     }
     return {Owner::client, "?"};
 }

@@ -31,6 +31,11 @@ enum class Owner : std::uint8_t {
     ensemble,
     admin_manager,
     migration,
+    // Of optional broker services
+    tiered,
+    share,
+    share_coordinator,
+    moves,
 };
 Owner owner_of(Channel channel);
 inline Owner owner_of(Peer peer) { return owner_of(static_cast<Channel>(peer.channel)); }

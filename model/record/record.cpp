@@ -105,9 +105,13 @@ void RecordBatch::compute_size()
         };
         for (std::int32_t place = 0; place < record_count; ++place) {
             KeyAndValue const is = contents->record(offset_delta(place));
+            std::vector<RecordHeader> const all = contents->headers(offset_delta(place));
+            std::uint32_t header_bytes = varint_bytes(static_cast<std::int64_t>(all.size()));
+            for (RecordHeader const& one : all)
+                header_bytes += field_bytes(length(one.key)) + field_bytes(length(one.value));
             raw += record_bytes(offset_delta(place),
                                 create_time_ms(place) - disk_base_timestamp().ms(), length(is.key),
-                                length(is.value));
+                                length(is.value), header_bytes);
         }
         size_bytes = static_cast<std::uint32_t>(batch_header_bytes + raw);
         return;

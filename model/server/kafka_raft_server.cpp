@@ -200,6 +200,9 @@ void KafkaRaftServer::look_at_broker(Env const& env, Out& out)
         return;
     for (Broker::FailedDirectory const& failed : broker_->take_failed_directories())
         lifecycle_->on_log_dir_failed(failed.id, failed.place, out);
+    if (BrokerConfig const& config = *broker_->config().broker;
+        (!config.cordoned_log_dirs.empty() || lifecycle_->any_cordoned()) && broker_->serves())
+        lifecycle_->set_cordoned(broker_->replicas().directories().cordoned_ids(config), out);
     if (!ready_ && broker_->serves()) {
         ready_ = true;
         lifecycle_->set_ready_to_unfence(env, out);

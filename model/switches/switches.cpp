@@ -23,6 +23,10 @@ std::vector<Switch> const& all_switches()
         add_migration_switches(rows);
         add_changes(rows);
         add_open_switches(rows);
+        add_replica_move_switches(rows);
+        add_tiered_switches(rows);
+        add_share_leader_switches(rows);
+        add_share_coordinator_switches(rows);
         return rows;
     }();
     return switches;

@@ -48,6 +48,12 @@ struct ProtocolSwitches {
     bool clean_marker_needs_loaded_logs{true};
     bool clean_marker_needs_flushed_logs{true};
 
+    // -- Moves between log directories (switches/replica_moves.cpp)
+    bool future_log_truncation{true};
+    bool move_survives_leader_change{true};
+    bool startup_keeps_current_log{false};
+    bool promotion_keeps_leader_epoch{false};
+
     // -- The metadata quorum (model/switches/kraft.cpp).
     bool pre_vote{true};
     bool pre_vote_refused_by_followers{true};
@@ -250,6 +256,50 @@ struct ProtocolSwitches {
     bool classic_join_needs_migration{false};
     bool revocation_starts_in_poll{false};
 
+    // -- The leader of a share partition (model/switches/share_leader.cpp)
+    bool share_unsent_acknowledgements_fail{true};  // In the consumer.
+    bool share_gaps_tracked{true};
+    bool share_rollback_checks_lock{true};
+    bool share_gap_stops_at_range{true};
+    bool share_start_keeps_log_start{true};
+    bool share_release_skips_other_members{true};
+    bool share_acquire_from_start_offset{true};
+    bool share_session_end_keeps_count{true};
+    bool share_window_limits_fetch{true};
+    bool share_redeliveries_shrink{true};
+    bool share_start_persisted{false};
+    bool share_aborted_moves_start{false};
+    bool share_gap_follows_log_start{false};
+    bool share_stale_epoch_reloads{false};
+    bool share_truncation_resets_start{false};
+    bool share_dead_letters_retried{false};
+    bool share_start_passes_filled_gap{false};
+    bool share_aborted_batch_spans_start{false};
+    bool share_start_survives_clearing{false};
+
+    // -- Tiered storage (model/switches/tiered.cpp)
+    bool uploads_only_stable_segments{true};
+    bool size_retention_finds_remote_offset{true};
+    bool tiered_log_start_survives_restart{true};
+    bool overlapping_remote_segment_expires{true};
+    bool remote_read_skips_compacted_tail{true};
+    bool copy_task_follows_log_directory{true};
+    bool remote_size_ignores_failed_copies{true};
+    bool unfinished_deletion_repeated{true};
+    bool metadata_manager_failure_exits{true};
+    bool remote_read_awaits_metadata{true};
+    bool lists_pending_upload_offset{true};
+    bool rebuild_downloads_first{false};
+    bool deletion_lowers_remote_offset{false};
+    bool rebuild_accepts_empty_store{false};
+    bool truncation_lowers_remote_offset{false};
+    bool remote_read_stops_at_epoch_end{false};
+    bool remote_deletion_is_retried{false};
+    bool max_timestamp_searches_remote{false};
+    bool remote_overlaps_count_once{false};
+    bool deep_truncation_rebuilds{false};
+    bool disabling_raises_follower_start{false};
+
     // -- Mends that no release of Kafka has (model/switches/open.cpp)
     bool proposal_outlives_equal_epoch{false};
     bool reelected_leader_forgets_followers{false};
@@ -277,6 +327,12 @@ struct ProtocolSwitches {
     bool copy_found_in_log{false};
     bool driver_begins_anew{false};
     bool shared_quota_is_owed{false};
+    bool share_initialization_retried{true};           // KAFKA-19204
+    bool share_write_keeps_epochs{false};              // KAFKA-19456
+    bool share_added_partitions_start_at_zero{false};  // KAFKA-20742
+    bool share_stored_start_never_falls{false};
+    bool share_reset_bumps_epoch{false};  // KAFKA-20910
+    bool share_initialization_idempotent{false};
 
     bool operator==(ProtocolSwitches const&) const = default;
 };

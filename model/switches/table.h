@@ -53,6 +53,10 @@ void add_group_switches(std::vector<Switch>& switches);
 void add_consumer_group_switches(std::vector<Switch>& switches);
 void add_zookeeper_broker_switches(std::vector<Switch>& switches);
 void add_migration_switches(std::vector<Switch>& switches);
+void add_share_leader_switches(std::vector<Switch>& switches);
+void add_tiered_switches(std::vector<Switch>& switches);
+void add_share_coordinator_switches(std::vector<Switch>& switches);
+void add_replica_move_switches(std::vector<Switch>& switches);
 void add_changes(std::vector<Switch>& switches);
 void add_open_switches(std::vector<Switch>& switches);
 

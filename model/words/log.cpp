@@ -60,6 +60,8 @@ char const* text_of(Truncates::Why why)
         return "the fetch offset is out of range, and the leader's log starts there";
     case Why::first_batch_begins:
         return "the leader's first batch begins there";
+    case Why::remote_segment_ends:
+        return "the earlier records are in the remote store";
     case Why::transaction_undecided:
         return "after an unclean election, the outcome of the transaction that starts there is "
                "unknown";
@@ -86,6 +88,8 @@ char const* plain_text_of(Truncates::Why why)
         return "where the leader's log starts";
     case Why::first_batch_begins:
         return "where the leader's first batch begins";
+    case Why::remote_segment_ends:
+        return "after the records that it leaves in the remote store";
     case Why::transaction_undecided:
         return "the start of a transaction whose outcome it may have missed, because its election "
                "was unclean";

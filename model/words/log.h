@@ -47,6 +47,7 @@ struct Truncates {
         first_batch_begins,
         // Of a leader that was elected uncleanly.
         transaction_undecided,
+        remote_segment_ends,
     };
     std::string const& partition;
     Offset from;  // Where the log ended.

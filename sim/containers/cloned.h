@@ -22,6 +22,7 @@ public:
 
     explicit operator bool() const { return object_ != nullptr; }
     T* get() { return object_.get(); }
+    T const* get() const { return object_.get(); }
     T* operator->() { return object_.get(); }
     T const* operator->() const { return object_.get(); }
 

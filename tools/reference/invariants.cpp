@@ -32,6 +32,9 @@ constexpr CheckMode check_modes[] = {
     {kafka::Law::Judged::always, "default", "by default"},
     {kafka::Law::Judged::on_request, "on-request", "on request (not a Kafka guarantee)"},
     {kafka::Law::Judged::with_programs, "programs", "only in runs with programs (`odradek test`)"},
+    {kafka::Law::Judged::with_tiering, "tiered-storage", "in runs with tiered storage"},
+    {kafka::Law::Judged::with_share_groups, "share-groups", "in runs with share groups"},
+    {kafka::Law::Judged::with_replica_moves, "replica-moves", "in runs with replica moves"},
     {kafka::Law::Judged::in_histories, "histories", "only in client histories (`odradek check`)"},
 };
 

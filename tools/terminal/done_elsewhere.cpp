@@ -44,8 +44,8 @@ constexpr OtherTool other_tools[] = {
     {"kafka-acls", "ACLs are not simulated"},
     {"kafka-delegation-tokens", "delegation tokens are not simulated"},
     {"kafka-client-metrics", "client metrics subscriptions are not simulated"},
-    {"kafka-share-groups", "share groups are not simulated"},
-    {"kafka-console-share-consumer", "share groups are not simulated"},
+    {"kafka-console-share-consumer",
+     "add a `share-group` workload, or run Kafka's own tool against `odradek serve`"},
     {"kafka-streams-groups", "streams groups are not simulated"},
     {"kafka-streams-application-reset",
      "`odradek kafka-consumer-groups --reset-offsets` previews an offset reset; a workload of type "

@@ -30,7 +30,8 @@ constexpr CommandGroup command_groups[] = {
     {"Learn about Kafka", "course museum"},
     {"Check recorded data", "check storage"},
     {"Kafka's command-line tools, reimplemented",
-     "kafka-topics kafka-consumer-groups kafka-configs kafka-features kafka-metadata-quorum "
+     "kafka-topics kafka-consumer-groups kafka-share-groups "
+     "kafka-configs kafka-features kafka-metadata-quorum "
      "kafka-leader-election kafka-reassign-partitions kafka-get-offsets kafka-delete-records "
      "kafka-log-dirs kafka-transactions kafka-dump-log kafka-producer-perf-test "
      "kafka-consumer-perf-test"},

@@ -170,6 +170,9 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
             !std::holds_alternative<TransformWorkload>(workload))
             return drivers_.steps.rejected({step.number(), agenda_.now()},
                                            layout_.name(node) + " is not a simulated consumer");
+        if (auto const* reader = std::get_if<ReaderWorkload>(&workload); reader && reader->share)
+            return drivers_.steps.rejected({step.number(), agenda_.now()},
+                                           "share consumer " + layout_.name(node) + " cannot seek");
         ConsumerOrder command;
         command.seek = std::get<SeekDetails>(step.action.with);
         return drivers_.clients.send(node, std::move(command));

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "model/check/by_partition.h"
+#include "model/cluster/extension_monitor.h"
 #include "model/cluster/figures/client_errors.h"
 #include "model/cluster/figures/external_figures.h"
 #include "model/cluster/figures/group_figures.h"
@@ -16,6 +17,7 @@
 #include "model/cluster/figures/transaction_figures.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
+#include "sim/containers/cloned.h"
 
 namespace odradek::kafka {
 
@@ -49,10 +51,14 @@ public:
     ClientErrors const& failures() const { return failures_; }
     // Null: not measured.
     ReadingFigures const* reading() const { return reading_ ? &*reading_ : nullptr; }
+    using Monitors = std::vector<sim::Cloned<ExtensionMonitor>>;
+    Monitors& monitors() { return monitors_; }
+    Monitors const& monitors() const { return monitors_; }
 
 private:
     void see_seldom(sim::Instant now, Observation const& fact, RunResult& result);
 
+    Monitors monitors_;
     GroupFigures groups_;
     OutageFigures outages_;
     TransactionFigures transactions_;

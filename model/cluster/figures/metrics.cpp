@@ -168,6 +168,16 @@ std::optional<std::int64_t> group_metric(std::string_view metric, Labels const& 
 std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& labels,
                                          Situation const& cluster, Figures const& figures)
 {
+    for (auto const& monitor : figures.monitors())
+        if (monitor->has_metric(metric))
+            return monitor->metric(metric, labels, cluster);
+    if (metric == "quorum.voters") {
+        std::optional<NodeId> const active = cluster.controllers().active();
+        auto const* const quorum =
+            active ? cluster.engine.process(*active).as<RaftClient>() : nullptr;
+        return quorum != nullptr ? std::optional(std::ssize(quorum->voters().list()))
+                                 : std::nullopt;
+    }
     if (metric == "brokers.alive") {
         std::int64_t alive = 0;
         for (BrokerRegistration const& broker : cluster.image().brokers())
@@ -218,6 +228,8 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
                                                          : client.counts.records_unknown);
         return sum;
     }
+    if (!metric.starts_with("partition."))
+        return std::nullopt;  // It belongs to a feature that the scenario does not use.
     // Of partitions: the smallest of those that the labels name.
     std::optional<std::int64_t> least;
     auto const look = [&](TopicPartition id, PartitionRegistration const& partition) {

@@ -8,12 +8,16 @@
 
 #include <fmt/format.h>
 
+#include "model/broker/share_service_factory.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
+#include "model/cluster/making/tiered_storage.h"
 #include "model/cluster/making/workload_clients.h"
+#include "model/cluster/replica_moves.h"
 #include "model/log/meta_properties.h"
 #include "model/metadata/supported_features.h"
+#include "model/scenario/extensions.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -72,6 +76,7 @@ RaftConfig raft_config(Scenario const& scenario, BrokerId id, NodeId node, Confi
     std::string const& folder = keys.metadata_log_dir;
     config.directory = folder.empty() ? folder : folder + "/";
     config.voter_capable = voter_capable;
+    config.auto_join = keys.controller_quorum_auto_join_enable;
     config.kraft_version = quorum.kraft_version;
     bool const votes = std::any_of(quorum.voters.begin(), quorum.voters.end(),
                                    [&](Voter const& voter) { return voter.key.id == id; });
@@ -148,7 +153,14 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
                                 scenario.cluster.machine_of_broker(id.value));
     config.switches = scenario.protocol;
     config.clients = client_directory(scenario);
+    if (tracks_log_directories(scenario))
+        config.services.emplace_back(make_move_service());
     config.combined = controller.has_value();
+    if (config.broker->remote_log_storage_system_enable)
+        config.services.emplace_back(make_tiered_service(scenario, *config.broker));
+    if (uses_share_groups(scenario) ||
+        (scenario.has_external_workload() && scenario.run.kafka >= KafkaVersion{4, 1}))
+        config.services.emplace_back(make_share_service());
     // A controller that is combined is a broker's, and has its configuration.
     ConfigMap const server = config.server;
     NodeId const node = controller ? quorum.controllers[static_cast<std::size_t>(*controller)]
@@ -232,6 +244,7 @@ void add_kraft_servers(Engine& engine, Scenario const& scenario, std::uint64_t s
             name, cluster.rack_of_broker(id),
             disk_quality(scenario, scenario.storage.brokers, id, cluster.machine_of_broker(id)),
             storage);
+        mount_directories(engine.disk(host), scenario, id);
         bool const has_controller = combined && i < cluster.controllers.count;
         NodeId const node =
             engine.add_process(host, name,

@@ -1,5 +1,7 @@
 #include "model/cluster/making/qualities.h"
 
+#include "model/config/server_config.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -59,6 +61,25 @@ sim::DiskQuality disk_quality(Scenario const& scenario,
     if (auto const found = own.find(id); found != own.end())
         lay_over(found->second, quality);
     return quality;
+}
+
+void mount_directories(sim::Disk& disk, Scenario const& scenario, std::int32_t broker)
+{
+    if (scenario.storage.directories.empty())
+        return;
+    BrokerConfig const config =
+        resolve_broker_config(scenario.run.kafka, scenario.cluster.config_of_broker(broker));
+    std::int32_t index = 0;
+    for (std::string const& path : config.log_dirs) {
+        std::vector<DiskSettings> const own = scenario.storage.of_directory(broker, index++);
+        if (own.empty())
+            continue;
+        sim::DiskQuality quality = disk_quality(scenario, scenario.storage.brokers, broker,
+                                                scenario.cluster.machine_of_broker(broker));
+        for (DiskSettings const& settings : own)
+            lay_over(settings, quality);
+        disk.mount(path, quality);
+    }
 }
 
 sim::LinkQuality link_quality(LinkSettings const& settings, sim::LinkQuality const& base)

@@ -16,6 +16,8 @@ namespace odradek::kafka {
 sim::DiskQuality disk_quality(Scenario const& scenario,
                               std::map<std::int32_t, DiskSettings> const& own, std::int32_t id,
                               MachineSpec const* machine = nullptr);
+// Adds the separate disks of storage.directories.
+void mount_directories(sim::Disk& disk, Scenario const& scenario, std::int32_t broker);
 // What is not said is as in `base`.
 sim::LinkQuality link_quality(LinkSettings const& settings, sim::LinkQuality const& base = {});
 sim::LinkFault link_fault(LinkSettings const& settings);

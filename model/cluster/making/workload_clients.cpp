@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "model/client/share_consumer.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/cluster/steps/admin_steps.h"
@@ -185,6 +186,10 @@ Process make_client(Scenario const& scenario, Workload const& workload, std::uin
         config.client_rack = workload.rack;
     config.group_instance_id = for_member(config.group_instance_id, name);
     config.creates = created_by_asking(scenario, reader.topics);
+    if (reader.share)
+        return Process(make_share_consumer({client, index_in_workload, name, config, reader, stop,
+                                            begin_of_run + scenario.run.duration, bootstrap,
+                                            scenario.run.kafka, scenario.protocol}));
     return Process(Reader(client, name, config, reader, start, stop, bootstrap, scenario.protocol));
 }
 

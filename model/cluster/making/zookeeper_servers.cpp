@@ -10,8 +10,10 @@
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
 #include "model/cluster/making/workload_clients.h"
+#include "model/cluster/replica_moves.h"
 #include "model/log/meta_properties.h"
 #include "model/metadata/zk_data.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
 
@@ -60,6 +62,8 @@ KafkaServer make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId i
                                 scenario.cluster.machine_of_broker(id.value));
     config.switches = scenario.protocol;
     config.clients = client_directory(scenario);
+    if (tracks_log_directories(scenario))
+        config.services.emplace_back(make_move_service());
     zookeeper::Client::Config client = ensemble_client(*config.broker, ensemble);
     std::optional<KRaftRegistration> kraft;
     if (quorum != nullptr)
@@ -106,6 +110,7 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
             name, cluster.rack_of_broker(id),
             disk_quality(scenario, scenario.storage.brokers, id, cluster.machine_of_broker(id)),
             storage);
+        mount_directories(engine.disk(host), scenario, id);
         roster.add_server(
             engine.add_process(
                 host, name, Process(make_broker(scenario, seed, BrokerId{id}, ensemble, configs))),

@@ -9,9 +9,11 @@
 
 #include <fmt/format.h>
 
+#include "model/client/share_consumer.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/process.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
 
@@ -121,6 +123,11 @@ std::optional<Lack> unstable_group(Situation const& cluster, std::string const& 
     std::map<std::string, std::pair<std::vector<std::string>, std::vector<TopicPartition>>> groups;
     std::vector<Reader const*> failed;  // Members that were meant to run until the end.
     for (Roster::Client const& client : cluster.roster.plans()) {
+        if (auto const* share = cluster.engine.process(client.node).as<ShareConsumer>();
+            share && only.empty() && cluster.engine.running(client.node) && share->is_unstable())
+            return Lack{fmt::format("{} is not a member of share group {}",
+                                    cluster.name(client.node),
+                                    share_spec_of(cluster.workload(client))->group)};
         std::vector<std::string> const* const reads = topics_of_group(cluster.workload(client));
         Reader const* const reader = cluster.engine.process(client.node).as<Reader>();
         if (reads == nullptr || reader == nullptr || reader->group() == nullptr ||
@@ -226,6 +233,10 @@ std::optional<Lack> missing(std::string const& final_state, check::ClusterEnd co
     for (check::PartitionEnd const& partition : end.partitions)
         if (auto what = missing_in(partition, final_state, end, names, cluster.image()))
             return Lack{*std::move(what), names.partition(partition.partition)};
+    for (ReceiptResult const& receipt : result.receipts)
+        if (final_state == "lag-zero" && receipt.unfinished.value_or(0) != 0)
+            return Lack{fmt::format("share group {} has not finished {} of {} records",
+                                    receipt.name, *receipt.unfinished, receipt.acknowledged)};
     // Who has no position anywhere is behind in everything.
     if (final_state == "lag-zero")
         for (ReceiptResult const& receipt : result.receipts)
@@ -372,6 +383,8 @@ void judge_expectations(Scenario const& scenario, Names const& names,
                 : state == "groups-stable" && !has_group(scenario) ? "there is no consumer group"
                 : state != "controller-present" && end.partitions.empty() ? "there is no partition"
                                                                           : "";
+            if (uses_share_groups(scenario) && !end.partitions.empty())
+                nothing.clear();
             if (scenario.external && !nothing.empty() &&
                 (state == "lag-zero" || state == "groups-stable"))
                 nothing = "not checked for external clients";

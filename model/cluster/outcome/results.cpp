@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/client/producer/perf_report.h"
+#include "model/client/share_consumer.h"
 #include "model/cluster/process.h"
 #include "model/log/offset_map.h"
 #include "model/text/name_pattern.h"
@@ -32,11 +33,11 @@ std::string_view to_string(ReceiptResult::Why why)
     return "";
 }
 
-// The consumer's configuration of those that read.
+// Null for producers, and for share consumers, whose receipts come from their own account.
 static ConfigMap const* consumer_config(Workload const& workload)
 {
     if (auto const* reader = std::get_if<ReaderWorkload>(&workload.is))
-        return &reader->config;
+        return reader->share ? nullptr : &reader->config;
     auto const* const transform = std::get_if<TransformWorkload>(&workload.is);
     return transform != nullptr ? &transform->consumer_config : nullptr;
 }
@@ -143,6 +144,10 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
                 client.sending = statistics.last_acknowledged - statistics.started;
             set_latencies(client, statistics.latency);
             client.perf_lines = perf_lines(cluster.scenario.run.kafka, statistics);
+        }
+        if (auto const* member = process.as<ShareConsumer>()) {
+            client.consumer = true;
+            client.records_consumed = member->records();
         }
         if (Reader const* reader = process.as<Reader>()) {
             client.consumer = true;

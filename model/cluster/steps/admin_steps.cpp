@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
+#include "model/cluster/replica_moves.h"
 #include "model/config/reconfiguration.h"
 #include "model/messages/add_raft_voter.h"
 #include "model/messages/alter_partition_reassignments.h"
@@ -18,6 +19,7 @@
 #include "model/messages/unregister_broker.h"
 #include "model/messages/update_features.h"
 #include "model/protocol/client_quota_entity.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
 
@@ -67,6 +69,16 @@ AdminRequest alter_request(ConfigDetails const& details)
     if (!quota.empty())
         return AlterClientQuotasRequest{{std::move(resource)}};
     return IncrementalAlterConfigsRequest{{std::move(resource)}};
+}
+
+bool names_share_group(Situation const& cluster, std::string const& group)
+{
+    for (NodeId const node : cluster.roster.brokers())
+        for (auto const& in :
+             cluster.engine.process(node).as<Broker>()->groups().shards().entries())
+            if (in.shard.share && in.shard.share->view(group) != nullptr)
+                return true;
+    return is_share_group(cluster.scenario, group);
 }
 
 std::vector<GroupReset::Partition> listed_partitions(std::vector<PartitionsOfTopic> const& topics,
@@ -210,6 +222,7 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
 {
     MetadataImage const& image = cluster.image();
     AlterPartitionReassignmentsRequest request;
+    AlterReplicaLogDirsOrder directories{{}, true};
     for (ReassignDetails::Partition const& one : details.partitions) {
         std::optional<TopicView> const topic = image.topic(one.topic);
         if (!topic) {
@@ -219,6 +232,10 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
         std::vector<BrokerId> replicas;
         for (std::int32_t const id : one.replicas)
             replicas.push_back(BrokerId{id});
+        for (std::size_t i = 0; i < std::min(one.log_dirs.size(), replicas.size()); ++i)
+            if (one.log_dirs[i] != "any")
+                directories.replicas.push_back(
+                    {replicas[i], {one.topic, one.partition, on_own_disk(one.log_dirs[i])}});
         request.partitions.push_back({{topic->id(), one.partition}, std::move(replicas)});
     }
     auto const take = [&](TopicPartition id, PartitionRegistration const& partition) {
@@ -240,6 +257,8 @@ void reassign(ReassignDetails const& details, Situation const& cluster, sim::Cha
     if (details.partitions.empty() && !details.cancel)
         asking.drawn = as_listed(request, cluster.names);
     asking.requests.emplace_back(std::move(request));
+    if (!directories.replicas.empty())
+        asking.requests.emplace_back(BrokerOrder(std::move(directories)));
 }
 
 void update_features(UpdateFeaturesDetails const& details, Situation const& cluster,
@@ -259,8 +278,15 @@ void update_features(UpdateFeaturesDetails const& details, Situation const& clus
     asking.requests.emplace_back(std::move(request));
 }
 
-AdminRequest delete_offsets(DeleteOffsetsDetails const& details, MetadataImage const& image)
+AdminRequest delete_offsets(DeleteOffsetsDetails const& details, Situation const& cluster)
 {
+    if (names_share_group(cluster, details.group)) {
+        ShareGroupAdminRequest share{ShareAdminOperation::delete_offsets, details.group};
+        for (PartitionsOfTopic const& one : details.topics)
+            share.offsets.push_back({one.topic});
+        return GroupOrder{details.group, std::move(share)};
+    }
+    MetadataImage const& image = cluster.image();
     OffsetDeleteRequest request;
     request.group = details.group;
     for (GroupReset::Partition const& one : listed_partitions(details.topics, image))
@@ -308,6 +334,9 @@ std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> co
     case Verb::reassign:
         reassign(std::get<ReassignDetails>(action.with), cluster, chance, asking);
         break;
+    case Verb::move_replica:
+        plan_replica_move(action, targets, cluster, chance, asking);
+        break;
     case Verb::update_features:
         update_features(std::get<UpdateFeaturesDetails>(action.with), cluster, asking);
         break;
@@ -320,8 +349,7 @@ std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> co
         change_voters(action.verb, targets, cluster, asking);
         break;
     case Verb::delete_offsets:
-        requests.push_back(
-            delete_offsets(std::get<DeleteOffsetsDetails>(action.with), cluster.image()));
+        requests.push_back(delete_offsets(std::get<DeleteOffsetsDetails>(action.with), cluster));
         break;
     case Verb::delete_group: {
         std::string const& group = std::get<DeleteGroupDetails>(action.with).group;

@@ -15,8 +15,8 @@ namespace odradek::kafka {
 
 struct AdminPlan {
     std::vector<AdminRequest> requests;
-    std::vector<std::string> refusals;     // Nobody needs to be asked: Kafka's tool would say so.
-    std::optional<ReassignDetails> drawn;  // What the step had left to chance.
+    std::vector<std::string> refusals;  // Nobody needs to be asked: Kafka's tool would say so.
+    std::optional<Details> drawn;       // What the step had left to chance.
 };
 // Nothing: the step is not one of them.
 std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> const& targets,
@@ -27,5 +27,8 @@ AdminRequest alter_request(ConfigDetails const& details);
 // Those of these topics that a step lists, as the metadata have them now.
 std::vector<GroupReset::Partition> listed_partitions(std::vector<PartitionsOfTopic> const& topics,
                                                      MetadataImage const& image);
+
+// Whether the group belongs to a `share-group` workload, or a coordinator has it as a share group.
+bool names_share_group(Situation const& cluster, std::string const& group);
 
 }  // namespace odradek::kafka

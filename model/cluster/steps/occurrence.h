@@ -62,6 +62,8 @@ private:
         value,
         api,
         client_id,
+        offsets,
+        delivery_count,
     };
     struct Wanted {
         Field field{};

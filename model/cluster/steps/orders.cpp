@@ -1,5 +1,6 @@
 #include "model/cluster/steps/orders.h"
 
+#include "model/client/share_consumer.h"
 #include "model/cluster/process.h"
 
 namespace odradek::kafka {
@@ -18,6 +19,8 @@ bool deliver_order(Engine& engine, NodeId node, Order const& order,
             if (consumer == nullptr) {
                 auto const& rate = std::get<std::optional<Rate>>(order);
                 process.as<Producer>()->set_rate(env, rate, out);
+            } else if (auto* const member = process.as<ShareConsumer>()) {
+                member->set_processing(consumer->processing, consumer->per_record);
             } else if (seeks) {
                 SeekDetails const& seek = *consumer->seek;
                 process.as<Reader>()->seek(env, seek.topic, seek.partition, seek.to, out);

@@ -56,9 +56,9 @@ std::vector<NodeId> partition_nodes(SelectorTerm const& term, Situation const& c
                 add(id);
             break;
         case SelectorKind::share_coordinator:
-            if (auto const state = internal_partition_in(
-                    cluster.image(), share_state_topic_name,
-                    share_coordinator_key(term.group, {topic->id(), i})))
+            if (auto const state =
+                    internal_partition_in(cluster.image(), share_state_topic_name,
+                                          share_coordinator_key(term.group, {topic->id(), i})))
                 add(cluster.image().partition(*state)->leader);
             break;
         case SelectorKind::remote_metadata:

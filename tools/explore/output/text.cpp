@@ -201,6 +201,12 @@ std::vector<std::string> covered(Exploration const& all)
                     to_string(space.duration), fmt::join(kinds, ", ")),
         "faults that begin together, or just after an acknowledgement, ISR change or election",
         "write outages longer than " + to_string(all.context.outage.longest)};
+    bool const targets_coordinators = std::ranges::any_of(space.kinds, [](FaultKind kind) {
+        return !is_partial_cut(kind) && !hits_consumer(kind) && kind != FaultKind::store_outage &&
+               kind != FaultKind::failed_directory;
+    });
+    if (!targets_coordinators)
+        return items;
     if (kafka::uses_tiered_storage(all.baseline.scenario))
         items.emplace_back("faults of the leader of the remote log metadata");
     if (kafka::uses_share_groups(all.baseline.scenario))

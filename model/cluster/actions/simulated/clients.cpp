@@ -42,9 +42,12 @@ void SimulatedClients::submit(AdminPlan plan)
 void SimulatedClients::reset_offsets(ResetOffsetsDetails const& details)
 {
     HostId const host = context_.engine.host_of(context_.cluster.roster.admin());
-    admin_.begin({details.group, details.to,
-                  listed_partitions(details.topics, context_.cluster.image()), true,
-                  context_.engine.wall(host).ms()});
+    GroupReset reset(details.group, details.to,
+                     listed_partitions(details.topics, context_.cluster.image()), true,
+                     context_.engine.wall(host).ms());
+    if (names_share_group(context_.cluster, details.group))
+        reset.for_share_group();
+    admin_.begin(std::move(reset));
     advance_resets();
 }
 

@@ -1,6 +1,7 @@
 #include "model/cluster/actions/simulated/faults.h"
 
 #include "model/cluster/making/qualities.h"
+#include "model/process/remote_store_faults.h"
 
 namespace odradek::kafka {
 
@@ -24,9 +25,9 @@ void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vec
         break;
     case Verb::disk_wipe:  // The server formats the empty disk when it starts.
         lose_power(node, std::nullopt);
-        engine.disk(engine.host_of(node)).wipe();
         context.notes.clear();
-        context.note(words::DiskReplaced{node});
+        for (words::DiskReplaced const& disk : wipe_disks(engine, action, node, context.cluster))
+            context.note(disk);
         undo.emplace_back(PowerOn{node});
         break;
     case Verb::disk_corrupt:
@@ -43,6 +44,20 @@ void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vec
     default:
         break;
     }
+}
+
+static RemoteStoreFaults& remote_store_of(ActionContext const& context)
+{
+    NodeId const node = context.cluster.roster.remote_store().value();
+    return *context.engine.process(node).as<RemoteStoreFaults>();
+}
+
+void SimulatedFaults::inject_on_remote_store(ResolvedStep& step)
+{
+    step.fault.undo.emplace_back(RemoteStoreFault{remote_store_of(context).add_fault(
+        std::get<RemoteStoreDetails>(step.action.with),
+        step.action.target.empty() ? context.cluster.roster.brokers() : step.targets,
+        step.number())});
 }
 
 void SimulatedFaults::lose_power(NodeId node, std::optional<PowerLoss> model)
@@ -75,6 +90,8 @@ void SimulatedFaults::revert(Undo const& change)
         engine.remove_disk_fault(engine.host_of(disk->node), disk->number);
     else if (auto const* armed = std::get_if<DisarmRequestFault>(&change))
         requests.disarm(*armed);
+    else if (auto const* store = std::get_if<RemoteStoreFault>(&change))
+        remote_store_of(context).end_fault(store->number);
     else
         links.end(engine, std::get<LinkFaults::Fault>(change));
 }
@@ -86,6 +103,8 @@ void SimulatedFaults::heal_network(std::vector<NodeId> const& nodes,
     for (NodeId const node : nodes)
         hosts.push_back(context.engine.host_of(node));
     links.heal(context.engine, hosts, step);
+    if (context.cluster.roster.remote_store())
+        remote_store_of(context).heal(nodes, step);
 }
 
 }  // namespace odradek::kafka

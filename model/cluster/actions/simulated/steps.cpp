@@ -72,6 +72,8 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
     case Verb::hold:
     case Verb::link:
         return faults_.inject_on_links(step);
+    case Verb::remote_store:
+        return faults_.inject_on_remote_store(step);
     case Verb::drop_request:
     case Verb::drop_response:
         step.fault.undo.emplace_back(faults_.requests.arm(step.number(), action, step.targets));

@@ -35,9 +35,10 @@ bool WritePath::connected(NodeId a, NodeId b) const
            passes(engine.host_of(b), engine.host_of(a));
 }
 
-bool WritePath::has_stalled_disk(NodeId node) const
+bool WritePath::has_stalled_disk(NodeId node, Partition const& replica) const
 {
-    return cluster_.engine.disk(cluster_.engine.host_of(node)).is_stalled();
+    sim::Disk const& disk = cluster_.engine.disk(cluster_.engine.host_of(node));
+    return disk.is_stalled() && disk.device_state(replica.log().path()).stalled;
 }
 
 bool WritePath::replicates(BrokerId follower, BrokerId leader, TopicPartition id) const
@@ -46,7 +47,8 @@ bool WritePath::replicates(BrokerId follower, BrokerId leader, TopicPartition id
     if (replica == nullptr || replica->follower_role() == nullptr || replica->leader() != leader)
         return false;
     NodeId const node = *cluster_.roster.broker_node(follower);
-    return !has_stalled_disk(node) && connected(node, *cluster_.roster.broker_node(leader));
+    return !has_stalled_disk(node, *replica) &&
+           connected(node, *cluster_.roster.broker_node(leader));
 }
 
 // The high watermark also waits for a replica outside the ISR that may join it and was caught up
@@ -88,7 +90,7 @@ WritePath::Obstacles WritePath::obstacles(BrokerId leader, Partition const& repl
 {
     NodeId const node = *cluster_.roster.broker_node(leader);
     Obstacles found{{leader}};
-    if (has_stalled_disk(node))
+    if (has_stalled_disk(node, replica))
         found.suspects.brokers.push_back(leader);
     for (RemoteReplica const& remote : replica.leader_role()->remotes) {
         if (replicates(remote.broker, leader, replica.id()))

@@ -33,7 +33,7 @@ public:
 private:
     Partition const* running_replica(BrokerId broker, TopicPartition id) const;
     bool connected(NodeId a, NodeId b) const;
-    bool has_stalled_disk(NodeId node) const;
+    bool has_stalled_disk(NodeId node, Partition const& replica) const;
     bool replicates(BrokerId follower, BrokerId leader, TopicPartition id) const;
     std::optional<sim::Instant> awaited_until(RemoteReplica const& remote, NodeId leader) const;
     std::set<std::string_view> const& topics_cut_off_from(NodeId leader);

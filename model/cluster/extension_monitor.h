@@ -1,0 +1,48 @@
+// The checkers, metrics and results of an optional feature. A monitor never changes a run.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string_view>
+
+#include "model/check/history.h"
+#include "model/cluster/result.h"
+#include "model/cluster/situation.h"
+
+namespace odradek::kafka {
+
+namespace check {
+class Judges;
+}
+
+class ExtensionMonitor {
+public:
+    virtual ~ExtensionMonitor() = default;
+    virtual std::unique_ptr<ExtensionMonitor> clone() const = 0;
+
+    // Receives each observation of `node` after the core checkers. `cluster` is the state at the
+    // end of the event.
+    virtual void see(check::Fact const& fact, NodeId node, Situation const& cluster,
+                     check::Judges& checkers) = 0;
+    // A process has crashed or lost power. It does not report that itself.
+    virtual void on_crash(NodeId /*node*/, Situation const& /*cluster*/) {}
+
+    virtual bool has_metric(std::string_view name) const = 0;
+    virtual std::optional<std::int64_t> metric(std::string_view name, Labels const& labels,
+                                               Situation const& cluster) const = 0;
+
+    // Adds to the final state that the core checkers see, such as records in the remote store.
+    virtual void complete(check::ClusterEnd& /*end*/, Situation const& /*cluster*/) const {}
+    // Runs after the core checkers' final checks, unless the run was cut short.
+    virtual void finish(check::ClusterEnd const& end, Situation const& cluster,
+                        check::Judges& checkers) = 0;
+    // Adds sections, notices and receipts, before the scenario's expectations are evaluated.
+    virtual void report(check::ClusterEnd const& end, Situation const& cluster,
+                        check::Judges const& checkers, RunResult& result) const = 0;
+};
+
+std::unique_ptr<ExtensionMonitor> make_tiered_monitor(Situation const& cluster);
+std::unique_ptr<ExtensionMonitor> make_share_monitor(Situation const& cluster);
+
+}  // namespace odradek::kafka
