@@ -152,7 +152,8 @@ TEST_CASE("list offsets: without tiers the local start is the start, and nothing
     auto const tiered = bench.list_offsets(-1, latest_tiered_timestamp);
     CHECK(tiered.error == Error::none);
     CHECK(tiered.offset == no_offset);
-    CHECK(bench.list_offsets(-1, -6).error == Error::unsupported_version);
+    CHECK(bench.list_offsets(-1, earliest_pending_upload_timestamp).error == Error::none);
+    CHECK(bench.list_offsets(-1, -7).error == Error::unsupported_version);
 }
 
 // -- DeleteRecords ------------------------------------------------------------------------------

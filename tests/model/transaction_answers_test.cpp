@@ -134,8 +134,8 @@ std::vector<Error> all_errors()
 // Whose exceptions are RetriableExceptions.
 bool may_be_tried_again(Error error)
 {
-    constexpr int codes[] = {2,  3,  5,  6,  7,  9,  13, 14, 15, 16, 19, 20,  41,  51,
-                             56, 70, 71, 72, 74, 75, 78, 80, 83, 84, 88, 100, 103, 106};
+    constexpr int codes[] = {2,  3,  5,  6,  7,  9,  13, 14, 15, 16,  19,  20,  41,  51,  56, 70,
+                             71, 72, 74, 75, 78, 80, 83, 84, 88, 100, 103, 106, 122, 123, 133};
     return std::find(std::begin(codes), std::end(codes), static_cast<int>(error)) !=
            std::end(codes);
 }

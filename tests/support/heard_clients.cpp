@@ -94,7 +94,7 @@ private:
                 list.back()["offset"] = one.offset.value;
             }
             return list;
-        } else if constexpr (std::is_enum_v<Field>)
+        } else if constexpr (std::is_enum_v<Field> && requires { to_string(field); })
             return std::string(to_string(field));
         else if constexpr (requires { field.value; })
             return field.value;

@@ -50,6 +50,34 @@ WITHOUT_EXHIBIT = {
     "out-of-range-keeps-log": "only where followers truncate to the high watermark, and fork",
     "rebalance-timeout-enforced": "Kafka's clients leave by themselves before it is over",
     "truncation=kip-320-truncating": "as safe as kip-320 itself: truncation-by-question.json",
+    "lists-pending-upload-offset": "no bug: it adds a ListOffsets query",
+    "remote-read-awaits-metadata": "it saves requests, and changes no record",
+    "share-redeliveries-shrink": "no bug: share_leader_test.py shows its effect on poison records",
+    "share-write-keeps-epochs": "a leader reads before it writes, which raises the same epoch",
+    "disabling-raises-follower-start": "followers usually learn the offset with their next fetch",
+}
+
+# Proposed fixes and their exhibits. These exhibits vary the scenario instead of the switch, so that
+# their control also runs on real brokers.
+PROPOSED_FIXES = {
+    "rebuild-downloads-first": "half-built-replica-leads",
+    "deletion-lowers-remote-offset": "reenabled-tiering-leaves-gap",
+    "truncation-lowers-remote-offset": "remote-offset-survives-truncation",
+    "remote-overlaps-count-once": "finished-upload-counts-twice",
+    "max-timestamp-searches-remote": "max-timestamp-ignores-remote",
+    "remote-deletion-is-retried": "deleted-topic-leaks-segments",
+    "rebuild-accepts-empty-store": "last-tiered-offset-empty-store",
+    **{name: name for name in (
+        "promotion-keeps-leader-epoch", "startup-keeps-current-log", "share-start-persisted",
+        "share-gap-follows-log-start", "share-aborted-moves-start", "share-truncation-resets-start",
+        "share-start-passes-filled-gap", "share-aborted-batch-spans-start",
+        "share-stale-epoch-reloads", "share-dead-letters-retried", "share-start-survives-clearing",
+    )},
+}
+# Their exhibits also hit a second bug, so the fix only reduces the violations of one invariant.
+PARTIAL_FIXES = {
+    "deep-truncation-rebuilds": ("truncation-forgets-remote-log", "tiered-log-start"),
+    "remote-read-stops-at-epoch-end": ("remote-offset-survives-truncation", "remote-read-correct"),
 }
 
 
@@ -68,9 +96,24 @@ class Collection(Case):
             for value in values[:-1]:
                 if value not in shown.get(name, ()):
                     missing.add(name if is_fix else f"{name}={value}")
-        self.assertEqual(missing, set(WITHOUT_EXHIBIT),
+        self.assertEqual(missing, {*WITHOUT_EXHIBIT, *PROPOSED_FIXES, *PARTIAL_FIXES},
                          "first: give the scenario that provokes it an \"exhibit\"; "
                          "second: it has one by now, or is no switch")
+
+    def violations(self, code, exhibit, setting):
+        result = self.loads(code, "run", "--exhibit", exhibit, "--seed", "1", "--format", "json",
+                            "--set", f"/protocol/{setting}")
+        return {one["name"]: one["count"] for one in result["variants"][0]["runs"][0]["violations"]}
+
+    def test_a_proposed_fix_removes_the_bug_from_its_exhibit(self):
+        for switch, exhibit in PROPOSED_FIXES.items():
+            with self.subTest(switch):
+                self.violations(1, exhibit, f"{switch}=off")
+                self.violations(0, exhibit, f"{switch}=on")
+        for switch, (exhibit, invariant) in PARTIAL_FIXES.items():
+            with self.subTest(switch):
+                self.assertLess(self.violations(1, exhibit, f"{switch}=on").get(invariant, 0),
+                                self.violations(1, exhibit, f"{switch}=off")[invariant])
 
     def test_the_list_has_the_same_facts_in_every_form(self):
         exhibits = self.loads(0, "museum", "list", "--format", "json")["exhibits"]

@@ -46,7 +46,8 @@ TEST_CASE("laws: a run reports those that are judged, each with how often it was
     court.leads(1, 0, 1);
     std::size_t judged = 0;
     for (Law const& law : laws)
-        judged += law.is_judged_in_runs() && law.judged != Law::Judged::with_programs ? 1 : 0;
+        if (!law.needs_feature())
+            judged += law.is_judged_in_runs() && law.judged != Law::Judged::with_programs ? 1 : 0;
     CHECK(court.judges.properties().size() == judged);
     CHECK(court.exercised("leader-epoch-unique") == 1);
     CHECK(court.exercised("leader-has-committed") == 1);

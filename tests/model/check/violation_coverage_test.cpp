@@ -12,6 +12,8 @@ TEST_CASE("every invariant has failed in one of the preceding checker tests")
     for (kafka::Law const& invariant : kafka::laws) {
         if (invariant.judged == kafka::Law::Judged::with_programs)
             continue;  // These are violated in tests/programs/.
+        if (invariant.needs_feature())
+            continue;  // These are violated in tests/extensions/.
         auto const& violated =
             invariant.is_judged_in_runs() ? violated_in_runs : violated_in_histories;
         CHECK_MESSAGE(

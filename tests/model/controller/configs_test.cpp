@@ -54,8 +54,8 @@ TEST_CASE("controller: a group is configured within what the servers allow (KAFK
     CHECK(set(heartbeat, "soon").error == Error::invalid_config);
     CHECK(set("session.timeout.ms", "50000").message ==
           "Unknown group config name: session.timeout.ms");
-    CHECK(set("share.session.timeout.ms", "50000").message ==
-          "share.session.timeout.ms is not simulated yet (share groups: KIP-932, Kafka 4.2)");
+    CHECK(set("streams.session.timeout.ms", "50000").message ==
+          "streams.session.timeout.ms is not simulated yet (streams groups: KIP-1071, Kafka 4.2)");
     CHECK(cluster.configure("group ", {session, ConfigOperation::set, "50000"}).message ==
           "Default group resources are not allowed.");
     CHECK(cluster.controller.image().configs("group billing").size() == 1);
