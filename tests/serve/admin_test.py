@@ -111,9 +111,9 @@ class AdminTest(unittest.TestCase):
 
     def test_unsimulated_settings_are_refused_by_name(self):
         with self.cluster() as (_, admin):
-            result = admin.create(1, "t", configs={"remote.storage.enable": "true"})
+            result = admin.create(1, "t", configs={"max.decompressed.message.bytes": "1000"})
             self.assertEqual(result["error_code"], INVALID_CONFIG)
-            self.assertIn("remote.storage.enable", result["error_message"])
+            self.assertIn("max.decompressed.message.bytes", result["error_message"])
             for key in ("max.connections", "log.cleaner.io.buffer.load.factor"):
                 self.assertIn("simulate " + key, admin.alter(BROKER, "", {key: 5})["error_message"])
             self.assertEqual(admin.grow(1, "__consumer_offsets", 99), POLICY_VIOLATION)
