@@ -70,9 +70,9 @@ static void read_offset_reset(ConfigValues const& v, ConsumerConfig& config)
                                                    : AutoOffsetReset::latest;
     if (!reset.starts_with(by_duration))
         return;
-    if (auto const long_ago = to_iso_duration(reset.substr(by_duration.size()))) {
+    if (auto const duration = to_iso_duration(reset.substr(by_duration.size()))) {
         config.auto_offset_reset = AutoOffsetReset::by_duration;
-        config.auto_offset_reset_duration = *long_ago;
+        config.auto_offset_reset_duration = *duration;
     }
 }
 
@@ -91,6 +91,8 @@ ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& ov
     // 4.1 checks the key in AbstractCoordinator.maybeLeaveGroup, so it suppresses every LeaveGroup.
     if (version == KafkaVersion{4, 1})
         config.leave_group_on_poll_timeout = config.leave_group_on_close;
+    config.share_explicit_acknowledgement = v["share.acknowledgement.mode"].is("explicit");
+    config.share_record_limit = v["share.acquire.mode"].is("record_limit");
     config.broker_matches_topics = version >= KafkaVersion{4, 0};
     config.poll_waits_for_positions = version < KafkaVersion{4, 2} || !config.consumer_protocol;
     config.patience = client_patience(v, version);

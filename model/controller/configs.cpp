@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "model/config/check.h"
+#include "model/config/check_storage.h"
 #include "model/config/values.h"
 #include "model/controller/assignment.h"
 #include "model/protocol/client_quota_entity.h"
@@ -90,6 +91,10 @@ Problem check_exists(ControllerView const& cluster, Resource resource)
 Problem check_value(ControllerView const& cluster, Resource resource, std::string const& key,
                     std::optional<std::string>& value, AdminOptions const& options)
 {
+    if (key == "cordoned.log.dirs" && resource.is_broker() &&
+        cluster.version >= KafkaVersion{4, 3} && !cluster.metadata_version().cordoned_log_dirs())
+        return {Error::invalid_config, "The cordoned.log.dirs configuration value cannot be set "
+                                       "because it requires metadata.version >= 4.3-IV0"};
     if (key == min_insync_replicas && resource.is_broker() && cluster.elr_enabled()) {
         if (!resource.is_cluster_default())
             return {Error::invalid_config, "Broker-level min.insync.replicas cannot be altered "
@@ -141,6 +146,11 @@ Problem check_together(ControllerView const& cluster, Resource resource, ConfigM
     std::vector<ConfigProblem> const problems =
         resource.is_group() ? check_group_config(configs, cluster.config.group_bounds)
                             : check_topic_rules(cluster.version, configs, {});
+    if (problems.empty() && resource.is_topic())
+        if (auto const problem =
+                check_tiered_topic(cluster.version, cluster.image.configs(resource.text), configs,
+                                   cluster.config.properties))
+            return {Error::invalid_config, problem->message};
     return problems.empty() ? Problem{} : Problem{Error::invalid_config, problems.front().message};
 }
 

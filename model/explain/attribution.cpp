@@ -12,10 +12,13 @@
 #include "model/explain/group_incidents.h"
 #include "model/explain/incidents.h"
 #include "model/explain/invariant_sets.h"
+#include "model/explain/share_incidents.h"
 #include "model/explain/stale_coordinator.h"
 #include "model/explain/suspects.h"
+#include "model/explain/tiered_incidents.h"
 #include "model/external/setup.h"
 #include "model/observations/quorum.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka::explain {
 
@@ -64,6 +67,8 @@ public:
         // are tried only if the run shows the bug's first step.
         std::erase_if(suspects_, [&](Suspect const& suspect) {
             std::string const& name = suspect.cause.name;
+            if (lists_name(ShareIncidents::detected_bugs, name))
+                return true;
             return (name == "deposed-coordinator-is-silent" && !evidence_.stale_offset_fetched) ||
                    (name == "coordinator-loads-what-is-committed" &&
                     !evidence_.transaction_state_dropped);
@@ -116,7 +121,13 @@ private:
         GroupIncidents groups(cluster.names(), evidence_);
         DeletionIncidents deletions(cluster.names(), evidence_);
         StaleCoordinatorIncidents coordinators(cluster.names(), evidence_);
+        std::unique_ptr<ShareIncidents> shares;
+        if (uses_share_groups(*run_.scenario) || run_.scenario->external)
+            shares = make_share_incidents(cluster.names(), *run_.scenario, evidence_);
         ElectionIncidents elections;
+        std::unique_ptr<TieredIncidents> tiers;
+        if (uses_tiered_storage(*run_.scenario))
+            tiers = make_tiered_incidents(cluster.names(), run_.scenario->protocol, evidence_);
         cluster.listen_to_facts([&](check::Fact const& fact) {
             coordinators.see(fact);
             logs.see(fact);
@@ -124,6 +135,10 @@ private:
             clients.see(fact);
             deletions.see(fact);
             groups.see(fact);
+            if (shares)
+                shares->see(fact);
+            if (tiers)
+                tiers->see(fact);
             if (run_.scenario->run.kafka < KafkaVersion{4, 0})
                 elections.see(fact, evidence_);
         });
@@ -139,6 +154,11 @@ private:
         check::ClusterEnd const end = cluster.state();
         logs.finish(end);
         groups.finish();
+        if (shares)
+            shares->finish();
+        for (Located const& found : violations_)
+            if (tiers)
+                tiers->attribute(found.violation);
         clients.finish(end, *run_.scenario);
         // An incident in the violation's own partition is the closer explanation.
         std::stable_partition(
@@ -189,6 +209,10 @@ private:
         for (std::size_t i = 0; i < suspects_.size(); ++i)
             if (filter(suspects_[i]) && lists_name(suspects_[i].invariants, found.violation.name))
                 candidates.push_back(i);
+        if (!evidence_.replaced_at_startup.contains(found.violation.partition))
+            std::erase_if(candidates, [&](std::size_t i) {
+                return suspects_[i].cause.name == "startup-keeps-current-log";
+            });
         for (std::size_t const index : candidates)
             if (disappears(found, {index}))
                 return confirmed({index});
