@@ -19,6 +19,12 @@ def run(name):
     return json.loads(done.stdout)["variants"][0]["runs"][0]
 
 
+def exit_code(example, settings, *options):
+    sets = [f"--set={pointer}={json.dumps(value)}" for pointer, value in settings.items()]
+    return subprocess.run([PROGRAM, "run", example, *sets, *options], capture_output=True,
+                          check=False).returncode
+
+
 def names(entries):
     return {entry["name"] for entry in entries}
 
@@ -48,6 +54,28 @@ class Verdicts(unittest.TestCase):
 
     def test_a_store_that_always_fails_is_reported(self):
         self.assertIn("tiering-unfinished", names(run("every-upload-fails")["notices"]))
+
+    def test_a_lookup_from_a_stale_log_start_offset_has_a_cause(self):
+        done = subprocess.run([PROGRAM, "run", "tiered-chaos", "--seed", "1396", "--format=json"],
+                              capture_output=True, check=False)
+        [violation] = json.loads(done.stdout)["variants"][0]["runs"][0]["violations"]
+        self.assertEqual(violation["cause"]["name"], "log-start-written-at-once")
+
+    def test_directory_bounds_cover_the_whole_run_and_need_valid_labels(self):
+        source = {"metric": "directory.replicas", "labels": {"broker": "1", "directory": "0"}}
+        for bound, code in (
+            ({**source, "last": {"max": 0}}, 0),
+            ({**source, "max": {"max": 0}}, 1),
+            ({"metric": "directory.moves", "window": ["30s", "35s"], "total": {"min": 1}}, 1),
+            ({**source, "labels": {"topic": "orders", "partition": "9"}, "last": {"max": 0}}, 65),
+        ):
+            with self.subTest(bound):
+                self.assertEqual(exit_code("move-replica", {"/expect/metrics": [bound]}), code)
+
+    def test_only_a_lenient_run_ignores_tiered_storage_with_zookeeper(self):
+        tiered = {"/cluster/config/remote.log.storage.system.enable": True}
+        self.assertEqual(exit_code("move-with-zookeeper", tiered), 65)
+        self.assertEqual(exit_code("move-with-zookeeper", tiered, "--lenient-config"), 0)
 
 
 if __name__ == "__main__":

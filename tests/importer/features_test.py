@@ -42,6 +42,15 @@ class TieredStorageTest(ImportTest):
                          "1")
         self.assert_passes(result)
 
+    def test_a_local_retention_above_the_unknown_total_is_a_difference(self):
+        result = self.imported(
+            {"t.txt": topic("jobs", "remote.storage.enable=true,local.retention.ms=1000000000")})
+        self.assertEqual(result.statuses("local.retention.ms"), ["difference"])
+
+    def test_a_trailing_comma_is_no_second_log_directory(self):
+        result = self.imported({"a.properties": BROKER + "log.dirs=/a,\n"})
+        self.assertNotIn("directories", result.scenario.get("storage", {}))
+
     def test_a_controller_without_the_key_is_a_difference(self):
         result = self.imported({"a.properties": f"{BROKER}{TIERED}=true\n", "t.txt": TIERED_TOPIC,
                                 "c.properties": "node.id=9\nprocess.roles=controller\n"})

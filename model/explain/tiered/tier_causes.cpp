@@ -69,6 +69,10 @@ constexpr TieredPattern tiered_patterns[] = {
      "Expiration stops at the first segment that it keeps, so it does not retry the failed "
      "deletion of a later one.",
      "remote-garbage"},
+    {"log-start-written-at-once",
+     "After a crash, the log start offset falls back to its checkpoint. If that precedes the "
+     "leader epoch cache, a lookup by timestamp skips the remote segments.",
+     "tiered-offset-lookup", &ProtocolSwitches::log_start_written_at_once},
     {"lookup-stops-at-deleted-segment",
      "A lookup by timestamp searches only the first matching segment, even if its matching records "
      "are below the log start offset.",

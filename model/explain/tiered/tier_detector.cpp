@@ -52,6 +52,8 @@ void TierDetector::see(check::Fact const& fact)
                                        remote_range(*known.metadata)),
                            "had discarded");
     } else if (auto const* raise = get_if<LogStartRaised>(&fact.is)) {
+        Offset& highest = partitions_[raise->partition].highest_log_start;
+        highest = std::max(highest, raise->to);
         Offset& start = partitions_[raise->partition].log_start;
         start = std::max(start, raise->to);
     } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
@@ -134,6 +136,15 @@ void TierDetector::on_read(RemoteRead const& read)
             fmt::format("broker-{} had log start offset {} at {}", read.broker.value,
                         read.log_start.value, to_string(now_)),
             "an earlier local segment");
+    // A log start offset that rose during the lookup is not stale.
+    if (read.kind == RemoteRead::Kind::offset_lookup && read.log_start == partition.log_start &&
+        read.log_start < partition.highest_log_start)
+        add(read.partition, "log-start-written-at-once",
+            fmt::format(
+                "broker-{} had log start offset {} at {}, although it had been raised to {}",
+                read.broker.value, read.log_start.value, to_string(now_),
+                partition.highest_log_start.value),
+            fmt::format("timestamp {} with", read.timestamp));
     if (read.kind != RemoteRead::Kind::served || !read.read_committed || read.batches.empty() ||
         read.batches.back()->end_offset() >= read.log_start)
         return;

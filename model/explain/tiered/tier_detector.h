@@ -49,6 +49,7 @@ private:
         Offset last_refused{no_offset};
         bool offline{false};
         Offset log_start{0};
+        Offset highest_log_start{0};
         Offset committed{0};
         Epoch epoch{no_epoch};
     };
