@@ -230,6 +230,8 @@ class FoundInKafka(Case):
             self.assertEqual(path.read_text(encoding="utf-8"), text, "run tools/museum/claims.py")
         index = {bug.exhibit: bug for bug in claims["read_index"]()}
         self.assertLessEqual(index.keys(), exhibits.keys())
+        # One bug with two triggers is counted once.
+        index["share-start-lost-in-failover"] = index["share-start-persisted"]
         for name, exhibit in exhibits.items():
             if (exhibit["mendedIn"] or exhibit["ticket"]) == "open":
                 self.assertIn(name, index)
