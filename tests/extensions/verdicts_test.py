@@ -62,7 +62,8 @@ class Verdicts(unittest.TestCase):
         self.assertEqual(violation["cause"]["name"], "log-start-written-at-once")
 
     def test_directory_bounds_cover_the_whole_run_and_need_valid_labels(self):
-        source = {"metric": "directory.replicas", "labels": {"broker": "1", "directory": "0"}}
+        source: dict = {"metric": "directory.replicas",
+                        "labels": {"broker": "1", "directory": "0"}}
         for bound, code in (
             ({**source, "last": {"max": 0}}, 0),
             ({**source, "max": {"max": 0}}, 1),
