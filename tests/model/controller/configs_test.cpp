@@ -38,7 +38,7 @@ TEST_CASE("controller: configurations change key by key, all of a resource or no
 
 TEST_CASE("controller: a group is configured within what the servers allow (KAFKA-14511)")
 {
-    Cluster cluster;
+    Cluster cluster(KafkaVersion{4, 2});
     cluster.bring_up(1);
     auto const set = [&](std::string const& key, char const* value) {
         return cluster.configure("group billing", {key, ConfigOperation::set, value});
