@@ -5,6 +5,7 @@
 #include <variant>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/process.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/explain/invariant_sets.h"
 #include "model/scenario/extensions.h"

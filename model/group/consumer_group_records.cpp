@@ -3,6 +3,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/protocol/topic_uuid.h"
 #include "model/record_bytes/byte_reader.h"

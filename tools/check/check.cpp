@@ -10,7 +10,7 @@
 
 #include <sys/stat.h>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/check/history/reader.h"
 #include "tools/check/report.h"

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <cstdio>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/one_line.h"

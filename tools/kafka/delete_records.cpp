@@ -4,7 +4,7 @@
 // is. Facts from Kafka's DeleteRecordsCommand.
 #include <cstdio>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "tools/kafka/reassignment_json.h"

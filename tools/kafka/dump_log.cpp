@@ -2,7 +2,7 @@
 // they of a real broker, of a run's posix folder, or of a run at a moment (--run DIR --at T).
 #include <cstdio>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tools/kafka/log_dump.h"
 #include "tools/text/user_error.h"

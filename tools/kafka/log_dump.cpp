@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/record_bytes/byte_reader.h"
 #include "model/record_bytes/control_record.h"

@@ -1,6 +1,6 @@
 // kafka-dump-log --format json: the same as values. Keys and values of records are given as text
 // where they are UTF-8, and always as base64.
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/record_bytes/control_record.h"

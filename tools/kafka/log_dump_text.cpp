@@ -1,7 +1,7 @@
 // kafka-dump-log's lines, as Kafka's DumpLogSegments prints them.
 #include <cstdio>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <unistd.h>
 

@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <set>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/messages/alter_partition_reassignments.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/protocol/topic_uuid.h"
 #include "model/text/datetime.h"

@@ -1,7 +1,7 @@
 // `odradek schema`: the JSON schema of scenario files.
 #include <cstdio>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/scenario/reader.h"
 #include "tools/verbs.h"

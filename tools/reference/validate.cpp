@@ -1,7 +1,7 @@
 // `odradek validate FILE...`: every diagnostic of every file.
 #include <cstdio>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/one_line.h"

@@ -3,7 +3,7 @@
 #include <charconv>
 #include <string_view>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tools/text/user_error.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <exception>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/check/history/operations.h"
 #include "model/cluster/cluster.h"

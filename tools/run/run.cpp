@@ -7,7 +7,7 @@
 #include <random>
 #include <utility>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/scenario/extensions.h"
 #include "tools/app.h"

@@ -2,7 +2,7 @@
 // killed.
 #include <string>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "sim/storage/posix_verify.h"

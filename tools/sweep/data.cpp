@@ -1,7 +1,7 @@
 // A sweep's result as data: JSON with what matters, CSV with everything.
 #include <algorithm>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "model/versions/version.h"

@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <filesystem>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "sim/trace/one_line.h"
 #include "tools/reference/gallery.h"

@@ -5,7 +5,7 @@
 #include <iostream>
 #include <memory>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tools/terminal/signals.h"
 

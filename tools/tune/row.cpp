@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/trace/one_line.h"
 #include "tools/tune/bottleneck.h"

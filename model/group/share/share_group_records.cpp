@@ -1,5 +1,6 @@
 // The serialization and replay of a share group's records.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/group/share/share_group.h"
 #include "model/protocol/topic_uuid.h"

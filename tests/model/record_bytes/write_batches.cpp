@@ -3,7 +3,7 @@
 #include <fstream>
 #include <string>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tests/model/record_bytes/made_batches.h"
 

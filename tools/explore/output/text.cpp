@@ -4,6 +4,7 @@
 #include <map>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"

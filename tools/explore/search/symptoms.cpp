@@ -4,7 +4,7 @@
 #include <map>
 #include <optional>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tools/explore/space/baseline.h"
 #include "tools/text/counted.h"

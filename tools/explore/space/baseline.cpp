@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/cluster/figures/metrics.h"
 #include "model/config/client_config.h"

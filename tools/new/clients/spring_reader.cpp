@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "tools/new/clients/spring_environment.h"
 #include "tools/new/clients/spring_keys.h"

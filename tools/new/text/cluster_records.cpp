@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "tools/new/input/input_error.h"
 #include "tools/new/text/record_format.h"

@@ -5,7 +5,7 @@
 #include <map>
 #include <variant>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "tools/run/folder.h"

@@ -7,7 +7,7 @@
 #include <iterator>
 #include <utility>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tools/programs/command/cpu_limit.h"
 #include "tools/run/determinism.h"

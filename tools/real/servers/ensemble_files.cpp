@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "tools/real/host/child.h"
 #include "tools/real/host/free_port.h"

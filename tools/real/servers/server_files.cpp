@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/config/keys.h"

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/log/meta_properties.h"
 #include "model/scenario/extensions.h"

@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "model/scenario/reader.h"
 #include "sim/trace/one_line.h"
