@@ -364,6 +364,7 @@ model_sources = [
   'guided/archive.cpp',
   'guided/branch.cpp',
   'guided/coverage.cpp',
+  'guided/data_loss_limit.cpp',
   'guided/moves.cpp',
   'guided/plan.cpp',
   'guided/search.cpp',

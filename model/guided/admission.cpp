@@ -12,8 +12,6 @@ namespace odradek::kafka::guided {
 
 namespace {
 
-bool discards_data(Verb verb) { return verb == Verb::power_loss || verb == Verb::disk_wipe; }
-
 // Includes the victims of the scenario's timeline.
 std::set<NodeId> nodes_with_discarded_data(Cluster const& cluster)
 {
@@ -59,7 +57,7 @@ bool spares_other_copies(Move const& move, Cluster const& cluster)
 }  // namespace
 
 bool is_admitted(Move const& move, std::vector<Move> const& earlier, Cluster const& cluster,
-                 Scenario const& searched)
+                 Scenario const& searched, DataLossLimit const& limit)
 {
     if (move.chaos_fault) {
         auto const uses = std::count_if(earlier.begin(), earlier.end(), [&](Move const& other) {
@@ -67,8 +65,12 @@ bool is_admitted(Move const& move, std::vector<Move> const& earlier, Cluster con
         });
         if (uses >= searched.chaos->faults[*move.chaos_fault].limit.value_or(INT64_MAX))
             return false;
-    } else if (discards_data(move.action.verb) && !spares_other_copies(move, cluster)) {
-        return false;
+    } else {
+        if (discards_data(move.action.verb) && !spares_other_copies(move, cluster))
+            return false;
+        bool const has_own_limit = searched.chaos && searched.chaos->budget.keep_in_sync;
+        if (!has_own_limit && !limit.allows(move, earlier, cluster.situation()))
+            return false;
     }
     return !searched.chaos || fits_budget(move, earlier, cluster, searched);
 }

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "model/cluster/cluster.h"
-#include "model/guided/move.h"
+#include "model/guided/data_loss_limit.h"
 
 namespace odradek::kafka::guided {
 
 // Whether the move may follow the `earlier` ones. The cluster has run up to its time.
 bool is_admitted(Move const& move, std::vector<Move> const& earlier, Cluster const& cluster,
-                 Scenario const& searched);
+                 Scenario const& searched, DataLossLimit const& limit);
 
 }  // namespace odradek::kafka::guided

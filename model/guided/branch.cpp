@@ -90,7 +90,7 @@ bool Branch::act()
         Move move = std::move(pending_.extract(pending_.begin()).mapped());
         move.at = at;
         if (at < context_.window.until &&
-            is_admitted(move, path_->moves, cluster_, context_.searched))
+            is_admitted(move, path_->moves, cluster_, context_.searched, context_.limit))
             schedule(std::move(move));
     } else if (is_between_episodes_) {
         is_between_episodes_ = plan_.awaits_recovery && !has_recovered(cluster_.situation());
@@ -119,7 +119,7 @@ void Branch::add_random_move(sim::Instant at)
         std::optional<Move> move =
             draw_move({random.weighted(plan_.weights), at, length, focus_},
                       {context_.searched, now.engine, now.roster, now.names}, random);
-        if (!move || !is_admitted(*move, path_->moves, cluster_, context_.searched))
+        if (!move || !is_admitted(*move, path_->moves, cluster_, context_.searched, context_.limit))
             continue;
         episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
         // Operators move a leader by reordering the replicas and starting an election.

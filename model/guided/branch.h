@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "model/guided/coverage.h"
+#include "model/guided/data_loss_limit.h"
 #include "model/guided/plan.h"
 
 namespace odradek::kafka::guided {
@@ -14,6 +15,7 @@ public:
     struct Context {
         Scenario const& searched;
         Window window;
+        DataLossLimit const& limit;
         Archive& archive;
         Random& random;
         std::function<bool()> const& stop;

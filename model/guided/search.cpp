@@ -5,6 +5,7 @@
 
 #include "model/cluster/process.h"
 #include "model/guided/branch.h"
+#include "model/observations/controller.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka::guided {
@@ -42,6 +43,7 @@ struct Search::State {
     Random random;
     Cluster root;
     Window window{};
+    DataLossLimit limit{};
     bool has_begun{false};
     std::set<std::string> created_topics{};
     Archive archive{};
@@ -101,6 +103,8 @@ bool Search::State::run(Branch& branch, Plan const& plan, Trial& trial)
     if (!branch.finish())
         return false;
     trial.result = cluster.run();
+    if (!has_begun)
+        limit = DataLossLimit(cluster);
     trial.failures = failures_of(trial.result);
     // A branch from after a violation would only repeat it.
     sim::Instant const violated = first_violation_time(trial.result);
@@ -140,7 +144,8 @@ std::optional<Trial> Search::next(std::function<bool()> const& stop)
             if (snapshot->now() > start->now())
                 start = snapshot.get();
         }
-    Branch branch({state.searched, state.window, state.archive, state.random, stop}, plan, *start);
+    Branch branch({state.searched, state.window, state.limit, state.archive, state.random, stop},
+                  plan, *start);
     branch.path().snapshots = std::move(shared);
     Trial trial;
     try {

@@ -137,6 +137,23 @@ TEST_CASE("built-in faults discard the data of one broker at most, and delay not
     CHECK(most_victims == 1);
 }
 
+TEST_CASE("no other broker crashes while one loses data, unless the budget permits it")
+{
+    auto const overlaps = [](std::vector<std::string> set) {
+        set.emplace_back(
+            R"(/timeline=[{"at":"20s","do":"power-loss","target":"broker:1","for":"9s"}])");
+        int count = 0;
+        for (Trial const& trial : trials_of(small_scenario(set), 60))
+            for (Step const& step : trial.steps)
+                for (SelectorTerm const& term : step.action.target.terms)
+                    count += step.action.verb == Verb::crash && to_string(term) == "broker:2" &&
+                             begin_of(step) > 10_s;
+        return count;
+    };
+    CHECK(overlaps({}) == 0);
+    CHECK(overlaps({"/chaos/budget/keepInSync=0"}) > 0);
+}
+
 TEST_CASE("a stopped run is no trial")
 {
     guided::Search search(small_scenario(), seed);

@@ -119,8 +119,7 @@ static bool is_registered(NodeId node, Situation const& cluster)
     return known != nullptr && known->epoch >= broker->epoch();
 }
 
-// How long a broker is taken for alive that nobody hears.
-static sim::Duration session_of_brokers(Scenario const& scenario)
+sim::Duration session_of_brokers(Scenario const& scenario)
 {
     ClusterSpec const& cluster = scenario.cluster;
     return cluster.zookeeper

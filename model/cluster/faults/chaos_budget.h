@@ -10,6 +10,9 @@
 
 namespace odradek::kafka {
 
+// The session timeout of a broker, with KRaft or ZooKeeper.
+sim::Duration session_of_brokers(Scenario const& scenario);
+
 class ChaosBudget {
 public:
     explicit ChaosBudget(std::size_t processes) : has_lost_power_(processes), disturbed_(processes)
