@@ -1145,6 +1145,7 @@ serve_tests = [
   'migration_test.py',
   'records_api_test.py',
   'records_test.py',
+  'released_test.py',
   'replay_test.py',
   'request_faults_test.py',
   'restart_test.py',

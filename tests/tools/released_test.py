@@ -93,7 +93,7 @@ class Folders(Case):
 class Scenarios(Case):
     def test_every_released_scenario_is_accepted(self):
         root = os.path.dirname(os.path.dirname(RELEASED))
-        for release in ("b18a62d4", "d763459"):
+        for release in ("81bdc96f", "b18a62d4", "d763459"):
             archive = shutil.which("git") and subprocess.run(
                 ["git", "-C", root, "archive", release, "scenarios"],
                 capture_output=True, check=False).stdout

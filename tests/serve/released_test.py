@@ -1,0 +1,113 @@
+"""The stored formats of release 81bdc96f open whole; see tests/released/README.md."""
+import json
+import shutil
+import tempfile
+import unittest
+from pathlib import Path
+
+from restart_test import Orders
+from served_orders import odradek, only_run
+from server import ROOT, Server
+
+
+def key_paths(value, path=""):
+    if isinstance(value, dict):
+        return {path}.union(*(key_paths(one, f"{path}/{key}") for key, one in value.items()))
+    if isinstance(value, list):
+        return {path}.union(*(key_paths(one, path) for one in value))
+    return {path}
+
+
+def violations(run):
+    return {(one["name"], one["count"]) for one in run["violations"]}
+
+
+class ReleasedTest(unittest.TestCase):
+    def setUp(self):
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.root = Path(temporary.name)
+        shutil.unpack_archive(ROOT / "tests/released/81bdc96f.tar.xz", self.root)
+
+    def stored(self, path):
+        return json.loads((self.root / path).read_text())
+
+    def call(self, codes, *words):
+        done = odradek(*words, cwd=self.root)
+        self.assertIn(done.returncode, codes, done)
+        self.assertNotIn("ignored: ", done.stderr)
+        return done.stdout
+
+    def document(self, codes, *words):
+        return json.loads(self.call(codes, *words, "--format", "json"))
+
+    def test_a_data_folder_keeps_its_topics_records_transactions_and_offsets(self):
+        self.call([0], "storage", "verify", "serve-data")
+        options = ["--backend", "posix", "--data", str(self.root / "serve-data")]
+        with Server(self.stored("serve.json"), *options) as server:
+            client = Orders(server)
+            values = client.all_values()
+            self.assertEqual([values[i] for i in (0, 1, 2, 4)], [b"first", b"second", b"a", b"a"])
+            self.assertEqual(client.read()["aborted_transactions"],
+                             [{"producer_id": 0, "first_offset": 4}])
+            self.assertEqual(client.committed_offset()["committed_offset"], 2)
+            _, replicas, configs = client.layout()[1]["c406dfbd134a-kept"]
+            self.assertEqual(replicas, [[3, 1], [2, 3]])
+            self.assertIn("12345678", [one["value"] for one in configs["results"][0]["configs"]])
+            groups = client.call(client.coordinator("billing"), "ListGroups", 3)["groups"]
+            self.assertEqual(len(groups), 3)
+            for connection in client.connections.values():
+                connection.close()
+            self.assertEqual(server.stop()[0], 0)
+
+    def test_runs_and_recordings_replay_with_their_records_and_violations(self):
+        for folder in ("run", "served", "served-restored", "tested"):
+            with self.subTest(folder):
+                stored = only_run(self.stored(f"{folder}/result.json"))
+                replayed = only_run(self.document([0, 1, 3], "replay", folder))
+                self.assertEqual(violations(replayed), violations(stored))
+                self.assertEqual(replayed["records"]["inLog"], stored["records"]["inLog"])
+                self.assertEqual(key_paths(stored) - key_paths(replayed), set())
+                self.call([0], "explain", folder)
+                self.assertIn("orders", self.call([0], "kafka-topics", "--list", "--run", folder))
+
+    def test_the_command_of_a_tested_program_is_read(self):
+        done = odradek("shrink", "tested", cwd=self.root)
+        self.assertEqual(done.returncode, 64)
+        self.assertIn("forgetful_worker.py", done.stderr)
+
+    def test_a_real_run_keeps_its_history_and_logs(self):
+        self.call([0], "check", "real")
+        records = only_run(self.stored("real/result.json"))["records"]["inLog"]
+        offsets = self.call([0], "kafka-get-offsets", "--topic", "orders", "--run", "real")
+        self.assertEqual(offsets.strip(), f"orders:0:{records}")
+
+    def test_saved_findings_still_fail(self):
+        findings = sorted(self.root.glob("**/findings/*.json"))
+        self.assertEqual(len(findings), 3)
+        for finding in findings:
+            found = dict(violations(only_run(self.document([1], "run", finding))))
+            self.assertIn("lost-write" if "-loss-" in finding.name else "nonmonotonic-send", found)
+
+    def test_sweep_folders_keep_their_failures(self):
+        for folder in ("sweep", "guided"):
+            stored = self.stored(f"{folder}/result.json")
+            merged = self.document([1], "merge", folder)
+            self.assertEqual(*([one["seed"] for one in result["failures"]]
+                               for result in (stored, merged)))
+            self.assertEqual(key_paths(stored) - key_paths(merged), set())
+
+    def test_json_outputs_only_gain_fields(self):
+        for command in ("sweep run/scenario.json --seeds 2 --keep-going", "explain run",
+                        "explore lossy.json --faults 1 --kinds network-cut",
+                        "risk lossy.json --seeds 2"):
+            words = command.split()
+            self.assertEqual(key_paths(self.stored(f"outputs/{words[0]}.json"))
+                             - key_paths(self.document([0, 1], *words)), set(), command)
+
+    def test_a_lesson_page_opens(self):
+        self.assertIn("acks=all", self.call([0], "course", "lessons/03-acks.md", "--terminal"))
+
+
+if __name__ == "__main__":
+    unittest.main()
