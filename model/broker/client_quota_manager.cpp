@@ -120,14 +120,14 @@ void ClientQuotaManager::identify(RequestId request, std::string const& user,
                                   std::string const& client_id)
 {
     bool const continues_call = identified_ && identified_->request == request;
-    ExternalSender& sender = sim::own(identified_);
+    Sender& sender = sim::own(identified_);
     sender.request = request;
     sender.user = user;
     sender.client_id = client_id;
     sender.continues_call = continues_call;
 }
 
-// External clients can use any number of client IDs. Unlike Kafka, which waits for an hour, this
+// Clients can use any number of client IDs. Unlike Kafka, which waits for an hour, this
 // removes a sensor soon after its last sample has expired.
 void ClientQuotaManager::expire_sensors(Env const& env)
 {
@@ -140,8 +140,8 @@ void ClientQuotaManager::expire_sensors(Env const& env)
 
 ClientQuotaManager::Sensor& ClientQuotaManager::sensor_of(Asked const& asked, Type type)
 {
-    if (asked.external)
-        return sensors_[find_or_add_sensor(asked.external->user, asked.external->client_id, type)];
+    if (asked.sender)
+        return sensors_[find_or_add_sensor(asked.sender->user, asked.sender->client_id, type)];
     auto const client =
         static_cast<std::size_t>(asked.request.client.value - clients_->first.value);
     std::size_t& found = found_[client * types + static_cast<std::size_t>(type)];
@@ -232,11 +232,12 @@ void ClientQuotaManager::on_request(Env const& env, RequestId request, Message c
     asked.bytes = static_cast<std::int64_t>(wire_size(message));
     asked.worked_ns = env.worked.ns;
     if (identified_ && identified_->request == request) {
-        asked.external = identified_;
+        asked.sender = identified_;
         if (identified_->continues_call)
             asked.worked_ns = 0;
-        expire_sensors(env);
     }
+    if (sensors_.size() > found_.size())
+        expire_sensors(env);
     if (holds_alternative<ProduceRequest>(message))
         asked.type = Type::produce;
     else if (holds_alternative<FetchRequest>(message) ||
@@ -328,11 +329,11 @@ static std::string quota_text(std::string_view key, std::string_view owner)
 void ClientQuotaManager::observe(Env const& env, Asked const& asked, Sensor const& sensor,
                                  std::int64_t bytes, Out& out) const
 {
-    // Throttling mutes one connection, so each external connection counts as a separate client.
+    // Throttling mutes one connection, and any number of connections can name the same sender.
     RequestId const request = asked.request;
     std::uint32_t const client =
-        asked.external ? 1U << 31 | (request.connection << 16 ^ request.generation)
-                       : static_cast<std::uint32_t>(request.client.value - clients_->first.value);
+        asked.sender ? 1U << 31 | (request.connection << 16 ^ request.generation)
+                     : static_cast<std::uint32_t>(request.client.value - clients_->first.value);
     out.observe(
         ClientQuotaUsed{broker_, client, env.incarnation,
                         quota_text(quota_keys[static_cast<std::size_t>(sensor.type)], sensor.owner),

@@ -40,7 +40,7 @@ public:
     // True once any quota type has been metered in this process.
     bool enabled() const { return enabled_; }
 
-    // Names the sender of the next request. An external client sends its client.id in each request.
+    // Names the sender of the next request, in place of its entry in the client directory.
     void identify(RequestId request, std::string const& user, std::string const& client_id);
     void on_request(Env const& env, RequestId request, Message const& message);
     // More than that a consumer is not given at once. Call on_request() first.
@@ -63,7 +63,7 @@ private:
         Instant paid_until{};  // By then the quota has allowed all that was used.
         Instant last_used{};
     };
-    struct ExternalSender : sim::Shared {
+    struct Sender : sim::Shared {
         RequestId request;
         std::string user;
         std::string client_id;
@@ -74,7 +74,7 @@ private:
         Type type{Type::request};  // produce, fetch; or neither.
         std::int64_t bytes{0};
         std::int64_t worked_ns{0};
-        sim::Ref<ExternalSender> external;
+        sim::Ref<Sender> sender;
     };
 
     Sensor& sensor_of(Asked const& asked, Type type);
@@ -105,7 +105,7 @@ private:
     // By client and type: its place among the sensors, found again after each change.
     std::vector<std::size_t> found_;
     std::vector<Asked> asked_;  // One for each connection at most.
-    sim::Ref<ExternalSender> identified_;
+    sim::Ref<Sender> identified_;
 };
 
 }  // namespace odradek::kafka

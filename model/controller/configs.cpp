@@ -7,6 +7,7 @@
 #include "model/config/check_storage.h"
 #include "model/config/values.h"
 #include "model/controller/assignment.h"
+#include "model/controller/config_values.h"
 #include "model/protocol/client_quota_entity.h"
 #include "model/words/configuration.h"
 
@@ -58,6 +59,11 @@ std::string joined(std::vector<std::string> const& parts)
     return list;
 }
 
+Problem config_problem(std::string message)
+{
+    return {message.empty() ? Error::none : Error::invalid_config, std::move(message)};
+}
+
 Problem check_exists(ControllerView const& cluster, Resource resource)
 {
     std::string const name = resource.name();
@@ -89,7 +95,7 @@ Problem check_exists(ControllerView const& cluster, Resource resource)
 }
 
 Problem check_value(ControllerView const& cluster, Resource resource, std::string const& key,
-                    std::optional<std::string>& value, AdminOptions const& options)
+                    std::optional<std::string>& value)
 {
     if (key == "cordoned.log.dirs" && resource.is_broker() &&
         cluster.version >= KafkaVersion{4, 3} && !cluster.metadata_version().cordoned_log_dirs())
@@ -103,49 +109,27 @@ Problem check_value(ControllerView const& cluster, Resource resource, std::strin
             return {Error::invalid_config, "Cluster-level min.insync.replicas cannot be removed "
                                            "while ELR is enabled."};
     }
-    if (!value && options.is_external())  // Deleting an unknown key changes nothing.
+    if (!value)  // Deleting an unknown key changes nothing.
         return {};
     if (resource.is_quota()) {
         if (find_key(key, Scope::quota) == nullptr)
             return {Error::invalid_request, fmt::format("Invalid configuration key {}", key)};
-        if (value && (value->starts_with('-') || to_ratio(*value).numerator == 0))
+        if (value->starts_with('-') || to_ratio(*value).numerator == 0)
             return {Error::invalid_request, fmt::format("Quota {} must be greater than 0", key)};
     }
-    if (!options.is_external() && find_key(key, resource.scope()) == nullptr) {
-        // Kafka knows a topic's and a group's keys; of a broker's it lets the brokers judge.
-        if (resource.is_broker())
-            return {};
-        return {Error::invalid_config,
-                fmt::format("Unknown {} config name: {}", to_string(resource.scope()), key)};
-    }
-    return value ? check_config_value(cluster.version, options, resource.scope(), key, *value)
-                 : Problem{};
+    return config_problem(validate_config_value(cluster.version, resource.scope(), key, *value));
 }
 
 // GroupConfigManager.validate, LogConfig.validateValues: of all that the group or topic has then,
 // together with the servers' defaults.
-Problem check_together(ControllerView const& cluster, Resource resource, ConfigMap const& configs,
-                       AdminOptions const& options)
+Problem check_together(ControllerView const& cluster, Resource resource, ConfigMap const& configs)
 {
-    if (options.is_external()) {
-        constexpr std::size_t max_bytes = 256 * 1024;  // A broker accepts any unknown key.
-        std::size_t bytes = 0;
-        for (auto const& [key, value] : configs)
-            bytes += key.size() + value.size();
-        if (bytes > max_bytes)
-            return {Error::policy_violation,
-                    "Odradek stores at most 256 KiB of configs per resource; delete unused keys."};
-        if (resource.is_group())
-            if (std::string message = options.validator->check_group(cluster.version, configs,
-                                                                     cluster.config.group_bounds);
-                !message.empty())
-                return {Error::invalid_config, std::move(message)};
-    }
+    if (resource.is_group())
+        return config_problem(
+            validate_group_configs(cluster.version, configs, cluster.config.group_bounds));
     if (resource.is_broker() || resource.is_quota())
         return {};
-    std::vector<ConfigProblem> const problems =
-        resource.is_group() ? check_group_config(configs, cluster.config.group_bounds)
-                            : check_topic_rules(cluster.version, configs, {});
+    std::vector<ConfigProblem> const problems = check_topic_rules(cluster.version, configs, {});
     if (problems.empty() && resource.is_topic())
         if (auto const problem =
                 check_tiered_topic(cluster.version, cluster.image.configs(resource.text), configs,
@@ -167,59 +151,15 @@ std::vector<AlterableConfig> config_operations(AlterConfigsResource const& wante
     return operations;
 }
 
-// Limits the groups and quota entities with configs: clients can invent any number of their names.
-class ConfiguredNameLimit {
-public:
-    ConfiguredNameLimit(MetadataImage const& image, AdminOptions const& options)
-        : applies_(options.is_external())
-    {
-        if (!applies_)
-            return;
-        for (std::string const& group : image.configured_groups())
-            add(group_prefix.size() + group.size());
-        for (std::string const& entity : image.configured_quotas())
-            add(entity.size());
-    }
-
-    // For a resource that gets its first config.
-    Problem admit(Resource resource)
-    {
-        if (!applies_ || !(resource.is_group() || resource.is_quota()))
-            return {};
-        if (count_ >= max_count || name_bytes_ + resource.text.size() > max_name_bytes)
-            return {Error::policy_violation,
-                    "Odradek stores configs for at most 1,000 groups and quota entities, with "
-                    "256 KiB of names; delete unused configs or quotas."};
-        add(resource.text.size());
-        return {};
-    }
-
-private:
-    static constexpr std::size_t max_count = 1'000;
-    static constexpr std::size_t max_name_bytes = std::size_t{256} << 10;
-
-    void add(std::size_t name_bytes)
-    {
-        ++count_;
-        name_bytes_ += name_bytes;
-    }
-
-    bool applies_;
-    std::size_t count_{0};
-    std::size_t name_bytes_{0};
-};
-
 // All changes of one resource, or none of them and the problem.
 Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const& wanted,
-                       AdminOptions const& options, ConfiguredNameLimit& limit,
                        std::vector<MetadataRecord>& records)
 {
     Resource const resource{wanted.resource};
     ConfigMap const& present = cluster.image.configs(wanted.resource);
     ConfigMap changed = present;
     std::vector<MetadataRecord> changes;
-    // Kafka checks the values first. Simulated clients keep the order that their digests record.
-    Problem problem = options.is_external() ? Problem{} : check_exists(cluster, resource);
+    Problem problem;
     for (AlterableConfig const& config : config_operations(wanted, present)) {
         if (problem.error != Error::none)
             return problem;
@@ -230,7 +170,7 @@ Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const
         std::optional<std::string> const before = value;
         problem = apply_config_operation(cluster.version, resource.scope(), config, value);
         if (problem.error == Error::none)
-            problem = check_value(cluster, resource, config.key, value, options);
+            problem = check_value(cluster, resource, config.key, value);
         // A broker reads it again even if it is the same (KAFKA-14136).
         if (value != before || resource.is_broker())
             changes.push_back(ConfigRecord{wanted.resource, config.key, value});
@@ -240,30 +180,15 @@ Problem alter_resource(ControllerView const& cluster, AlterConfigsResource const
             changed.erase(config.key);
     }
     if (problem.error == Error::none)
-        problem = check_together(cluster, resource, changed, options);
+        problem = check_together(cluster, resource, changed);
     if (problem.error == Error::none)
         problem = check_exists(cluster, resource);
-    if (problem.error == Error::none && present.empty() && !changed.empty())
-        problem = limit.admit(resource);
     if (problem.error == Error::none)
         records.insert(records.end(), changes.begin(), changes.end());
     return problem;
 }
 
 }  // namespace
-
-Problem check_config_value(KafkaVersion version, AdminOptions const& options, Scope scope,
-                           std::string const& key, std::string& value)
-{
-    if (options.is_external()) {
-        std::string message = options.validator->check_value(version, scope, key, value);
-        return {message.empty() ? Error::none : Error::invalid_config, std::move(message)};
-    }
-    for (ConfigProblem const& problem : check_config({scope}, version, key, value))
-        if (problem.severity == Severity::error)
-            return {Error::invalid_config, problem.message};
-    return {};
-}
 
 Problem apply_config_operation(KafkaVersion version, Scope scope, AlterableConfig const& wanted,
                                std::optional<std::string>& value)
@@ -320,10 +245,8 @@ decide_alter_configs(ControllerView const& cluster, IncrementalAlterConfigsReque
                      Out& out)
 {
     Decision<IncrementalAlterConfigsResponse> decision;
-    ConfiguredNameLimit limit(cluster.image, request.options);
     for (AlterConfigsResource const& resource : request.resources) {
-        Problem problem =
-            alter_resource(cluster, resource, request.options, limit, decision.records);
+        Problem problem = alter_resource(cluster, resource, decision.records);
         if (problem.error != Error::none)
             out.note(words::ConfigRefused{resource.resource, problem.error, problem.message});
         decision.response.resources.push_back(

@@ -14,10 +14,6 @@
 
 namespace odradek::kafka {
 
-// Normalizes the value of an external request.
-Problem check_config_value(KafkaVersion version, AdminOptions const& options, Scope scope,
-                           std::string const& key, std::string& value);
-
 // `value` is the key's value before and after the operation; null if the key is not set.
 Problem apply_config_operation(KafkaVersion version, Scope scope, AlterableConfig const& wanted,
                                std::optional<std::string>& value);

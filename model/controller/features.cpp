@@ -51,8 +51,7 @@ std::string why_not_supported(ControllerView const& cluster, BrokerId self,
     return {};
 }
 
-std::string metadata_version_problem(ControllerView const& cluster, FeatureUpdate const& update,
-                                     AdminOptions const& options)
+std::string metadata_version_problem(ControllerView const& cluster, FeatureUpdate const& update)
 {
     std::int16_t const current = cluster.metadata_version().level;
     MetadataVersion const wanted{update.max_version_level};
@@ -68,17 +67,16 @@ std::string metadata_version_problem(ControllerView const& cluster, FeatureUpdat
             ? "Unsafe metadata downgrade is not supported in this version."
             : "Refusing to perform the requested downgrade because it might delete "
               "metadata information.";
-    if (options.is_external() && cluster.version >= KafkaVersion{4, 3})
+    if (cluster.version >= KafkaVersion{4, 3})
         return fmt::format("Unsupported metadata.version downgrade from {} to {}. {}", current,
                            wanted.level, why);
     return invalid_metadata_version(update, why);
 }
 
 // Kafka's words for why an update cannot be; empty: it can.
-std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpdate const& update,
-                       AdminOptions const& options)
+std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpdate const& update)
 {
-    bool const is_kraft = options.is_external() && update.feature == kraft_version_feature;
+    bool const is_kraft = update.feature == kraft_version_feature;
     bool const is_metadata = update.feature == metadata_version_feature;
     std::int16_t const current = is_metadata ? cluster.metadata_version().level
                                  : is_kraft  ? cluster.kraft_version
@@ -102,12 +100,9 @@ std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpda
                                           ? "Can't downgrade the version of this feature."
                                           : "Odradek does not simulate this upgrade; set the level "
                                             "in the scenario's cluster.features.");
-    if (options.is_external() && !supported_feature_level(cluster.version, update.feature))
+    if (!supported_feature_level(cluster.version, update.feature))
         return invalid_update(update, fmt::format("Feature {} not found.", update.feature));
     if (!is_metadata) {
-        if (update.feature == kraft_version_feature)
-            return invalid_update(update, "kraft.version is not changed here: it belongs to the "
-                                          "quorum, and is read only");
         if (update.feature == elr_feature && update.max_version_level > 0 &&
             !cluster.metadata_version().eligible_leader_replicas())
             return invalid_update(update,
@@ -116,7 +111,7 @@ std::string problem_of(ControllerView const& cluster, BrokerId self, FeatureUpda
                                               update.feature, update.max_version_level));
         return {};
     }
-    return metadata_version_problem(cluster, update, options);
+    return metadata_version_problem(cluster, update);
 }
 
 }  // namespace
@@ -144,7 +139,7 @@ Decision<UpdateFeaturesResponse> decide_update_features(ControllerView const& cl
 {
     Decision<UpdateFeaturesResponse> decision;
     for (FeatureUpdate const& update : request.updates) {
-        std::string problem = problem_of(cluster, self, update, request.options);
+        std::string problem = problem_of(cluster, self, update);
         if (!problem.empty()) {
             out.note(words::FeaturesRefused{problem});
             decision.records.clear();

@@ -5,6 +5,7 @@
 #include "model/config/check.h"
 #include "model/config/check_storage.h"
 #include "model/controller/assignment.h"
+#include "model/controller/config_values.h"
 #include "model/controller/configs.h"
 #include "model/words/topic.h"
 
@@ -87,13 +88,9 @@ std::vector<UsableBroker> usable_brokers(MetadataImage const& image, std::string
 }
 
 // Kafka's messages mention cordoned directories since 4.3 (KIP-1066).
-std::string placement_message(ControllerView const& cluster, AdminOptions const& options,
-                              std::string problem)
+std::string placement_message(ControllerView const& cluster, std::string problem)
 {
-    bool relevant = options.is_external();
-    for (BrokerRegistration const& broker : cluster.image.brokers())
-        relevant = relevant || !broker.cordoned.empty();
-    if (relevant && cluster.version >= KafkaVersion{4, 3})
+    if (cluster.version >= KafkaVersion{4, 3})
         problem.insert(problem.size() - 1,
                        problem.ends_with("fenced.")
                            ? ", or have all their log directories cordoned"
@@ -120,7 +117,7 @@ Problem place(ControllerView const& cluster, CreateTopicsRequest const& request,
     if (!placement.problem.empty())
         return {Error::invalid_replication_factor,
                 fmt::format("Unable to replicate the partition {} time(s): {}", factor,
-                            placement_message(cluster, request.options, placement.problem))};
+                            placement_message(cluster, placement.problem))};
     assignment = std::move(placement.replicas);
     return {};
 }
@@ -148,38 +145,21 @@ std::string topic_name_problem(std::string_view name)
     return {};
 }
 
-Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
-                            std::vector<ConfigEntry>& configs, ConfigMap const& server)
+Problem check_topic_configs(KafkaVersion version, std::vector<ConfigEntry>& configs,
+                            ConfigMap const& server)
 {
     ConfigMap own;
     for (ConfigEntry& config : configs) {
-        Problem problem =
-            check_config_value(version, options, Scope::topic, config.key, config.value);
-        if (problem.error != Error::none)
-            return problem;
+        std::string message =
+            validate_config_value(version, Scope::topic, config.key, config.value);
+        if (!message.empty())
+            return {Error::invalid_config, std::move(message)};
         own[config.key] = config.value;
     }
     std::vector<ConfigProblem> together = check_topic_rules(version, own, {});
     if (auto const problem = check_tiered_topic(version, {}, own, server))
         together.push_back(*problem);
     return together.empty() ? Problem{} : Problem{Error::invalid_config, together.front().message};
-}
-
-Problem check_partition_limits(MetadataImage const& image, std::int64_t additional)
-{
-    constexpr std::int64_t max_partitions = 100'000;
-    if (additional > max_records_per_operation)
-        return {Error::policy_violation,
-                "Excessively large number of additional partitions per request."};
-    std::int64_t total = additional;
-    for (TopicView const& topic : image.topics())
-        total += topic.partition_count();
-    if (total <= max_partitions)
-        return {};
-    return {Error::policy_violation,
-            fmt::format("The cluster would have {} partitions, but Odradek lets clients create at "
-                        "most {}; delete unused topics.",
-                        total, max_partitions)};
 }
 
 CreatedTopic created_topic(TopicId id, std::vector<std::vector<BrokerId>> const& assignment)
@@ -197,11 +177,9 @@ Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluste
     std::vector<ConfigEntry> configs = request.configs;
     Problem problem = check_name(cluster.image, request.name);
     if (problem.error == Error::none)
-        problem = check_topic_configs(cluster.version, request.options, configs,
-                                      cluster.config.properties);
-    if (problem.error == Error::none && request.options.is_external())
-        problem = check_partition_limits(
-            cluster.image, requested_partitions(request, cluster.config.num_partitions));
+        problem = check_topic_configs(cluster.version, configs, cluster.config.properties);
+    if (requested_partitions(request, cluster.config.num_partitions) > max_records_per_operation)
+        problem = {Error::policy_violation, "Excessively large number of partitions per request."};
     if (problem.error == Error::none)
         problem = request.assignment.empty() ? place(cluster, request, draw, assignment, out)
                                              : check_assignments(cluster.image, request);
@@ -216,8 +194,7 @@ Decision<CreateTopicsResponse> decide_create_topics(ControllerView const& cluste
     }
     TopicId const id = cluster.image.next_topic_id();
     decision.records.push_back(TopicRecord{request.name, id});
-    if (request.options.is_external())
-        decision.response.created.value = created_topic(id, assignment);
+    decision.response.created.value = created_topic(id, assignment);
     for (ConfigEntry const& config : configs)
         decision.records.push_back(ConfigRecord{"topic " + request.name, config.key, config.value});
     clear_elr_where_needed(cluster, decision.records);
@@ -241,7 +218,7 @@ Decision<DeleteTopicsResponse> decide_delete_topics(ControllerView const& cluste
 {
     Decision<DeleteTopicsResponse> decision;
     std::optional<TopicView> const topic = cluster.image.topic(request.name);
-    if (request.options.is_external() && (!topic || topic->id() != request.id.value))
+    if (request.id.value && (!topic || topic->id() != *request.id.value))
         return {{}, {Error::unknown_topic_id, {}}};
     if (!topic) {
         decision.response = {Error::unknown_topic_or_partition,
@@ -272,20 +249,18 @@ Problem place_more(ControllerView const& cluster, CreatePartitionsRequest const&
                             request.name, present, request.count)};
     std::int32_t const additional = request.count - present;
     std::size_t const factor = topic.partition(0).replicas.size();
-    if (request.options.is_external())
-        if (Problem problem = check_partition_limits(cluster.image, additional);
-            problem.error != Error::none)
-            return problem;
+    // Before 4.4, Kafka's list of records overflows. Unlike Kafka, none of them is written then.
+    if (additional > max_records_per_operation)
+        return cluster.version < KafkaVersion{4, 4}
+                   ? Problem{Error::unknown_server_error, {}}
+                   : Problem{Error::policy_violation,
+                             "Excessively large number of additional partitions per request."};
     if (request.assignments.empty() && !request.is_manual.value) {
         Placement placement = place_replicas(usable_brokers(cluster.image, request.name, out),
                                              additional, static_cast<std::int32_t>(factor), draw);
-        if (!placement.problem.empty() && request.options.is_external())
-            return {Error::invalid_replication_factor,
-                    placement_message(cluster, request.options, placement.problem)};
         if (!placement.problem.empty())
             return {Error::invalid_replication_factor,
-                    fmt::format("Unable to replicate the partition {} time(s): {}", factor,
-                                placement.problem)};
+                    placement_message(cluster, placement.problem)};
         assignments = std::move(placement.replicas);
     } else {
         if (request.assignments.size() != static_cast<std::size_t>(additional))
@@ -324,8 +299,6 @@ Decision<CreatePartitionsResponse> decide_create_partitions(ControllerView const
                     "This server does not host this topic-partition."};
     if (topic)
         problem = place_more(cluster, request, *topic, draw, assignments, out);
-    if (problem.error == Error::none && assignments.size() > records_max)
-        problem = {Error::policy_violation, "Unable to perform excessively large batch operation."};
     if (problem.error != Error::none) {
         out.note(
             words::TopicRefused{request.name, TopicWish::grow, problem.error, problem.message});

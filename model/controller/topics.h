@@ -18,12 +18,9 @@ std::string topic_name_problem(std::string_view name);
 // Kafka's limit on the metadata records, and so on the partitions, of one request.
 inline constexpr std::int32_t max_records_per_operation = 10'000;
 
-// Normalizes the values of an external request.
-Problem check_topic_configs(KafkaVersion version, AdminOptions const& options,
-                            std::vector<ConfigEntry>& configs, ConfigMap const& server = {});
-
-// For external requests. It must precede placement, which allocates memory for each partition.
-Problem check_partition_limits(MetadataImage const& image, std::int64_t additional);
+// Normalizes the values.
+Problem check_topic_configs(KafkaVersion version, std::vector<ConfigEntry>& configs,
+                            ConfigMap const& server = {});
 
 CreatedTopic created_topic(TopicId id, std::vector<std::vector<BrokerId>> const& assignment);
 

@@ -286,7 +286,7 @@ bool ClassicGroup::subscribes_to(std::string const& topic) const
     return topics ? topics->count(topic) != 0 : protocol_type_ == consumer_protocol_type;
 }
 
-DescribeGroupsResponse ClassicGroup::describe(WireVersion version) const
+DescribeGroupsResponse ClassicGroup::describe() const
 {
     DescribeGroupsResponse description;
     description.group = id();
@@ -296,10 +296,7 @@ DescribeGroupsResponse ClassicGroup::describe(WireVersion version) const
     for (auto const& [id, member] : members_) {
         description.members.push_back({id, member.instance, member.client_id, member.host, {}});
         DescribedMember& described = description.members.back();
-        if (state_ == GroupState::stable || version.value)
-            described.assignment = member.assignment;
-        if (!version.value)
-            continue;
+        described.assignment = member.assignment;
         described.original_assignment = member.original_assignment;
         if (ConsumerSubscription const* const metadata = member.metadata(protocol_))
             described.subscription.value = *metadata;

@@ -114,7 +114,7 @@ public:
     // All topics that members subscribe to; nothing: not a group of consumers.
     std::optional<std::set<std::string>> subscribed_topics() const;
 
-    DescribeGroupsResponse describe(WireVersion version = {}) const;
+    DescribeGroupsResponse describe() const;
 
     // -- From the log
     struct Loaded {

@@ -29,9 +29,8 @@ std::string make_member_id(Env const& env, JoinGroupRequest const& message)
     std::uint64_t part[4];
     for (std::uint64_t& one : part)
         one = env.below(member_id_site, std::uint64_t{1} << 32);
-    // An external member can outlive the run, and the next run may have the same seed.
-    if (message.version.value)
-        part[3] ^= static_cast<std::uint32_t>(env.wall.ms());
+    // A member can outlive a served run, and the next run may have the same seed.
+    part[3] ^= static_cast<std::uint32_t>(env.wall.ms());
     return fmt::format("{}-{:08x}-{:04x}-4{:03x}-{:04x}-{:04x}{:08x}",
                        message.instance_id.empty() ? message.client_id : message.instance_id,
                        part[0], part[1] >> 16, part[1] & 0xfff, 0x8000 | (part[2] >> 18),
@@ -98,10 +97,8 @@ void ClassicGroups::join(RequestId request, JoinGroupRequest const& message)
     }
     if (!is_new)
         return;
-    // Unlike Kafka, the first record includes a simulated member that joined in one request.
     ClassicGroup const empty(message.group);
-    append(*entry, {group_record(message.version.value ? empty : group, {}, {})},
-           deferred(NewGroup{message.group}));
+    append(*entry, {group_record(empty, {}, {})}, deferred(NewGroup{message.group}));
 }
 
 void ClassicGroups::join_new(Entry& entry, ClassicGroup& group, RequestId request,

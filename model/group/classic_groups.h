@@ -78,7 +78,7 @@ private:
         Duration session_timeout{};
         std::vector<GroupProtocol> protocols;
         RequestId request;
-        WireVersion version;
+        RequestVersion version;
     };
 
     // -- Joining

@@ -132,7 +132,7 @@ Error ConsumerGroup::validate_commit(Commit const& commit, ProtocolSwitches cons
     if (commit.transactional && commit.generation == no_generation && commit.member.empty() &&
         commit.instance.empty())
         return Error::none;
-    if (is_before(commit.version, 9))
+    if (!commit.knows_member_epochs)
         if (auto const* const known = member(commit.member); known && !known->wants.classic)
             return Error::unsupported_version;
     Error const refused = validate_fetch(commit.member, commit.generation);

@@ -48,7 +48,6 @@ struct MemberSubscription {
         bool operator==(Classic const&) const = default;
     };
     std::optional<Classic> classic{};
-    bool external{false};  // An external client. This is not among the record's bytes.
 
     bool operator==(MemberSubscription const&) const = default;
 };

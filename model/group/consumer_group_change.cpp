@@ -163,8 +163,7 @@ Error ConsumerGroupChange::look_at_regex()
         } else if (!wish.empty()) {
             subscription_changed |= group_.regexes().count(wish) != 0;
         } else {
-            // Unlike Kafka, a simulated member that drops its expression does not bump the epoch.
-            subscription_changed |= now.wants.external;
+            subscription_changed = true;
         }
     }
     std::set<std::string> subscribed;
@@ -371,10 +370,8 @@ void ConsumerGroupChange::remove(std::set<std::string> const& members, std::stri
         }
     subscription_changed = true;
     see_topics(wanted(members, false));
-    // Since 4.4, an empty group counts as assigned, so its next member need not wait. Unlike Kafka,
-    // this does not apply after a simulated member.
-    if (at_.version >= KafkaVersion{4, 4} && members.size() == group_.members().size() &&
-        group_.members().begin()->second.wants.external)
+    // Since 4.4, an empty group counts as assigned, so its next member need not wait.
+    if (at_.version >= KafkaVersion{4, 4} && members.size() == group_.members().size())
         records.push_back(assignment_epoch_record(group_.id(), epoch));
 }
 

@@ -75,7 +75,7 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     JoinGroupResponse response;
     auto const refuse = [&](Error error) {
         response.error = error;
-        if (message.version.value && error != Error::member_id_required)
+        if (error != Error::member_id_required)
             response.member_id.clear();
         at_.out.reply(request, std::move(response));
     };
@@ -110,8 +110,7 @@ void ConsumerGroups::join(RequestId request, Entry& entry, ConsumerGroup const& 
     wants.client_id = message.client_id;
     wants.host = fmt::format("/{}", message.client_id);
     wants.topics = says.topics;
-    wants.external = message.version.value.has_value();
-    if (wants.external && at_.version >= KafkaVersion{4, 3})
+    if (at_.version >= KafkaVersion{4, 3})
         wants.topic_regex.clear();
     wants.rebalance_timeout = message.rebalance_timeout;
     wants.classic = {message.session_timeout, message.protocols};

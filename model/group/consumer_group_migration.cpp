@@ -71,7 +71,6 @@ ConsumerGroup ConsumerGroups::upgraded(ClassicGroup const& group) const
         if (says != nullptr) {
             wants.rack = says->rack;
             wants.topics = says->topics;
-            wants.external = static_cast<bool>(says->original.value);
         }
         wants.rebalance_timeout = member.rebalance_timeout;
         wants.classic = {member.session_timeout, member.protocols};
@@ -81,11 +80,11 @@ ConsumerGroup ConsumerGroups::upgraded(ClassicGroup const& group) const
         Partitions assigned = member.assignment;
         std::sort(assigned.begin(), assigned.end());
         now.set_subscription(id, std::move(wants));
-        // An external leader may have assigned a partition twice, but the server-side assignors
+        // A custom assignor may have assigned a partition twice, but the server-side assignors
         // need disjoint targets. Unlike Kafka, the later member then has to revoke it.
         Partitions target;
         for (TopicPartition const partition : assigned)
-            if (!member.original_assignment.value || targeted.insert(partition).second)
+            if (targeted.insert(partition).second)
                 target.push_back(partition);
         now.set_target(id, std::move(target));
         now.set_progress(
@@ -125,7 +124,6 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
     now.generation = group.epoch();
     now.state_since = at_.env.wall;
     Assignments assignments;
-    bool has_external_member = false;
     auto const add = [&](ConsumerGroupMember const& member, std::string const& known_as) {
         ClassicMember& one = now.members.emplace_back();
         one.id = member.id;
@@ -137,7 +135,6 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
         one.protocols = member.wants.classic->protocols;
         one.assignment = group.target(known_as);
         one.original_assignment = encode_assignment_for(at_, one.protocols, one.assignment);
-        has_external_member |= static_cast<bool>(one.original_assignment.value);
         assignments.push_back({one.id, one.assignment, one.original_assignment});
     };
     for (auto const& [member, is] : group.members())
@@ -159,8 +156,8 @@ void ConsumerGroups::downgrade(Entry& entry, ConsumerGroup const& group,
         append(entry, std::move(records), std::move(*answer));
     else
         append(entry, std::move(records));
-    if (has_external_member && entry.shard.find_consumer(id) != nullptr)
-        return;  // The log refused the records: external subscriptions can exceed its batch size.
+    if (entry.shard.find_consumer(id) != nullptr)
+        return;  // The log refused the records: the subscriptions can exceed its batch size.
     for (Observation& fact : facts)
         at_.out.observe(std::move(fact));
     // Not only what the chosen assignor needs, which is all that the log keeps.

@@ -18,11 +18,10 @@ namespace {
 
 constexpr sim::Site consumer_member_id_site("group.consumer-member-id");
 
-std::string make_consumer_id(Env const& env, ConsumerGroupHeartbeatRequest const& message)
+std::string make_consumer_id(Env const& env)
 {
     DirectoryId id = draw_uuid_bits(env, consumer_member_id_site);
-    if (message.version.value)  // See make_member_id().
-        id.least ^= static_cast<std::uint32_t>(env.wall.ms());
+    id.least ^= static_cast<std::uint32_t>(env.wall.ms());  // See make_member_id().
     return to_string(id);
 }
 
@@ -34,7 +33,6 @@ MemberSubscription updated(MemberSubscription wants, ConsumerGroupHeartbeatReque
     wants.client_id = message.client_id;
     wants.host = fmt::format("/{}", message.client_id);
     wants.classic.reset();
-    wants.external = message.version.value.has_value();
     if (!message.wish)
         return wants;
     MembershipWish const& wish = *message.wish;
@@ -113,13 +111,9 @@ Error ConsumerGroups::create(Entry& entry, ConsumerGroupHeartbeatRequest const& 
             return Error::none;
         }
     }
-    // Since 4.3, epochs start at 1. Unlike Kafka, the log records that, because the groups that
-    // simulated members create still start at 0.
-    if (message.version.value && at_.version >= KafkaVersion{4, 3} &&
-        entry.shard.find_consumer(message.group) == nullptr) {
+    if (at_.version >= KafkaVersion{4, 3}) {  // Epochs start at 1.
         group.set_epoch(1);
         group.set_assignment_epoch(1);
-        write_group(group, records);
     }
     return Error::none;
 }
@@ -142,7 +136,7 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
         return refuse(error);
     group = group == nullptr ? &made : group;
     std::string const id =
-        message.member_id.empty() ? make_consumer_id(at_.env, message) : message.member_id;
+        message.member_id.empty() ? make_consumer_id(at_.env) : message.member_id;
     if (is_full_for(*group, id, message.instance_id))
         return refuse(Error::group_max_size_reached);
     ConsumerGroupChange change(at_, *group);
@@ -156,6 +150,13 @@ void ConsumerGroups::beat(RequestId request, Entry& entry,
         return refuse(error);
     change.assign();
     change.reconcile(message.owned);
+    // Unlike Kafka, a replayed group starts at 0, so the log must have initial epochs that remain.
+    if (group == &made && made.members().empty() && made.epoch() != 0) {
+        if (change.epoch == made.epoch())
+            change.records.push_back(group_epoch_record(message.group, made.epoch()));
+        if (change.now.has.epoch == made.epoch())
+            change.records.push_back(assignment_epoch_record(message.group, made.epoch()));
+    }
 
     ConsumerGroupHeartbeatResponse response;
     response.member_id = id;
@@ -216,10 +217,8 @@ void ConsumerGroups::leave(RequestId request, Entry& entry,
     MemberProgress away = member->has;
     away.epoch = leave_group_static_epoch;
     away.revoking.clear();
-    // Unlike Kafka, a simulated member keeps its assignment epochs (KIP-1251).
-    if (member->wants.external)
-        for (auto& [partition, epoch] : away.given_in)
-            epoch = 0;
+    for (auto& [partition, epoch] : away.given_in)  // KIP-1251
+        epoch = 0;
     write(entry, message.group, {progress_record(message.group, member->id, std::move(away))}, {},
           answer_of(message.group, request, std::move(response)), "a static member is away");
 }
@@ -237,7 +236,7 @@ void ConsumerGroups::describe(RequestId request, ConsumerGroupDescribeRequest co
             response.error = Error::group_id_not_found;
     }
     // Since 4.3, the assignment includes the partitions that are pending revocation.
-    if (entry != nullptr && message.version.value && at_.version >= KafkaVersion{4, 3})
+    if (entry != nullptr && at_.version >= KafkaVersion{4, 3})
         for (DescribedConsumer& one : response.members) {
             Partitions const& revoking =
                 entry->shard.find_consumer(message.group)->member(one.member_id)->has.revoking;

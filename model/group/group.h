@@ -34,7 +34,7 @@ public:
         std::int32_t generation{-1};  // Or the member's epoch.
         std::vector<OffsetCommitPartition> const& partitions;
         bool transactional{false};
-        WireVersion version{};  // Only for OffsetCommit.
+        bool knows_member_epochs{true};  // False for OffsetCommit before version 9.
     };
     virtual Error validate_commit(Commit const& commit, ProtocolSwitches const& switches) const = 0;
     virtual Error validate_fetch(std::string const& member, std::int32_t epoch) const = 0;

@@ -87,10 +87,14 @@ std::vector<CoordinatorRecord> offsets_to_write(CoordinatorContext const& at,
 }
 
 template <class Request>
-Group::Commit commit_of(Request const& message, bool transactional, WireVersion version = {})
+Group::Commit commit_of(Request const& message)
 {
-    return {message.member_id,  message.instance_id, message.generation,
-            message.partitions, transactional,       version};
+    constexpr bool transactional = std::is_same_v<Request, TxnOffsetCommitRequest>;
+    Group::Commit commit{message.member_id, message.instance_id, message.generation,
+                         message.partitions, transactional};
+    if constexpr (!transactional)
+        commit.knows_member_epochs = !is_before(message.version, 9);
+    return commit;
 }
 
 }  // namespace
@@ -111,11 +115,9 @@ void GroupOffsets::commit(RequestId request, OffsetCommitRequest const& message)
     Group* const group = entry->shard.any(message.group);
     Error refused = Error::none;
     if (group != nullptr)
-        refused = group->validate_commit(commit_of(message, false, message.version), at_.switches);
+        refused = group->validate_commit(commit_of(message), at_.switches);
     else if (message.generation >= 0)
         refused = Error::group_id_not_found;
-    else if (!message.member_id.empty() && !message.version.value)
-        refused = Error::unknown_member_id;
     else  // Somebody who keeps only offsets here makes a group by it.
         entry->shard.groups.try_emplace(message.group, message.group);
     if (refused == Error::none && group != nullptr && at_.switches.commits_in_order &&
@@ -152,7 +154,7 @@ Error GroupOffsets::may_commit(TxnOffsetCommitRequest const& message) const
     if (entry == nullptr || !at_.switches.transactional_commit_fenced)
         return error;
     if (Group const* const group = entry->shard.any(message.group)) {
-        Error const refused = group->validate_commit(commit_of(message, true), at_.switches);
+        Error const refused = group->validate_commit(commit_of(message), at_.switches);
         // Before KIP-1319 producers know no epochs of members.
         return refused == Error::stale_member_epoch && !at_.switches.exact_offset_errors
                    ? Error::illegal_generation

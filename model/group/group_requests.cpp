@@ -17,7 +17,7 @@ struct GroupCoordinator::Answers {
     void operator()(JoinGroupRequest const& asked) const
     {
         // GroupCoordinatorService checks the timeout before it looks up the group.
-        if (asked.version.value && !has_legacy_coordinator(at.version, at.config) &&
+        if (!has_legacy_coordinator(at.version, at.config) &&
             ClassicGroups(groups, at).refuses_session_timeout(request, asked))
             return;
         ask(&GroupKind::join, asked);
@@ -100,7 +100,7 @@ void GroupCoordinator::describe(CoordinatorContext const& at, RequestId request,
     response.error = error;
     if (known != nullptr)
         if (ClassicGroup* const group = shard_of(*known).find(message.group))
-            response = group->describe(message.version);
+            response = group->describe();
     at.out.reply(request, std::move(response));
 }
 

@@ -27,8 +27,8 @@ struct AddRaftVoterRequest {
     ClusterId cluster{any_cluster};
     sim::Duration timeout{30'000'000'000};
     ReplicaKey voter;
-    sim::NodeId node;  // Where it listens.
-    Tagged<bool> lacks_node{};  // External clients cannot name a simulated node.
+    sim::NodeId node;           // Where it listens.
+    Tagged<bool> lacks_node{};  // The leader derives `node` from the voter's ID.
     // AckWhenCommitted=false (KIP-1186): the sender cannot fetch while it waits for the response.
     Tagged<bool> responds_early{};
 

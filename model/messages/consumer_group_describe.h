@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "model/messages/external_fields.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/group_state.h"
 #include "model/protocol/types.h"
@@ -51,10 +50,9 @@ struct ConsumerGroupDescribeRequest {
     static constexpr int api_key = 69;
 
     std::string group;
-    WireVersion version{};
 
     bool operator==(ConsumerGroupDescribeRequest const&) const = default;
 };
-DESCRIBE(ConsumerGroupDescribeRequest, group, version)
+DESCRIBE(ConsumerGroupDescribeRequest, group)
 
 }  // namespace odradek::kafka

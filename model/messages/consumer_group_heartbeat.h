@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/messages/external_fields.h"
+#include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/containers/ref.h"
@@ -65,11 +65,10 @@ struct ConsumerGroupHeartbeatRequest {
     sim::Ref<MembershipWish> wish;                     // Empty: all is as before.
     std::optional<std::vector<TopicPartition>> owned;  // Ascending; nothing: as before.
     Tagged<bool> owns_unknown{};  // It also claims partitions that never existed.
-    WireVersion version{};
 
     bool operator==(ConsumerGroupHeartbeatRequest const&) const = default;
 };
 DESCRIBE(ConsumerGroupHeartbeatRequest, group, member_id, member_epoch, instance_id, client_id,
-         wish, owned, owns_unknown, version)
+         wish, owned, owns_unknown)
 
 }  // namespace odradek::kafka

@@ -26,7 +26,7 @@ DESCRIBE(CreatedTopic, id, partitions, replication_factor)
 struct CreateTopicsResponse {
     Error error{Error::none};
     std::string message;
-    Tagged<CreatedTopic> created{};  // Only for external requests.
+    Tagged<CreatedTopic> created{};
 
     bool operator==(CreateTopicsResponse const&) const = default;
 };

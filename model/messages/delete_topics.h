@@ -29,7 +29,7 @@ struct DeleteTopicsRequest {
 
     std::string name;
     AdminOptions options{};
-    Tagged<TopicId> id{};  // External requests delete the topic only if it still has this ID.
+    Tagged<std::optional<TopicId>> id{};  // If set, the topic must still have this ID.
 
     bool operator==(DeleteTopicsRequest const&) const = default;
 };

@@ -47,7 +47,6 @@ struct DescribedMember {
     std::string client_id;
     std::string host;
     std::vector<TopicPartition> assignment;
-    // Only for an external request, which also gets the assignment during a rebalance.
     Tagged<ConsumerSubscription> subscription{};
     OriginalBytes original_assignment{};
 
@@ -73,11 +72,10 @@ struct DescribeGroupsRequest {
     static constexpr int api_key = 15;
 
     std::string group;
-    WireVersion version{};
 
     bool operator==(DescribeGroupsRequest const&) const = default;
 };
-DESCRIBE(DescribeGroupsRequest, group, version)
+DESCRIBE(DescribeGroupsRequest, group)
 
 struct DeleteGroupsResponse {
     Error error{Error::none};

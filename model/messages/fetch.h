@@ -101,6 +101,8 @@ DESCRIBE(FetchPartition, partition, current_leader_epoch, fetch_offset, last_fet
 // its partitions. Two sides that mean the same have the same sum, in whatever order they came to
 // it.
 struct SessionContent {
+    static constexpr std::uint64_t unreported = UINT64_MAX;
+
     std::uint64_t sum{0};
 
     bool operator==(SessionContent const&) const = default;
@@ -108,19 +110,29 @@ struct SessionContent {
 DESCRIBE(SessionContent, sum)
 constexpr std::uint64_t wire_size_of(SessionContent const&) { return 0; }
 
-// The properties of a fetch from an external client. A session keeps those of its latest request.
-// The wire handler extends this with the topic names of the session.
-struct ExternalFetch : sim::Shared {
-    bool uses_topic_ids{false};          // Since v13.
+// The version-dependent properties of a fetch; null means the defaults. A session keeps those of
+// its latest request. The wire handler extends this with the topic names of the session.
+struct FetchTraits : sim::Shared {
+    bool uses_topic_ids{true};           // Since v13.
     bool leader_only{false};             // Before v11 (KIP-392).
     bool has_unknown_partitions{false};  // They keep an otherwise empty session open.
 };
 template <class Visit>
-constexpr void describe_fields(ExternalFetch const& fetch, Visit&& visit)
+constexpr void describe_fields(FetchTraits const& fetch, Visit&& visit)
 {
     visit("uses_topic_ids", fetch.uses_topic_ids);
     visit("leader_only", fetch.leader_only);
     visit("has_unknown_partitions", fetch.has_unknown_partitions);
+}
+
+inline bool uses_topic_ids(sim::Ref<FetchTraits> const& traits)
+{
+    return !traits || traits->uses_topic_ids;
+}
+
+inline bool has_unknown_partitions(sim::Ref<FetchTraits> const& traits)
+{
+    return traits && traits->has_unknown_partitions;
 }
 
 struct FetchRequest {
@@ -143,16 +155,16 @@ struct FetchRequest {
     std::vector<TopicPartition> forgotten;  // Of the session.
     ClusterId cluster{any_cluster};         // Of the metadata log only.
     SessionContent session_content;
-    Tagged<sim::Ref<ExternalFetch>> external{};
+    Tagged<sim::Ref<FetchTraits>> traits{};
 
     bool leader_only() const
     {
-        return replica != no_broker || (external.value && external.value->leader_only);
+        return replica != no_broker || (traits.value && traits.value->leader_only);
     }
     bool operator==(FetchRequest const&) const = default;
 };
 DESCRIBE(FetchRequest, replica, replica_epoch, max_wait, min_bytes, max_bytes, read_committed,
-         session, session_epoch, rack, partitions, forgotten, cluster, session_content, external)
+         session, session_epoch, rack, partitions, forgotten, cluster, session_content, traits)
 
 inline constexpr std::int32_t no_fetch_session = 0;
 inline constexpr std::int32_t initial_session_epoch = 0;

@@ -7,7 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "model/messages/external_fields.h"
+#include "model/messages/protocol_bytes.h"
+#include "model/messages/request_version.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/time.h"
@@ -79,7 +80,7 @@ struct JoinGroupRequest {
     std::string client_id;    // Of the request's header.
     std::string protocol_type{consumer_protocol_type};
     std::vector<GroupProtocol> protocols;  // The one that it likes best first.
-    WireVersion version{};
+    RequestVersion version{9};
 
     bool operator==(JoinGroupRequest const&) const = default;
 };

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/messages/external_fields.h"
+#include "model/messages/request_version.h"
 #include "model/messages/tagged.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
@@ -51,7 +51,7 @@ struct OffsetCommitRequest {
     // Not Kafka's, with the switch commits-in-order: which of its member's commits it is; 0: it
     // does not say.
     Tagged<std::int64_t> number{};
-    WireVersion version{};
+    RequestVersion version{9};
     Tagged<std::optional<sim::Instant>> expires_at{};  // Versions 2 to 4.
     Tagged<std::vector<sim::Instant>> commit_times{};  // Version 1: one for each partition.
 

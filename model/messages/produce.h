@@ -30,7 +30,7 @@ struct ProducePartitionResponse {
     Offset base_offset{no_offset};  // Of the batch in the log; -1 on error.
     Offset log_start_offset{no_offset};
     std::optional<LeaderHint> current_leader;
-    // For external requests: the reason that the transaction could not be verified (KIP-890).
+    // The reason that the transaction could not be verified (KIP-890).
     Tagged<Error> verification_error{};
 
     bool operator==(ProducePartitionResponse const&) const = default;
@@ -64,13 +64,12 @@ struct ProduceRequest {
     Tagged<std::string> transactional_id{};  // Of batches that are transactional.
     // v12 (transaction.version 2): the server adds the partitions to the transaction.
     Tagged<bool> adds_partitions{};
-    Tagged<bool> external{};
     // The wire handler has refused other partitions. With acks=0, that closes the connection.
     Tagged<bool> partly_refused{};
 
     bool operator==(ProduceRequest const&) const = default;
 };
-DESCRIBE(ProduceRequest, acks, timeout, partitions, transactional_id, adds_partitions, external,
+DESCRIBE(ProduceRequest, acks, timeout, partitions, transactional_id, adds_partitions,
          partly_refused)
 
 }  // namespace odradek::kafka

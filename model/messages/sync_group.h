@@ -7,7 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "model/messages/external_fields.h"
+#include "model/messages/protocol_bytes.h"
+#include "model/messages/request_version.h"
 #include "model/protocol/errors.h"
 #include "model/protocol/types.h"
 #include "sim/trace/describe.h"
@@ -42,14 +43,14 @@ struct SyncGroupRequest {
     std::string instance_id;
     std::string protocol;                       // The assignor (KIP-559).
     std::vector<MemberAssignment> assignments;  // Of the leader.
-    Tagged<std::string> protocol_type{};        // External requests, since version 5.
-    WireVersion version{};
+    std::string protocol_type{"consumer"};      // Since version 5.
+    RequestVersion version{5};
 
     bool operator==(SyncGroupRequest const&) const = default;
-    // KIP-559, for an external request, in which an empty type or name also counts.
+    // KIP-559. An empty type or name also counts.
     bool contradicts(std::string_view type, std::string_view name) const
     {
-        return version.value >= 5 && (protocol_type.value != type || protocol != name);
+        return !is_before(version, 5) && (protocol_type != type || protocol != name);
     }
 };
 DESCRIBE(SyncGroupRequest, group, generation, member_id, instance_id, protocol, assignments,

@@ -21,9 +21,9 @@ FetchResponse empty_answer(std::int32_t session)
 }
 
 // A client's preferred replica expires, so Kafka repeats it even if the partition has not changed.
-bool repeats_preferred_replica(FetchSession const& session, FetchPartitionResponse const& response)
+bool repeats_preferred_replica(FetchPartitionResponse const& response)
 {
-    return response.preferred_read_replica != no_broker && session.external;
+    return response.preferred_read_replica != no_broker;
 }
 }  // namespace
 
@@ -40,13 +40,13 @@ FetchManager::Arrival FetchManager::arrive_in_session(ReplicaContext const& at,
     session.answered_empty = false;
     session.fetched = at.env.now;
     session.fetched_wall = at.env.wall;
-    // An external client does not report its view of the session.
-    if ((!unchanged || session.content != message.session_content.sum) && !session.external)
+    if ((!unchanged || session.content != message.session_content.sum) &&
+        message.session_content.sum != SessionContent::unreported)
         at.out.observe(FetchSessionUsed{at.self, message.replica, session.id, message.session_epoch,
                                         static_cast<std::int64_t>(session.size),
                                         session.content == message.session_content.sum});
     Reading const reading = read_session(at, partitions, message, index, &listener);
-    return {index, full, reading.urgent || (session.size == 0 && session.external), reading.bytes};
+    return {index, full, reading.urgent || session.size == 0, reading.bytes};
 }
 
 // What was drafted for a fetch that then waited has left its room.
@@ -92,7 +92,7 @@ bool FetchManager::may_rest(PartitionTable const& partitions, FetchSession const
     if (!session.of_follower())
         return part.asked.fetch_offset == partition.log().high_watermark() &&
                response.high_watermark == partition.log().high_watermark() &&
-               !repeats_preferred_replica(session, response);
+               !repeats_preferred_replica(response);
     LeaderRole const* const role = partition.leader_role();
     RemoteReplica const* const remote = role != nullptr ? role->find(session.replica) : nullptr;
     return remote != nullptr && remote->in_isr && remote->in_maximal_isr &&
@@ -112,11 +112,10 @@ void FetchManager::conclude(PartitionTable& partitions, FetchSessions::Index ind
         FetchPartitionResponse& response = response_.partitions[i];
         bool const has_records = !response.batches.empty() ||
                                  (!remote_reads_.empty() && awaits_remote_read(response.partition));
-        bool const news = full || has_records || response.error != Error::none ||
-                          response.diverging_epoch ||
-                          response.high_watermark != part.told_high_watermark ||
-                          response.log_start_offset != part.told_log_start ||
-                          repeats_preferred_replica(session, response);
+        bool const news =
+            full || has_records || response.error != Error::none || response.diverging_epoch ||
+            response.high_watermark != part.told_high_watermark ||
+            response.log_start_offset != part.told_log_start || repeats_preferred_replica(response);
         if (sending) {
             // After an error the partition is told again, whatever it is then.
             part.told_high_watermark =

@@ -81,7 +81,7 @@ void FetchPurgatory::take(WaitId id, std::vector<Ready>& ready)
 static void copy_without_partitions(FetchRequest const& fetch, FetchRequest& copy)
 {
     auto& [replica, replica_epoch, max_wait, min_bytes, max_bytes, read_committed, session,
-           session_epoch, rack, partitions, forgotten, cluster, session_content, external] = copy;
+           session_epoch, rack, partitions, forgotten, cluster, session_content, traits] = copy;
     replica = fetch.replica;
     replica_epoch = fetch.replica_epoch;
     max_wait = fetch.max_wait;
@@ -95,7 +95,7 @@ static void copy_without_partitions(FetchRequest const& fetch, FetchRequest& cop
     forgotten.clear();
     cluster = fetch.cluster;
     session_content = fetch.session_content;
-    external = fetch.external;
+    traits = fetch.traits;
 }
 
 WaitId FetchPurgatory::add_session(Env const& env, RequestId request, FetchRequest const& fetch,

@@ -49,7 +49,7 @@ FetchSessions::Index FetchSessions::create(Env const& env, FetchRequest const& r
     session.epoch = next_session_epoch(initial_session_epoch);
     session.replica = request.replica;
     session.replica_epoch = request.replica_epoch;
-    session.external = request.external.value;
+    session.traits = request.traits.value;
     session.created = session.last_used = env.now;
     session.parts.reserve(request.partitions.size());
     by_id_.insert(place_of(id), {id, index});
@@ -67,11 +67,9 @@ Error FetchSessions::resume(Env const& env, FetchRequest const& request, Partiti
     FetchSession& session = sessions_[index];
     if (session.epoch != request.session_epoch)
         return Error::invalid_fetch_session_epoch;
-    if (session.external && request.external.value) {
-        if (session.external->uses_topic_ids != request.external.value->uses_topic_ids)
-            return Error::fetch_session_topic_id_error;
-        session.external = request.external.value;
-    }
+    if (uses_topic_ids(session.traits) != uses_topic_ids(request.traits.value))
+        return Error::fetch_session_topic_id_error;
+    session.traits = request.traits.value;
     for (FetchPartition const& asked : request.partitions) {
         FetchPartition cached = asked;
         if (!caches_epochs_)  // KAFKA-9338: what is asked is never checked against an epoch.
@@ -91,7 +89,7 @@ Error FetchSessions::resume(Env const& env, FetchRequest const& request, Partiti
     for (TopicPartition const partition : request.forgotten)
         if (Watch const* const watch = find(index, partition, partitions))
             drop(env, index, watch->part, partitions);
-    if (session.size == 0 && !(session.external && session.external->has_unknown_partitions)) {
+    if (session.size == 0 && !has_unknown_partitions(session.traits)) {
         remove(env, std::exchange(index, none), partitions);
         return Error::none;
     }

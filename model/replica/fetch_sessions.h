@@ -50,7 +50,7 @@ struct FetchSession {
     std::uint64_t turns{0};
     std::uint64_t content{0};  // Sum of the fingerprints of what is asked.
     std::size_t size{0};
-    sim::Ref<ExternalFetch> external;
+    sim::Ref<FetchTraits> traits;
 
     // Its last fetch: when it came, by both of the broker's clocks.
     Instant fetched;

@@ -45,7 +45,7 @@ void ReplicaManager::append_produce(ReplicaContext const& at, RequestId request,
             status.response.error = errors[i];
         else
             produce_one(at, message.partitions[i], message.acks, leaders, status, origin);
-        if (message.external.value && known_acks && !errors.empty())
+        if (known_acks && !errors.empty())
             status.response.verification_error.value =
                 errors[i] == Error::not_enough_replicas ? coordinator_error : errors[i];
         any_error |= status.response.error != Error::none;

@@ -59,9 +59,6 @@ struct ZkAdminManager::Begin {
                     fmt::format("Topic '{}' already exists.", asked.name)};
         if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
             return {Error::invalid_topic_exception, "Topic name is invalid: " + problem};
-        if (asked.options.is_external())
-            if (Problem problem = check_external(asked); problem.error != Error::none)
-                return problem;
         if (!asked.assignment.empty()) {
             assignment = asked.assignment;
             return asked.partitions == -1 && asked.replication_factor == -1
@@ -75,7 +72,7 @@ struct ZkAdminManager::Begin {
     Problem operator()(DeleteTopicsRequest const& asked) const
     {
         auto const topic = at.cache.topic(asked.name);
-        if (topic && asked.options.is_external() && topic->id() != asked.id.value)
+        if (topic && asked.id.value && topic->id() != *asked.id.value)
             return {Error::unknown_topic_id, {}};
         if (topic)
             return {};
@@ -84,16 +81,6 @@ struct ZkAdminManager::Begin {
     }
 
 private:
-    // Unlike Kafka, which accepts any broker ID here: an external client may name only live ones.
-    Problem check_external(CreateTopicsRequest const& asked) const
-    {
-        for (std::vector<BrokerId> const& replicas : asked.assignment)
-            if (Problem problem = check_assignment(at.cache, replicas, std::nullopt);
-                problem.error != Error::none)
-                return problem;
-        return check_partition_limits(at.cache,
-                                      requested_partitions(asked, manager.config_.num_partitions));
-    }
     // AdminZkClient.validateTopicCreate; it does not look whether the brokers are there.
     Problem check_by_hand() const
     {

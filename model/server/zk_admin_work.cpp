@@ -68,7 +68,7 @@ struct ZkAdminManager::Work {
         std::vector<ConfigEntry> entries = asked.configs;
         Problem problem = check_new(asked);
         if (problem.error == Error::none)
-            problem = check_topic_configs(manager.version_, asked.options, entries);
+            problem = check_topic_configs(manager.version_, entries);
         if (problem.error != Error::none)
             return manager.refuse(at, call, problem);
         CreatedTopic created = created_topic({}, call.assignment);
@@ -92,8 +92,7 @@ struct ZkAdminManager::Work {
             return manager.refuse(at, call, exists(asked.name));
         at.out.note(words::TopicDecided{asked.name, call.assignment.size(),
                                         call.assignment.front().size()});
-        manager.wait_for(at, call, asked.name, created.partitions, asked.options.timeout,
-                         asked.options.is_external() ? created : CreatedTopic{});
+        manager.wait_for(at, call, asked.name, created.partitions, asked.options.timeout, created);
     }
 
     void operator()(DeleteTopicsRequest const& asked) const
@@ -114,8 +113,7 @@ struct ZkAdminManager::Work {
         // The name becomes part of a path.
         if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
             return manager.refuse(at, call, {Error::unknown_topic_or_partition, problem});
-        if (asked.options.is_external() &&
-            zk::ask(task, zk::exists(DeleteTopicZNode::path(asked.name))).code == zk::Code::ok)
+        if (zk::ask(task, zk::exists(DeleteTopicZNode::path(asked.name))).code == zk::Code::ok)
             return manager.refuse(
                 at, call, {Error::invalid_topic_exception, "The topic is queued for deletion."});
         zookeeper::ClientResponse const& found =
@@ -208,10 +206,6 @@ private:
             return {Error::invalid_partitions,
                     fmt::format("Topic already has {} partitions.", present)};
         std::int32_t const more = asked.count - present;
-        if (asked.options.is_external())
-            if (Problem problem = check_partition_limits(call.cache, more);
-                problem.error != Error::none)
-                return problem;
         std::vector<BrokerId> const first = topic.partitions.front().replicas;
         std::vector<std::vector<BrokerId>> added = asked.assignments;
         if (added.empty() && !asked.is_manual.value) {

@@ -26,6 +26,7 @@ struct RequestPayload : WirePayload {
 struct DispatchPayload : WirePayload {
     sim::Ref<RequestPayload> request;
     Message message;
+    bool refused{false};  // By the handler, so no role has seen it.
 };
 
 struct ResponsePayload : WirePayload {

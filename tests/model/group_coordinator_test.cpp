@@ -151,6 +151,7 @@ TEST_CASE("a static member that is back goes on with what it had, and its former
         request.member_id = old;
         request.instance_id = "one";
         request.generation = 1;
+        request.protocol = "range";
         request.assignments = {{old, {{orders, 3}}}};
         return request;
     }());

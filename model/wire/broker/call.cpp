@@ -39,6 +39,7 @@ void Call::report_refused(Message request, Message response)
     sim::Ref<DispatchPayload> refused;
     sim::own(refused).request = state_.result.request;
     sim::own(refused).message = std::move(request);
+    sim::own(refused).refused = true;
     state_.result.exchanges.push_back({std::move(refused), std::move(response)});
 }
 

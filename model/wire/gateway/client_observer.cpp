@@ -103,7 +103,7 @@ void ClientObserver::on_dispatched(Context const& context, Message const& reques
 void ClientObserver::on_delivered(Context const& context, ResponsePayload const& response)
 {
     for (ResponsePayload::Exchange const& exchange : response.exchanges)
-        on_response(context, exchange.request->message, exchange.response);
+        on_response(context, *exchange.request, exchange.response);
     if (response.request->batches.size() > 1)
         report_replaced_batches(context, response);
     if (programs_)
@@ -131,14 +131,15 @@ void ClientObserver::report_replaced_batches(Context const& context,
     }
 }
 
-void ClientObserver::on_response(Context const& context, Message const& request,
+void ClientObserver::on_response(Context const& context, DispatchPayload const& sent,
                                  Message const& response)
 {
+    Message const& request = sent.message;
     if (programs_)
         programs_->flows.on_response(context, request, response);
     if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
         produces_.on_response(produce_context(context), get<kafka::ProduceRequest>(request),
-                              *produced);
+                              *produced, sent.refused);
     } else if (auto const* const fetched = get_if<kafka::FetchResponse>(&response)) {
         report_fetched_records(context, sender(context), get<kafka::FetchRequest>(request),
                                *fetched);

@@ -79,7 +79,7 @@ private:
         return {context, partitions_, transactions_, findings_};
     }
     std::uint32_t sender(Context const& context) { return clients_.sender(context).index; }
-    void on_response(Context const& context, Message const& request, Message const& response);
+    void on_response(Context const& context, DispatchPayload const& sent, Message const& response);
     void report_replaced_batches(Context const& context, ResponsePayload const& response);
     void use_group(Context const& context, std::string const& group);
     void on_transaction_response(Context const& context, Message const& request,

@@ -160,7 +160,7 @@ void ProduceObserver::on_elected(BecameLeader const& leader)
 }
 
 void ProduceObserver::on_response(Context const& context, kafka::ProduceRequest const& request,
-                                  kafka::ProduceResponse const& response)
+                                  kafka::ProduceResponse const& response, bool refused)
 {
     std::multimap<TopicPartition, BatchRef> batches;
     for (ProducePartition const& part : request.partitions)
@@ -172,10 +172,10 @@ void ProduceObserver::on_response(Context const& context, kafka::ProduceRequest 
         if (result.error != Error::none && context.partitions.contains(result.partition))
             context.observations.emplace_back(
                 ProduceError{sent->second->client, result.partition, result.error});
-        if (request.external.value)
-            end_attempt(context, sent->second, result);
-        else  // From Call::report_refused().
+        if (refused)
             on_refused(context, *sent->second, result.error);
+        else
+            end_attempt(context, sent->second, result);
         batches.erase(sent);
     }
 }

@@ -35,7 +35,7 @@ public:
     void on_appended(Context const& context, RecordsAppended const& appended);
     void on_elected(BecameLeader const& leader);
     void on_response(Context const& context, kafka::ProduceRequest const& request,
-                     kafka::ProduceResponse const& response);
+                     kafka::ProduceResponse const& response, bool refused);
     void on_abandoned(Context const& context, kafka::ProduceRequest const& request);
     // The wire handler has refused the batch without passing it to the replica manager.
     void on_refused(Context const& context, RecordBatch const& batch, Error error);

@@ -4,10 +4,10 @@
 #include <fmt/ranges.h>
 
 #include "model/broker/broker.h"
+#include "model/controller/config_values.h"
 #include "model/wire/handlers/admin/broker_configs.h"
 #include "model/wire/handlers/admin/config_changes.h"
 #include "model/wire/handlers/admin/config_resources.h"
-#include "model/wire/handlers/admin/config_values.h"
 
 namespace odradek::kafka::wire {
 

@@ -5,9 +5,10 @@
 #include "model/broker/broker.h"
 #include "model/config/reconfiguration.h"
 #include "model/config/values.h"
+#include "model/controller/config_values.h"
 #include "model/controller/configs.h"
 #include "model/wire/handlers/admin/config_resources.h"
-#include "model/wire/handlers/admin/config_values.h"
+#include "model/wire/handlers/admin/resource_limits.h"
 
 namespace odradek::kafka::wire {
 
@@ -104,9 +105,12 @@ Problem check_broker_config_change(Call const& call, AlterConfigsResource const&
             return problem;
     std::string message = check_dynamic_key_names(server.version, configs, is_default);
     for (AlterableConfig const& config : change.configs)
-        if (message.empty() && configs.contains(config.key))
-            message = validate_config_value(server.version, Scope::broker, config.key,
-                                            configs[config.key]);
+        if (message.empty() && configs.contains(config.key)) {
+            std::string& value = configs[config.key];
+            message = validate_config_value(server.version, Scope::broker, config.key, value);
+            if (message.empty())
+                message = check_served_broker_config(server.version, config.key, value);
+        }
     if (message.empty())
         message = check_effective_broker_configs(
             call, with_dynamic(server.version, server.properties, server.dynamic_defaults,

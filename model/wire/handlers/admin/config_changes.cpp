@@ -1,6 +1,7 @@
 #include "model/wire/handlers/admin/config_changes.h"
 
 #include "model/controller/topics.h"
+#include "model/wire/handlers/admin/resource_limits.h"
 
 namespace odradek::kafka::wire {
 
@@ -24,10 +25,13 @@ void forward_config_changes(Call& call, std::vector<ConfigChange> changes, bool 
     bool const is_oversized = is_oversized_config_batch(changes);
     std::vector<kafka::IncrementalAlterConfigsRequest> requests;
     std::vector<Problem> outcomes;
+    ConfigLimit limit(call.image());
     for (ConfigChange& change : changes) {
         if (is_oversized)
             change.problem = {Error::policy_violation,
                               "Unable to perform excessively large batch operation."};
+        if (change.problem.error == Error::none)
+            change.problem = limit.admit(change.resource);
         outcomes.push_back(change.problem);
         if (change.problem.error != Error::none)
             continue;

@@ -10,6 +10,7 @@
 #include "model/protocol/internal_topics.h"
 #include "model/protocol/topic_uuid.h"
 #include "model/wire/handlers/admin/config_resources.h"
+#include "model/wire/handlers/admin/resource_limits.h"
 
 namespace odradek::kafka::wire {
 
@@ -140,17 +141,22 @@ void handle(Call& call, CreateTopicsRequest const& request)
     TopicCreations pending{request.validate_only, {}, {}};
     std::vector<kafka::CreateTopicsRequest> creations;
     std::int64_t partitions = 0;
+    PartitionLimit limit(call);
     for (auto const& [topic, is_repeated] : distinct_topic_entries(request.topics)) {
         kafka::CreateTopicsRequest creation{topic->name, topic->num_partitions,
                                             topic->replication_factor};
         creation.options = admin_options(request.validate_only, request.timeout_ms);
-        Problem const problem =
+        Problem problem =
             is_repeated ? duplicate : translate_creatable_topic(call, *topic, creation);
+        if (problem.error == Error::none) {
+            partitions +=
+                std::max<std::int64_t>(requested_partitions(creation, default_partitions), 0);
+            problem = limit.admit(creation);
+        }
         if (problem.error != Error::none) {
             pending.refused.push_back({topic->name, {}, problem.error, problem.message});
             continue;
         }
-        partitions += std::max<std::int64_t>(requested_partitions(creation, default_partitions), 0);
         pending.forwarded.push_back(topic);
         creations.push_back(std::move(creation));
     }
@@ -165,7 +171,10 @@ void handle(Call& call, CreatePartitionsRequest const& request)
 {
     CreatePartitionsResponse response;
     std::vector<kafka::CreatePartitionsRequest> additions;
+    PartitionLimit limit(call);
     for (auto const& [topic, is_repeated] : distinct_topic_entries(request.topics)) {
+        kafka::CreatePartitionsRequest addition{topic->name, topic->count};
+        addition.options = admin_options(request.validate_only, request.timeout_ms);
         Problem problem;
         if (expires_in_controller_queue(call, request.timeout_ms))
             problem.error = Error::request_timed_out;
@@ -175,11 +184,11 @@ void handle(Call& call, CreatePartitionsRequest const& request)
                                                                      : "Duplicate topic name.");
         else if (is_internal_topic_name(topic->name))
             problem = fixed_internal_topic(topic->name);
+        else
+            problem = limit.admit(addition);
         response.results.push_back({topic->name, problem.error, specific_message(problem)});
         if (problem.error != Error::none)
             continue;
-        kafka::CreatePartitionsRequest addition{topic->name, topic->count};
-        addition.options = admin_options(request.validate_only, request.timeout_ms);
         addition.is_manual.value = topic->assignments.has_value();
         if (topic->assignments)
             for (auto const& assignment : *topic->assignments)

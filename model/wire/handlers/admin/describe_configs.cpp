@@ -5,9 +5,9 @@
 #include <set>
 
 #include "model/broker/broker.h"
+#include "model/controller/config_values.h"
 #include "model/messages/read_topic_configs.h"
 #include "model/wire/handlers/admin/config_resources.h"
-#include "model/wire/handlers/admin/config_values.h"
 #include "model/wire/handlers/error_messages.h"
 
 namespace odradek::kafka::wire {

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/broker/broker.h"
-#include "model/wire/handlers/admin/config_values.h"
 #include "model/wire/handlers/error_messages.h"
 
 namespace odradek::kafka::wire {
@@ -15,8 +14,7 @@ bool has_zookeeper_controller(Call const& call)
 
 AdminOptions admin_options(bool validate_only, std::int32_t timeout_ms)
 {
-    static constexpr ConfigValidator validator{validate_config_value, validate_group_configs};
-    return {&validator, validate_only, Duration{1'000'000} * std::max(timeout_ms, 0)};
+    return {validate_only, Duration{1'000'000} * std::max(timeout_ms, 0)};
 }
 
 bool expires_in_controller_queue(Call const& call, std::int32_t timeout_ms)

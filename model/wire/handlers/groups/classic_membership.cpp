@@ -87,7 +87,7 @@ void handle(Call& call, JoinGroupRequest const& request)
     join.instance_id = request.group_instance_id.value_or("");
     join.client_id = call.client_id();
     join.protocol_type = request.protocol_type;
-    join.version.value = call.version();
+    join.version = {call.version()};
     for (auto const& [name, metadata] : request.protocols)
         join.protocols.push_back(
             {name,
@@ -109,7 +109,7 @@ void handle(Call& call, SyncGroupRequest const& request)
                                  .instance_id = request.group_instance_id.value_or(""),
                                  .protocol = request.protocol_name.value_or(""),
                                  .assignments = leader_assignments(call, request),
-                                 .protocol_type = {request.protocol_type.value_or("")},
+                                 .protocol_type = request.protocol_type.value_or(""),
                                  .version = {call.version()}};
     call.ask(std::move(sync), [&request](Call& resumed, kafka::SyncGroupResponse const& result) {
         SyncGroupResponse response{.error_code = result.error};

@@ -80,7 +80,6 @@ translate_heartbeat(Call const& call, ConsumerGroupHeartbeatRequest const& reque
     heartbeat.member_epoch = request.member_epoch;
     heartbeat.instance_id = request.instance_id.value_or("");
     heartbeat.client_id = call.client_id();
-    heartbeat.version.value = call.version();
     MembershipWish& changes = sim::own(heartbeat.wish);
     changes.rack = request.rack_id.value_or("");
     if (request.rebalance_timeout_ms != -1)

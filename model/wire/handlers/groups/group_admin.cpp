@@ -110,7 +110,7 @@ void describe_each_group(Call& call, Request const& request, std::vector<std::st
     std::vector<ModelRequest> lookups;
     lookups.reserve(ids.size());
     for (std::string const& id : ids)
-        lookups.push_back({id, {call.version()}});
+        lookups.push_back({id});
     call.ask_each(
         std::move(lookups), [&request, response](Call& resumed, auto const& results) mutable {
             for (auto const& result : results) {

@@ -168,7 +168,7 @@ void handle(Call& call, OffsetCommitRequest const& request)
     if (groups::needs_zookeeper_offsets(call))
         return;
     auto commit = commit_without_offsets<kafka::OffsetCommitRequest>(request);
-    commit.version.value = call.version();
+    commit.version = {call.version()};
     Instant const now = call.env().wall;
     if (request.retention_time_ms != -1)
         commit.expires_at.value = bounded_commit_time(now, request.retention_time_ms);

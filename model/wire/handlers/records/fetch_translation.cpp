@@ -61,7 +61,7 @@ bool FetchTranslator::add_if_known(TopicView topic, FetchPartition wanted)
 
 void FetchTranslator::resume(FetchSession const& session)
 {
-    topics_ = sim::Ref<FetchTopics>(static_cast<FetchTopics const*>(session.external.get()));
+    topics_ = sim::Ref<FetchTopics>(static_cast<FetchTopics const*>(session.traits.get()));
     remove_deleted_topics(session);
     if (!topics_->unknown.empty())
         add_created_partitions();
@@ -147,7 +147,8 @@ TranslatedFetch FetchTranslator::finish()
         topics.uses_topic_ids = uses_topic_ids;
         topics.leader_only = leader_only;
     }
-    fetch_.external.value = topics_;
+    fetch_.traits.value = topics_;
+    fetch_.session_content.sum = SessionContent::unreported;
     return {std::move(fetch_), std::move(topics_)};
 }
 
@@ -156,8 +157,8 @@ FetchSession const* external_fetch_session(Call const& call, std::int32_t id)
 {
     FetchSessions const& sessions = call.broker().replicas().sessions();
     FetchSessions::Index const index = sessions.index_of(id);
-    return index != FetchSessions::none && sessions.at(index).external ? &sessions.at(index)
-                                                                       : nullptr;
+    return index != FetchSessions::none && sessions.at(index).traits ? &sessions.at(index)
+                                                                     : nullptr;
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ namespace odradek::kafka::wire {
 using FetchTopicKey = std::pair<Uuid, std::string>;
 
 // The topics of a request and of its session.
-struct FetchTopics : ExternalFetch {
+struct FetchTopics : FetchTraits {
     struct Unknown {
         std::string name;  // Empty if the broker has not known the topic during this session.
         std::map<std::int32_t, FetchPartition> partitions;

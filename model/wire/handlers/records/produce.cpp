@@ -227,10 +227,8 @@ void respond_to_produce(Call& call, ProduceEntries& entries, kafka::ProduceRespo
 
 void handle(Call& call, ProduceRequest const& request)
 {
-    kafka::ProduceRequest append{.acks = request.acks,
-                                 .timeout = client_timeout(request.timeout_ms),
-                                 .partitions = {},
-                                 .external = {true}};
+    kafka::ProduceRequest append{
+        .acks = request.acks, .timeout = client_timeout(request.timeout_ms), .partitions = {}};
     ProduceResult const whole = set_produce_transaction(call, request, append);
     ProduceEntries entries = produce_entries(call, request);
     ProduceResult const* refused = nullptr;

@@ -1,22 +1,13 @@
-// Fields of group messages that only external clients set.
+// The encoded form of a subscription or assignment. A coordinator passes it on unchanged.
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 
 #include "model/messages/tagged.h"
 #include "sim/containers/ref.h"
 
 namespace odradek::kafka {
-
-// The API version of an external request. Simulated clients send none.
-using WireVersion = Tagged<std::optional<std::int16_t>>;
-
-inline bool is_before(WireVersion version, int limit)
-{
-    return version.value && *version.value < limit;
-}
 
 // A classic member's subscription or assignment, exactly as it is on the wire.
 struct ProtocolBytes : sim::Shared {

@@ -1,4 +1,4 @@
-// Validates the config values that external clients send, with Kafka's messages. The functions
+// Validates the config values of admin requests, with Kafka's messages. The functions
 // return an empty string for valid input. Source: ConfigDef, LogConfig, GroupConfig.
 #pragma once
 
@@ -7,10 +7,15 @@
 
 #include "model/config/check.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka {
 
 // Long.parseLong
 std::optional<std::int64_t> parse_java_long(std::string_view text);
+
+std::string unsimulated_config_message(std::string const& name, std::string const& value);
+
+// Compares two valid integers or decimals.
+bool is_number_below(std::string_view left, std::string_view right);
 
 // Normalizes a valid value. Also refuses settings whose effect is not simulated.
 std::string validate_config_value(KafkaVersion version, Scope scope, std::string const& name,
@@ -19,4 +24,4 @@ std::string validate_config_value(KafkaVersion version, Scope scope, std::string
 std::string validate_group_configs(KafkaVersion version, ConfigMap const& group,
                                    GroupBounds const& server);
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka

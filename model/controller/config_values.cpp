@@ -1,4 +1,4 @@
-#include "model/wire/handlers/admin/config_values.h"
+#include "model/controller/config_values.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,13 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/config/describe/descriptions.h"
 #include "model/config/describe/java_double.h"
 #include "model/config/server_config.h"
 #include "model/config/values.h"
 #include "sim/wide.h"
 
-namespace odradek::kafka::wire {
+namespace odradek::kafka {
 
 namespace {
 
@@ -36,19 +35,6 @@ bool is_java_decimal(std::string_view text)
     if (std::size_t const point = digits.find('.'); point != std::string::npos)
         digits.erase(point, 1);
     return is_digit_string(digits);
-}
-
-// Kafka has no negative bound for a decimal.
-bool is_number_below(std::string_view left, std::string_view right)
-{
-    if (auto const a = to_number(left), b = to_number(right); a && b)
-        return *a < *b;
-    if (left.starts_with('-') || right.starts_with('-'))
-        return left.starts_with('-');
-    sim::Ratio const a = to_ratio(left);
-    sim::Ratio const b = to_ratio(right);
-    return sim::UnsignedWide{a.numerator} * b.denominator <
-           sim::UnsignedWide{b.numerator} * a.denominator;
 }
 
 struct ConfigValueParser {
@@ -162,35 +148,25 @@ bool is_inert_config(std::string_view name)
     return name == "message.format.version";
 }
 
-// The sockets of external clients belong to `serve`, which broker configs do not control.
-bool is_socket_config(std::string_view name)
-{
-    return name.starts_with("listener") || name == "advertised.listeners" ||
-           name.starts_with("max.connection");
-}
-
-// Kafka accepts values outside of these ranges, and then fails or exhausts its memory.
-RangeSince simulated_config_range(std::string_view name)
-{
-    if (name.find(".threads") != std::string_view::npos || name == "num.replica.fetchers")
-        return {{}, "0", "1024"};
-    if (name == "log.cleaner.dedupe.buffer.size")
-        return {{}, "0", "1099511627776"};
-    if (name == "log.cleaner.io.buffer.load.factor")
-        return {{}, "0.01", "1"};
-    if (name == "log.cleaner.io.max.bytes.per.second")
-        return {{}, "1", "1.7976931348623157E308"};
-    if (name == "log.flush.interval.ms")
-        return {{}, "0", "9223372036854775807"};
-    return {};
-}
+}  // namespace
 
 std::string unsimulated_config_message(std::string const& name, std::string const& value)
 {
     return fmt::format("Odradek does not simulate {}={}; remove this setting.", name, value);
 }
 
-}  // namespace
+// Kafka has no negative bound for a decimal.
+bool is_number_below(std::string_view left, std::string_view right)
+{
+    if (auto const a = to_number(left), b = to_number(right); a && b)
+        return *a < *b;
+    if (left.starts_with('-') || right.starts_with('-'))
+        return left.starts_with('-');
+    sim::Ratio const a = to_ratio(left);
+    sim::Ratio const b = to_ratio(right);
+    return sim::UnsignedWide{a.numerator} * b.denominator <
+           sim::UnsignedWide{b.numerator} * a.denominator;
+}
 
 std::optional<std::int64_t> parse_java_long(std::string_view text)
 {
@@ -203,11 +179,13 @@ std::string validate_config_value(KafkaVersion version, Scope scope, std::string
     if (value.size() > INT16_MAX)
         return "The configuration value cannot be added because it exceeds the maximum value size "
                "of 32767 bytes.";
-    ConfigKey const* const key =
-        scope == Scope::broker ? find_server_key(name, version) : find_key(name, scope);
-    if (key == nullptr && scope == Scope::broker)  // Kafka stores any key, for plugins.
-        return is_socket_config(name) ? unsimulated_config_message(name, value) : "";
-    if (key == nullptr || !key->exists_in(version))
+    ConfigKey const* key = find_key(name, scope);
+    if (key == nullptr && scope == Scope::broker)
+        key = find_key(name, Scope::controller);
+    bool const is_known = key != nullptr && key->exists_in(version);
+    if (!is_known && scope == Scope::broker)  // Kafka stores any key, for plugins.
+        return {};
+    if (!is_known)
         return name == "internal.segment.bytes"
                    ? unsimulated_config_message(name, value)
                    : fmt::format("Unknown {} config name: {}", to_string(scope), name);
@@ -217,13 +195,8 @@ std::string validate_config_value(KafkaVersion version, Scope scope, std::string
     value = parser.value;
     if (value == key->default_in(version) || is_inert_config(name))
         return {};
-    RangeSince const range = simulated_config_range(name);
-    if (!range.min.empty() &&
-        (is_number_below(value, range.min) || is_number_below(range.max, value)))
-        return fmt::format("Odradek does not simulate {}={}; use a value from {} to {}.", name,
-                           value, range.min, range.max);
     std::vector<ConfigProblem> const problems = check_config(key->scopes, version, name, value);
-    if (is_socket_config(name) || (!problems.empty() && problems[0].severity == Severity::error))
+    if (!problems.empty() && problems[0].severity == Severity::error)
         return unsimulated_config_message(name, value);
     return {};
 }
@@ -249,4 +222,4 @@ std::string validate_group_configs(KafkaVersion version, ConfigMap const& group,
                        broker_key_of(key, too_small ? "min." : "max."));
 }
 
-}  // namespace odradek::kafka::wire
+}  // namespace odradek::kafka
