@@ -243,6 +243,7 @@ TEST_CASE("each package has one home")
             {"tools/run/run.cpp", "#include <chrono>", ""},
             {"tools/run/run.cpp", "#include <unistd.h>", ""},
             {"sim/disk/disk.cpp", "#include <unistd.h>", "the system is for tools"},
+            {"model/a.cpp", "#include <fmt/core.h>", "include <fmt/format.h>"},
         },
         tidy::check_package_homes);
 }
@@ -399,6 +400,34 @@ TEST_CASE("a page's links and paths are found")
 TEST_CASE("the house: includes go downward only") { hold_for_cpp(tidy::check_include_directions); }
 
 TEST_CASE("the house: packages are at home") { hold_for_cpp(tidy::check_package_homes); }
+
+TEST_CASE("a server role cannot ask where a client comes from")
+{
+    judge(
+        {
+            {"model/group/a.cpp", "if (member.wants.external)", "follow Kafka for every client"},
+            {"model/controller/a.cpp", "if (options.is_external())", "external in a server role"},
+            {"model/replica/a.cpp", "if (batch.synthetic())", "synthetic"},
+            {"model/messages/a.h", "struct ExternalFetch;", "External"},
+            {"model/broker/a.cpp", "#include \"model/external/setup.h\"", "external"},
+            {"model/group/a.cpp", "if (is_before(message.version, 4))  // external", ""},
+            {"model/wire/a.cpp", "if (scenario.external)", ""},
+        },
+        tidy::check_client_origin);
+    hold_for_cpp(tidy::check_client_origin);
+}
+
+TEST_CASE("fmt::join needs its own header")
+{
+    judge(
+        {
+            {"model/a.cpp", "#include <fmt/format.h>\nfmt::join(a, b);", "a.cpp:2: fmt::join"},
+            {"model/a.cpp", "#include <fmt/ranges.h>\nfmt::join(a, b);", ""},
+            {"model/a.cpp", "// fmt::join", ""},
+        },
+        tidy::check_fmt_join);
+    hold_for_cpp(tidy::check_fmt_join);
+}
 
 TEST_CASE("the house: nothing makes two runs differ")
 {

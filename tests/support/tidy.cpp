@@ -179,6 +179,7 @@ std::vector<Home> const& homes()
         // First match decides, so the exception stands before its rule.
         {"fmt/ranges.h", {""}, false, "fmt/ranges.h is heavy: include it in a .cpp"},
         {"fmt/chrono.h", {"tools/"}, false, "there is no calendar in a run; chrono is for tools"},
+        {"fmt/core.h", {}, false, "it lacks fmt::format since fmt 12.2; include <fmt/format.h>"},
         {"fmt/", {""}, true, ""},
         {"nlohmann/json_fwd.hpp",
          {"model/scenario", "model/config", "model/report", "tools/", "tests/"},
@@ -453,6 +454,41 @@ void check_banned_calls(Source const& source, Findings& findings)
             find(findings, source, number,
                  "a static that changes; two engines may live in one process, so pass it");
     }
+}
+
+// model/log and model/record are exempt: they store a batch either as bytes or as a description.
+void check_client_origin(Source const& source, Findings& findings)
+{
+    static std::vector<std::string_view> const servers = {
+        "model/assignors/", "model/broker/",      "model/controller/",    "model/coordinator/",
+        "model/group/",     "model/kraft/",       "model/messages/",      "model/metadata/",
+        "model/migration/", "model/replica/",     "model/server/",        "model/share/",
+        "model/tiered/",    "model/transaction/", "model/zk_controller/", "model/zookeeper/"};
+    // A frame goes to the wire layer, which translates it for the roles.
+    if (!starts_with_any(source.path, servers) || source.path == "model/messages/wire_frame.h")
+        return;
+    for (std::size_t i = 0; i < source.code.size(); ++i) {
+        std::string const& line =
+            source.code[i].starts_with("#include") ? source.lines[i] : source.code[i];
+        for (std::string_view const name : {"external", "External", "synthetic", "is_simulated",
+                                            "simulated_client", "real_client", "from_wire"})
+            if (line.find(name) != std::string::npos)
+                find(findings, source, static_cast<int>(i + 1),
+                     std::string{name} + " in a server role or message; follow Kafka for every "
+                                         "client, and put limits in model/wire");
+    }
+}
+
+// Unity builds and fmt 9 hide the missing include.
+void check_fmt_join(Source const& source, Findings& findings)
+{
+    for (Include const& include : includes_of(source))
+        if (include.path == "fmt/ranges.h")
+            return;
+    for (std::size_t i = 0; i < source.code.size(); ++i)
+        if (has_word(source.code[i], "fmt::join"))
+            return find(findings, source, static_cast<int>(i + 1),
+                        "fmt::join without its header; include <fmt/ranges.h>");
 }
 
 void check_header_form(Source const& source, Findings& findings)

@@ -24,6 +24,8 @@ using Findings = std::vector<Finding>;
 void check_include_directions(Source const& source, Findings& findings);
 void check_package_homes(Source const& source, Findings& findings);
 void check_banned_calls(Source const& source, Findings& findings);
+void check_client_origin(Source const& source, Findings& findings);
+void check_fmt_join(Source const& source, Findings& findings);
 void check_header_form(Source const& source, Findings& findings);
 
 // `unordered` holds the names of the unordered containers this file can see: its own and those of
