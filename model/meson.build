@@ -584,6 +584,7 @@ model_sources = [
   'share/coordinator/state_store.cpp',
   'share/leader/acknowledgement.cpp',
   'share/leader/acquisition.cpp',
+  'share/leader/consistency.cpp',
   'share/leader/partition_story.cpp',
   'share/leader/share_partition.cpp',
   'share/leader/share_sessions.cpp',

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::tiered {
 
 Offset end_of_epoch_in(RemoteSegment const& segment, Epoch epoch)
@@ -20,12 +22,31 @@ static bool may_follow(RemoteSegmentState before, RemoteSegmentState after)
                : after >= before;
 }
 
+static void check_remote_segment(RemoteSegment const& segment)
+{
+    ENSURE(segment.from < segment.to && !segment.epochs.empty(),
+           "a remote segment has offsets and a leader epoch");
+    EpochStart const* previous = nullptr;
+    for (EpochStart const& entry : segment.epochs) {
+        ENSURE(segment.from <= entry.start && entry.start < segment.to,
+               "the epochs of a remote segment start inside it");
+        ENSURE(previous == nullptr ||
+                   (previous->epoch < entry.epoch && previous->start <= entry.start),
+               "the epochs of a remote segment are ascending");
+        previous = &entry;
+    }
+}
+
 bool MetadataCache::apply(RemoteSegmentRef const& segment, RemoteSegmentState state)
 {
     auto const known = segments_.find(segment->id);
     if (known == segments_.end() ? state != RemoteSegmentState::copy_started
                                  : !may_follow(known->second.state, state))
         return false;
+    check_remote_segment(*segment);
+    ENSURE(known == segments_.end() || (known->second.segment->from == segment->from &&
+                                        known->second.segment->to == segment->to),
+           "a remote segment keeps its offsets");
     for (EpochStart const& entry : segment->epochs)
         epochs_[entry.epoch].apply(segment->id, state, entry.start,
                                    end_of_epoch_in(*segment, entry.epoch) - 1);
@@ -60,6 +81,12 @@ void MetadataCache::EpochSegments::apply(RemoteSegmentId id, RemoteSegmentState 
         others.insert(id);
         break;
     }
+    auto const indexed = readable.find(first);
+    ENSURE((indexed != readable.end() && indexed->second == id) ==
+               (state == RemoteSegmentState::copy_finished),
+           "a remote segment is readable only between its copy and its deletion");
+    ENSURE(readable.empty() || readable.rbegin()->first <= highest + 1,
+           "the highest offset of an epoch covers its readable segments");
 }
 
 std::vector<CachedSegment> MetadataCache::list(Epoch epoch) const
@@ -96,7 +123,8 @@ RemoteSegmentRef MetadataCache::find(Epoch epoch, Offset offset) const
     auto const after = found->second.readable.upper_bound(offset);
     if (after == found->second.readable.begin())
         return {};
-    RemoteSegmentRef const& segment = segments_.at(std::prev(after)->second).segment;
+    auto const& [segment, state] = segments_.at(std::prev(after)->second);
+    ENSURE(state == RemoteSegmentState::copy_finished, "only a finished copy is read");
     return offset < end_of_epoch_in(*segment, epoch) ? segment : RemoteSegmentRef{};
 }
 

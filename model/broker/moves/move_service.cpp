@@ -9,6 +9,7 @@
 #include "model/broker/broker.h"
 #include "model/coordinator/internal_topic.h"
 #include "model/words/moves/move_words.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka::moves {
 
@@ -197,6 +198,7 @@ void MoveService::begin(ServiceContext const& at, TopicPartition id, MoveState s
 {
     Partition const& partition = *at.replicas.partition(id);
     std::string const topic = partition.name().substr(0, partition.name().rfind('-'));
+    ENSURE(!moves_.contains(id), "a replica has at most one move");
     Move const& move = moves_[id] = {.id = id,
                                      .topic = topic,
                                      .from = partition.log().files().directory,
@@ -208,6 +210,7 @@ void MoveService::begin(ServiceContext const& at, TopicPartition id, MoveState s
     if (moves_.size() == 1)
         assignments.take_accepted();  // They belong to earlier moves.
     logs(at).attach(id);
+    check_move(at, move);
     report(at, move, describe(at, move, state));
     threads_[move.thread].progress = at.env.world;
     schedule(at, move.thread);
@@ -243,6 +246,22 @@ bool MoveService::end_lost_moves(ServiceContext const& at)
     for (auto const& [id, state] : lost)
         end(at, id, state);
     return !lost.empty();
+}
+
+void MoveService::check_move(ServiceContext const& at, Move const& move) const
+{
+    Partition const* const partition = at.replicas.partition(move.id);
+    Log const* const future = logs(at).future(move.id);
+    ENSURE(partition != nullptr && future != nullptr, "a move has a current and a future log");
+    ENSURE(move.from != move.to && partition->log().files().directory == move.from &&
+               future->files().directory == move.to,
+           "the logs of a move are in its two directories");
+    ENSURE(partition->move().cleaning_paused, "a moving replica is not cleaned");
+    Thread const& thread = threads_[move.thread];
+    ENSURE(!thread.selected || moves_.contains(*thread.selected),
+           "a thread selects only an existing move");
+    ENSURE(thread.fetched ? thread.selected.has_value() : !thread.reading,
+           "a thread waits for the disks only after a fetch for its selected move");
 }
 
 // Kafka adds every changed partition to its thread again, which restarts the promotion.

@@ -73,6 +73,7 @@ private:
     void begin(ServiceContext const& at, TopicPartition id, MoveState state);
     void end(ServiceContext const& at, TopicPartition id, MoveState state);
     bool end_lost_moves(ServiceContext const& at);
+    void check_move(ServiceContext const& at, Move const& move) const;
 
     // -- move_threads.cpp
     void schedule(ServiceContext const& at, std::uint32_t thread, Duration delay = {});

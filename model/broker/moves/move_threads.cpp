@@ -6,6 +6,7 @@
 #include "model/broker/broker.h"
 #include "model/broker/moves/move_service.h"
 #include "model/words/moves/move_words.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka::moves {
 
@@ -113,6 +114,7 @@ MoveService::Move* MoveService::select(ServiceContext const& at, std::uint32_t t
 
 void MoveService::fetch(ServiceContext const& at, Move& move)
 {
+    check_move(at, move);
     FutureLogs futures = logs(at);
     Thread& thread = threads_[move.thread];
     if (!futures.check_directories(move.id) || !futures.abort_cleaning(move.id))
@@ -141,6 +143,7 @@ void MoveService::fetch(ServiceContext const& at, Move& move)
 
 void MoveService::maybe_promote(ServiceContext const& at, Move& move)
 {
+    check_move(at, move);
     FutureLogs futures = logs(at);
     TopicPartition const id = move.id;
     Thread& thread = threads_[move.thread];
@@ -164,6 +167,8 @@ void MoveService::maybe_promote(ServiceContext const& at, Move& move)
             schedule(at, move.thread);
         return;
     }
+    ENSURE(move.state == MoveState::accepted || at.broker.config().zookeeper,
+           "with KRaft, the controller accepts the directory before the promotion");
     ReplicaMoveChanged change = describe(at, move, MoveState::completed);
     Log const& log = futures.current(id)->log();
     change.logs.push_back(contents_of(at.self, id, log));

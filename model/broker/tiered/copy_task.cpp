@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::tiered {
 
 // KIP-1241. A lag of -1 stands for the local retention.
@@ -19,6 +21,7 @@ static bool is_due_for_upload(TopicConfig const& topic, Duration age, std::int64
 
 void CopyTask::begin(TaskContext const& at, Partition& partition)
 {
+    ENSURE(!upload_ && candidates_.empty(), "a copy task runs again only after its run has ended");
     std::uint32_t const directory = partition.log().files().directory;
     if (std::exchange(directory_, directory) != directory &&
         at.switches.copy_task_follows_log_directory)
@@ -87,6 +90,7 @@ bool CopyTask::poll(TaskContext const& at, Partition& partition, CopyResources& 
         Progress const progress = upload_->poll(at, partition.log());
         if (progress != Progress::done)
             return progress == Progress::pending || fail();
+        ENSURE(copied_.has_value(), "a copy task knows the copied offset before it uploads");
         copied_ = upload_->segment()->to - 1;
         at.update_highest_remote_offset(partition, *copied_);
         upload_.reset();
@@ -102,6 +106,8 @@ bool CopyTask::poll(TaskContext const& at, Partition& partition, CopyResources& 
         collect_objects(at.env, partition, *index, next_segment_id(at.env, shared));
     if (!objects)
         return fail();
+    ENSURE(candidates_.empty() || objects->metadata->from < candidates_.back(),
+           "segments are uploaded in offset order");
     shared.quota.record(at.env.wall, objects->metadata->bytes);
     upload_.emplace(at, objects);
     return true;

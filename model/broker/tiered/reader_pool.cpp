@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::tiered {
 
 ReaderPool::ReaderPool(BrokerConfig const& config)
@@ -51,6 +53,8 @@ void ReaderPool::cancel(ServiceContext const& at, JobId id)
 
 void ReaderPool::poll(TaskContext const& at)
 {
+    ENSURE(queued_.size() + running_.size() <= jobs_.size(),
+           "a remote read is queued or running at most once");
     for (JobId const id : std::exchange(running_, {}))
         run(at, id);
     for (; !queued_.empty() && std::ssize(running_) < at.config.remote_log_reader_threads;
@@ -65,6 +69,7 @@ void ReaderPool::run(TaskContext const& at, JobId id)
 {
     using Kind = RemoteRead::Kind;
     Entry& entry = jobs_.at(id);
+    ENSURE(!entry.job.finished(), "a finished remote read does not run");
     if (entry.job.poll(at, indexes_))
         return running_.push_back(id);
     FetchPartitionResponse const& response = entry.job.result().response;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::tiered {
 
 SegmentDeletion::SegmentDeletion(TaskContext const& at, std::vector<RemoteSegmentRef> segments)
@@ -31,6 +33,7 @@ Progress SegmentDeletion::poll(TaskContext const& at)
             abandon(at, store_failed);
             return Progress::failed;
         }
+        ENSURE(removed_ < segments_.size(), "each segment of a deletion is removed once");
         ++removed_;
     }
     if (removed_ < segments_.size())

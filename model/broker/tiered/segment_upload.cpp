@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::tiered {
 
 SegmentObjectsRef collect_objects(Env const& env, Partition const& partition, std::size_t index,
@@ -66,6 +68,8 @@ Progress SegmentUpload::poll(TaskContext const& at, Log const& log)
     Progress const written = at.metadata.await(at, write_);
     if (written == Progress::done && stage_ == Stage::starting)
         return send_part(at, log);
+    ENSURE(written != Progress::done || sent_bytes_ == segment()->bytes,
+           "a copy finishes only after its last byte");
     if (written == Progress::done)
         at.note(words::RemoteSegmentStep::Kind::uploaded, *segment());
     else if (written == Progress::failed)
@@ -77,6 +81,8 @@ Progress SegmentUpload::poll(TaskContext const& at, Log const& log)
 Progress SegmentUpload::send_part(TaskContext const& at, Log const& log)
 {
     constexpr std::uint64_t part_bytes = 4 << 20;
+    ENSURE(call_ == no_call && sent_bytes_ <= segment()->bytes,
+           "an upload sends one part of its segment at a time");
     stage_ = Stage::sending;
     std::uint64_t const bytes = std::min(part_bytes, segment()->bytes - sent_bytes_);
     if (auto const index = find_closed_segment(log, segment()->from);

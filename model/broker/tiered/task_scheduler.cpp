@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::tiered {
 
 TaskScheduler::TaskScheduler(BrokerConfig const& config)
@@ -33,8 +35,9 @@ void TaskScheduler::set_active(TaskContext const& at, Kind kind, TopicPartition 
         return;
     if (active)
         return schedule(at, kind, id, {});
-    pools_[kind].waiting.erase({*tasks.due[kind], id});
-    std::erase(pools_[kind].running, id);
+    std::size_t const places =
+        pools_[kind].waiting.erase({*tasks.due[kind], id}) + std::erase(pools_[kind].running, id);
+    ENSURE(places == 1, "an active remote log task is either waiting or running");
     tasks.due[kind].reset();
     if (kind == copy)
         tasks.copy.cancel(at);
@@ -58,6 +61,8 @@ bool TaskScheduler::begin(TaskContext const& at, Kind kind, TopicPartition id)
     if (partition == nullptr || !at.metadata.is_ready(id))
         return false;
     Tasks& tasks = tasks_.at(id);
+    ENSURE(tasks.due[kind] && tasks.due[expiration].has_value() != tasks.due[follower].has_value(),
+           "a partition runs the remote log tasks of either a leader or a follower");
     if (kind == copy)
         tasks.copy.begin(at, *partition);
     else if (kind == expiration)
@@ -96,6 +101,8 @@ void TaskScheduler::poll_pool(TaskContext const& at, Kind kind, std::int32_t thr
         TopicPartition const id = pool.waiting.extract(pool.waiting.begin()).value().second;
         place(id, begin(at, kind, id));
     }
+    ENSURE(pool.waiting.size() + pool.running.size() <= tasks_.size(),
+           "a pool has at most one task for each partition");
 }
 
 void TaskScheduler::poll(TaskContext const& at)

@@ -7,6 +7,7 @@
 
 #include "model/replica/truncation.h"
 #include "model/words/moves/move_words.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka {
 
@@ -112,6 +113,7 @@ void ReplicaManager::FutureLogs::open(LogLoading::Opening const& found, TopicCon
 void ReplicaManager::FutureLogs::create(TopicPartition id, std::uint32_t directory)
 {
     Partition const& partition = *current(id);
+    ENSURE(future(id) == nullptr, "a replica has at most one future log");
     std::string const path = unused_path(directory, partition.name(), "future");
     Log::Files files = Log::files_of(at_.env, path);
     files.directory = directory;
@@ -206,6 +208,8 @@ ReplicaManager::FutureLogs::Copied ReplicaManager::FutureLogs::copy(TopicPartiti
         log.append_as_follower(at_.env, batch, partition.topic(), at_.out);
         copied.bytes += batch->size_bytes;
     }
+    ENSURE(batches.empty() || log.end() <= source.end(),
+           "copying does not take a future log beyond the current log");
     follow_offsets(id);
     return copied;
 }
@@ -265,6 +269,8 @@ void ReplicaManager::FutureLogs::promote(TopicPartition id)
     Partition& partition = *current(id);
     Log& source = partition.log();
     Log& log = *future(id);
+    ENSURE(log.end() == source.end(),
+           "a running broker promotes only a future log that has caught up");
     std::string const path = directory(log.files().directory).path_of(log.name());
     delete_directory(log.files().directory, path, log.name());  // Leftovers of an earlier replica.
     at_.env.disk->rename_directory(at_.env.world, log.path(), path);

@@ -109,6 +109,7 @@ void ShareCoordinator::on_decided(CoordinatorContext const& at, CoordinatedParti
 
 void ShareCoordinator::finish(CoordinatorContext const& at, Slot slot, Error error)
 {
+    ENSURE(responses_.contains(slot.response), "a share state request gets one response");
     PendingResponse& pending = responses_.at(slot.response);
     ShareStatePartition& result = pending.response.partitions[slot.index];
     if (error != Error::none)

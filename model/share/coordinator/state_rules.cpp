@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/ensure.h"
+
 namespace odradek::kafka::share {
 
 namespace {
@@ -71,6 +73,31 @@ StateRecord record_of_write(CoordinatorContext const& at, ShareState const& requ
     return record;
 }
 
+// The relations between a key's state and its next record.
+void check_next_record(CoordinatorContext const& at, StateRecord const& next,
+                       StoredState const* stored)
+{
+    Offset from = next.state.start;
+    for (ShareStateBatch const& batch : next.state.batches) {
+        ENSURE(from <= batch.first && batch.first <= batch.last,
+               "stored ranges are ascending and disjoint, from the start offset on");
+        ENSURE(batch.state != RecordState::acquired && batch.delivery_count >= 0,
+               "stored ranges have a delivery count and are not acquired");
+        from = batch.last + 1;
+    }
+    ENSURE(stored != nullptr || next.is_snapshot, "the state of a key begins with a snapshot");
+    if (stored == nullptr)
+        return;
+    ShareState const& old = stored->merged.state;
+    ENSURE(stored->leader_fence >= old.leader_epoch, "the leader fence covers the stored epoch");
+    ENSURE(next.is_snapshot ? next.state.state_epoch >= old.state_epoch
+                            : next.state.state_epoch == old.state_epoch,
+           "the state epoch never falls, and only a snapshot raises it");
+    ENSURE(next.state.start >= old.start || next.cause == ShareStateStored::Kind::initialized ||
+               !at.switches.share_stored_start_never_falls,
+           "only an initialization lowers the stored start offset");
+}
+
 }  // namespace
 
 Error validate_state_request(CoordinatorContext const& at, ShareStateOperation operation,
@@ -117,6 +144,7 @@ std::optional<CoordinatorRecord> record_for(CoordinatorContext const& at,
     }
     if (at.version < KafkaVersion{4, 2})  // KIP-1226 added the field.
         record.state.delivery_complete_count = -1;
+    check_next_record(at, record, stored);
     return state_record(key, std::move(record));
 }
 

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "model/share/leader/share_partition.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka::share {
 
@@ -119,6 +120,8 @@ private:
 
     void change(InFlightState& records, RecordState state, ShareChange cause)
     {
+        ENSURE(records.is_held_by(member_) && records.write == 0,
+               "only the holder of records starts their transition");
         records.state = state;
         records.cause = cause;
         records.rollback_count = records.delivery_count;
@@ -219,6 +222,8 @@ std::uint32_t SharePartition::write(PendingWrite pending)
 
 void SharePartition::on_written(LeaderContext const& at, std::uint32_t number, Error error)
 {
+    ENSURE(writes_.contains(number), "a state write completes once");
+    check_ranges(at);
     PendingWrite const pending = std::move(writes_.extract(number).mapped());
     if (pending.cause == ShareChange::writing) {
         finish_transition(at, number, pending, error);
@@ -287,6 +292,7 @@ void SharePartition::send_dead_letters(Batches const& batches, ShareChange cause
 void SharePartition::on_dead_letter_done(LeaderContext const& at, ShareStateBatch const& records,
                                          Error error)
 {
+    ENSURE(pending_dead_letters_ > 0, "a dead letter completes once");
     --pending_dead_letters_;
     archive(records.first, records.last, RecordState::archiving);
     Batches const archived{

@@ -286,6 +286,7 @@ SharePartition::Acquired SharePartition::acquire(LeaderContext const& at,
         if (at.switches.share_aborted_moves_start)
             advance_start(at);
     }
+    check_ranges(at);
     return {.records = without_batches(acquired, aborted)};
 }
 

@@ -5,11 +5,13 @@
 #include <iterator>
 
 #include "model/share/leader/partition_story.h"
+#include "sim/ensure.h"
 
 namespace odradek::kafka::share {
 
 Error SharePartition::load(LeaderContext const& at, ShareState const& stored, Offset start)
 {
+    ENSURE(ranges_.empty() && writes_.empty(), "a share partition is loaded once");
     if (!stored.batches.empty() && stored.batches.front().first < start)
         return Error::unknown_server_error;
     state_epoch_ = stored.state_epoch;
@@ -29,6 +31,7 @@ Error SharePartition::load(LeaderContext const& at, ShareState const& stored, Of
     loaded.offset = stored.start;
     report(at, std::move(loaded));
     advance_start(at);
+    check_ranges(at);
     effects_.wakes_fetches = true;
     return Error::none;
 }
@@ -213,6 +216,7 @@ SharePartitionChanged SharePartition::event(ShareChange change, Batches batches,
 
 void SharePartition::report(LeaderContext const& at, SharePartitionChanged changed) const
 {
+    check_offsets(at);
     PartitionStory const story{identity_.name, changed};
     if (story.is_routine())
         at.out.detail(story);

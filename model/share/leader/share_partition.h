@@ -138,6 +138,11 @@ private:
                                 std::string member = {}) const;
     void report(LeaderContext const& at, SharePartitionChanged changed) const;
 
+    // -- consistency.cpp
+    void check_offsets(LeaderContext const& at) const;  // Constant time.
+    void check_ranges(LeaderContext const& at) const;   // One pass over the window.
+    void check_records(LeaderContext const& at, InFlightState const& records) const;
+
     Identity identity_;
     ShareGroupConfig config_;
     std::int32_t state_epoch_{0};
