@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/group/classic_groups.h"
+#include "model/group/group_metadata.h"
 #include "model/words/group.h"
 
 namespace odradek::kafka {
@@ -408,8 +409,11 @@ void ClassicGroups::leave(RequestId request, LeaveGroupRequest const& message)
     std::string const reason = (member == nullptr ? "somebody" : member->client_id) + " leaves";
     if (member != nullptr && member->awaiting_join)
         refuse_join(*member->awaiting_join, Error::unknown_member_id);
+    // Only the new coordinator rebalances when a pending member leaves.
+    bool const rebalances = member != nullptr || !has_legacy_coordinator(at_.version, at_.config);
     group->remove(id);
-    if (group->is(GroupState::stable) || group->is(GroupState::completing_rebalance))
+    if (rebalances &&
+        (group->is(GroupState::stable) || group->is(GroupState::completing_rebalance)))
         rebalance_or_complete(*entry, *group, reason);
     else if (group->is(GroupState::preparing_rebalance))
         complete_join_if_all_came(*entry, *group);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "model/group/classic_groups.h"
+#include "model/group/group_metadata.h"
 #include "model/messages/offset_commit.h"
 #include "model/messages/offset_fetch.h"
 #include "model/observations/groups.h"
@@ -343,9 +344,26 @@ void GroupOffsets::remove(RequestId request, OffsetDeleteRequest const& message)
             at_.out.observe(OffsetDeleted{at_.self, message.group, partition});
         }
     }
+    if (!message.partitions.empty())
+        forget_if_unused(*entry, *group, records);
     DeferredAnswer then{message.group, request, std::move(response),
                         refuse_all<OffsetDeleteResponse>};
     write(*entry, std::move(records), std::move(then));
+}
+
+// GroupMetadataManager.cleanupGroupMetadata: the old coordinator deletes an empty group together
+// with its last offset. The new one leaves it to the next expiration. `records` are offset
+// tombstones.
+void GroupOffsets::forget_if_unused(Entry const& in, Group const& group,
+                                    std::vector<CoordinatorRecord>& records) const
+{
+    if (!has_legacy_coordinator(at_.version, at_.config) || group.state() != GroupState::empty)
+        return;
+    std::set<std::string> deleted;
+    for (CoordinatorRecord const& record : records)
+        deleted.insert(record.key);
+    if (deleted.size() == in.shard.offsets.partitions_of(group.id()).size())
+        group.forget(records);
 }
 
 void GroupOffsets::remove_group(RequestId request, DeleteGroupsRequest const& message)

@@ -33,6 +33,8 @@ public:
     void on_replicated(CoordinatorRuntime::Written const& written);
 
 private:
+    void forget_if_unused(Entry const& in, Group const& group,
+                          std::vector<CoordinatorRecord>& records) const;
     void expire_of(Entry& in, Group const& group);
     void write(Entry& in, std::vector<CoordinatorRecord> records, DeferredAnswer answer);
 };

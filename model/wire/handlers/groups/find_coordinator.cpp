@@ -46,6 +46,12 @@ void respond_with_coordinators(Call& call, FindCoordinatorRequest const& request
 void handle(Call& call, FindCoordinatorRequest const& request)
 {
     std::vector<std::string> const keys = coordinator_keys_of(call, request);
+    if (request.key_type == share_coordinator_type && call.version() >= 6 &&
+        call.release() < KafkaVersion{4, 0}) {
+        kafka::FindCoordinatorResponse absent;  // 3.9 has the key type, but no share coordinator.
+        absent.error = Error::coordinator_not_available;
+        return respond_with_coordinators(call, request, std::vector(keys.size(), absent));
+    }
     // A share key has the form group:topic:partition.
     bool const has_share_keys = request.key_type == share_coordinator_type && call.version() >= 6 &&
                                 std::all_of(keys.begin(), keys.end(), [](std::string const& key) {
