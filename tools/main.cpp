@@ -28,12 +28,14 @@ namespace {
 // The format and exit code that were asked for, also when the rest cannot be understood.
 struct Wishes {
     bool json{false};
+    bool serves{false};
     ExitCodeStyle style{ExitCodeStyle::plain};
 };
 
 Wishes wishes_in(int argc, char const* const* argv)
 {
     Wishes wishes;
+    wishes.serves = argc > 1 && std::string_view{argv[1]} == "serve";
     for (int i = 1; i < argc && std::string_view{argv[i]} != "--"; ++i) {
         std::string_view const word = argv[i];
         std::string_view const next = i + 1 < argc ? argv[i + 1] : "";
@@ -49,6 +51,14 @@ Wishes wishes_in(int argc, char const* const* argv)
             wishes.style = ExitCodeStyle::bisect;
     }
     return wishes;
+}
+
+void report_as_asked(UserError const& error, Wishes const& wishes)
+{
+    if (wishes.json && wishes.serves)
+        report_on_one_line(error);
+    else
+        report(error, wishes.json);
 }
 
 ExitCode perform(Command const& command)
@@ -76,35 +86,37 @@ ExitCode guarded(int argc, char const* const* argv, Wishes const& wishes)
             throw io_error("<stdout>", "cannot be written");
         return code;
     } catch (UserError const& error) {
-        report(error, wishes.json);
+        report_as_asked(error, wishes);
         return error.code;
     } catch (sim::StorageError const& error) {
-        report(UserError{ExitCode::io, error.path, error.message, error.suggestion}, wishes.json);
+        report_as_asked(UserError{ExitCode::io, error.path, error.message, error.suggestion},
+                        wishes);
         return ExitCode::io;
     } catch (sim::BrokenLaw const& broken) {
-        report(UserError{ExitCode::internal, {}, sim::to_string(broken), bug_hint}, wishes.json);
+        report_as_asked(UserError{ExitCode::internal, {}, sim::to_string(broken), bug_hint},
+                        wishes);
     } catch (std::exception const& error) {
         if (is_too_little_memory(error)) {
-            report(UserError{ExitCode::memory,
-                             {},
-                             "out of memory",
-                             "use fewer --jobs or a smaller scenario"},
-                   wishes.json);
+            report_as_asked(UserError{ExitCode::memory,
+                                      {},
+                                      "out of memory",
+                                      "use fewer --jobs or a smaller scenario"},
+                            wishes);
             return ExitCode::memory;
         }
         // fmt throws when a write fails, and so does std::filesystem.
         if (std::ferror(stdout) != 0 || std::ferror(stderr) != 0) {
-            report(
+            report_as_asked(
                 io_error(std::ferror(stdout) != 0 ? "<stdout>" : "<stderr>", "cannot be written"),
-                wishes.json);
+                wishes);
             return ExitCode::io;
         }
         if (auto const* const file =
                 dynamic_cast<std::filesystem::filesystem_error const*>(&error)) {
-            report(io_error(file->path1().string(), file->code().message()), wishes.json);
+            report_as_asked(io_error(file->path1().string(), file->code().message()), wishes);
             return ExitCode::io;
         }
-        report(UserError{ExitCode::internal, {}, error.what(), bug_hint}, wishes.json);
+        report_as_asked(UserError{ExitCode::internal, {}, error.what(), bug_hint}, wishes);
     }
     return ExitCode::internal;
 }

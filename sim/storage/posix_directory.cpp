@@ -215,6 +215,12 @@ void DataDirectory::take_lock()
         static_cast<void>(write_all(lock_.number(), fmt::format("process {}\n", ::getpid())));
 }
 
+bool is_placeholder_entry(std::string_view name)
+{
+    return name == "lost+found" || name == ".gitkeep" || name == ".keep" || name == ".gitignore" ||
+           name == ".DS_Store";
+}
+
 DataDirectory DataDirectory::create(std::string const& path, DataFacts facts)
 {
     DataDirectory directory;
@@ -227,20 +233,22 @@ DataDirectory DataDirectory::create(std::string const& path, DataFacts facts)
     if (error)
         fail(path, "cannot be created", error.value());
     // A foreign directory does not even get a lock file.
-    bool empty = true;
+    std::string foreign;  // The first by name.
     bool marked = false;
     for (fs::directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
         std::string const name = at->path().filename().string();
         marked = marked || name == data_marker;
         // Left by a process that was killed before it had said what the directory is.
-        empty = empty && (name == data_lock || name == std::string(data_marker) + ".tmp");
+        bool const is_leftover = name == data_lock || name == std::string(data_marker) + ".tmp";
+        if (!is_leftover && !is_placeholder_entry(name) && (foreign.empty() || name < foreign))
+            foreign = name;
     }
     if (error)
         fail(path, "cannot be read", error.value());
-    if (!empty && !marked)
+    if (!foreign.empty() && !marked)
         throw StorageError(
             path, "is not empty and is not an Odradek data directory, so it was not modified",
-            "specify a new or empty directory");
+            fmt::format("it contains \"{}\"; specify a new or empty directory", foreign));
     directory.take_lock();
     std::string const marker = path + "/" + data_marker;
     std::string text;

@@ -17,6 +17,9 @@ constexpr char const* data_lock = ".lock";
 // What this build writes into the marker, and the only format that it reads.
 constexpr int data_format = 1;
 
+// An entry that a file system or version control puts in an otherwise empty directory.
+bool is_placeholder_entry(std::string_view name);
+
 // Lines of the marker: what made the directory, in order. "backend" is one of them.
 using DataFacts = std::vector<std::pair<std::string, std::string>>;
 

@@ -335,6 +335,10 @@ private:
         fs::path const root(directory_.path());
         for (fs::recursive_directory_iterator at(root, error), end; !error && at != end;
              at.increment(error)) {
+            if (at.depth() == 0 && is_placeholder_entry(at->path().filename().string())) {
+                at.disable_recursion_pending();  // Only root can read lost+found.
+                continue;
+            }
             if (at->is_directory(error))
                 continue;
             std::string const path = at->path().lexically_relative(root).generic_string();

@@ -355,7 +355,10 @@ class RestartTest(unittest.TestCase):
         self.data.mkdir()
         (self.data / "notes").write_text("mine")
         self.assert_refused("is not an Odradek data directory")
+        self.assert_refused('contains "notes"')
         (self.data / "notes").unlink()
+        (self.data / "lost+found").mkdir()
+        (self.data / ".gitkeep").touch()
         with self.serve() as (server, _):
             produce(server, [b"precious"])
             self.assertIn(f"is in use by process {server.process.pid}", self.refusal())

@@ -12,6 +12,7 @@
 #include "tools/run/run.h"
 #include "tools/serve/live_server.h"
 #include "tools/terminal/signals.h"
+#include "tools/text/error_text.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
 #include "tools/verbs.h"
@@ -115,7 +116,10 @@ ExitCode serve_cluster(ServeArguments const& arguments)
     ScenarioText const text = arguments.files.empty() ? default_served_scenario()
                                                       : find_scenario(arguments.files.front());
     kafka::ReadResult const read = read_served_scenario(text, arguments);
-    print_load_diagnostics(text.name, read, arguments);
+    if (read.has_errors() && settings.json)
+        report_on_one_line(read.diagnostics);
+    else
+        print_load_diagnostics(text.name, read, arguments);
     if (read.has_errors())
         return ExitCode::invalid;
 

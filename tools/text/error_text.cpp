@@ -11,14 +11,19 @@ namespace odradek::cli {
 
 using Json = nlohmann::ordered_json;
 
+static kafka::Diagnostic diagnostic_of_error(UserError const& error)
+{
+    kafka::Diagnostic diagnostic;
+    diagnostic.file = error.file;
+    diagnostic.message = error.message;
+    diagnostic.suggestion = error.suggestion;
+    return diagnostic;
+}
+
 void report(UserError const& error, bool json)
 {
     if (json) {
-        kafka::Diagnostic diagnostic;
-        diagnostic.file = error.file;
-        diagnostic.message = error.message;
-        diagnostic.suggestion = error.suggestion;
-        std::fputs(errors_json({diagnostic}, error.code).c_str(), stdout);
+        std::fputs(errors_json({diagnostic_of_error(error)}, error.code).c_str(), stdout);
         if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
             return;
     }
@@ -31,6 +36,24 @@ void report(UserError const& error, bool json)
     if (error.code == ExitCode::usage)
         line += "\nRun `odradek help` to list the commands, or `odradek help COMMAND` for options.";
     std::fputs((line + "\n").c_str(), stderr);  // Unlike fmt::print, it never throws.
+}
+
+static void print_error_line(std::vector<kafka::Diagnostic> const& diagnostics, ExitCode code)
+{
+    std::puts(Json::parse(errors_json(diagnostics, code)).dump().c_str());
+    std::fflush(stdout);
+}
+
+void report_on_one_line(UserError const& error)
+{
+    report(error, false);
+    print_error_line({diagnostic_of_error(error)}, error.code);
+}
+
+void report_on_one_line(std::vector<kafka::Diagnostic> const& diagnostics)
+{
+    std::fputs(kafka::render(diagnostics).c_str(), stderr);
+    print_error_line(diagnostics, ExitCode::invalid);
 }
 
 std::string errors_json(std::vector<kafka::Diagnostic> const& diagnostics, ExitCode code)

@@ -14,6 +14,10 @@ inline constexpr char const* bug_hint =
 
 void report(UserError const& error, bool json);
 
+// For a server, whose caller reads only the first line: one line of JSON, and text on stderr.
+void report_on_one_line(UserError const& error);
+void report_on_one_line(std::vector<kafka::Diagnostic> const& diagnostics);
+
 // {"schema":"odradek/error/1","exitCode":65,"errors":[...]}; warnings among the diagnostics are in
 // "warnings".
 std::string errors_json(std::vector<kafka::Diagnostic> const& diagnostics, ExitCode code);
