@@ -175,6 +175,7 @@ public:
     // durable when so many flushes are done. Nobody waits for those in the background.
     std::uint32_t flush_ticket() const { return flushes_.awaited(); }
     std::uint32_t flushes_done() const { return flushes_.done(); }
+    bool append_awaits_flush() const { return flushes_done() < flush_ticket(); }
     // Of one of its files. True when the recovery point moved.
     bool on_flushed() { return flushes_.on_flushed(); }
     // All before it is durable.

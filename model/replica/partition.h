@@ -162,6 +162,7 @@ public:
         Error error{Error::none};
     };
     AckState acknowledged(Offset required) const;
+    bool advance_high_watermark(ReplicaContext const& at);
 
     // The rules of one partition of a fetch request, in Kafka's order (server side of KIP-320,
     // KIP-595). Reads into `response`; a follower's position is not taken here.
@@ -275,7 +276,6 @@ private:
     bool holds_low_watermark(ReplicaContext const& at, RemoteReplica const& remote) const;
     std::vector<std::pair<BrokerId, Offset>> late_starters(ReplicaContext const& at,
                                                            Offset before) const;
-    bool advance_high_watermark(ReplicaContext const& at);
     bool maybe_expand_isr(ReplicaContext const& at, RemoteReplica const& remote);
     Ineligible ineligible(ReplicaContext const& at, RemoteReplica const& remote) const;
     void tell_maximal_isr(ReplicaContext const& at) const;

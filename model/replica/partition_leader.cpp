@@ -260,7 +260,8 @@ bool Partition::advance_high_watermark(ReplicaContext const& at)
         !high_watermark_may_advance(role.isr.size(), min_isr()))
         return false;
     Offset const end = log_.end();
-    Offset candidate = end;
+    // UnifiedLog.append flushes under the lock that maybeIncrementHighWatermark needs.
+    Offset candidate = log_.append_awaits_flush() ? log_.recovery_point() : end;
     for (RemoteReplica const& remote : role.remotes) {
         if (remote.log_end >= candidate)
             continue;

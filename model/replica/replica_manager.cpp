@@ -304,9 +304,13 @@ void ReplicaManager::on_flushed(Env const& env, sim::FileId file, Out& out)
     std::uint32_t const slot = partitions_.slot_of_file(file);
     if (slot == PartitionTable::none)
         return;
-    Log& log = partitions_.at(slot)->log();
+    Partition& partition = *partitions_.at(slot);
+    Log& log = partition.log();
+    bool const awaited = log.append_awaits_flush();
     if (log.on_flushed())
-        out.observe(LogFlushed{self_, partitions_.at(slot)->id(), log.recovery_point()});
+        out.observe(LogFlushed{self_, partition.id(), log.recovery_point()});
+    if (awaited && partition.is_leader() && partition.advance_high_watermark(context(env, out)))
+        return on_log_changed(env, partition.id(), out);
     produces_.check(slot, partitions_.at(slot), Error::unknown_topic_or_partition, out);
 }
 

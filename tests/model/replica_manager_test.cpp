@@ -106,13 +106,14 @@ TEST_CASE("an ISR that falls below min.insync.replicas leaves a waiting produce 
 
 TEST_CASE("replicated, but in too few when it is decided: NOT_ENOUGH_REPLICAS_AFTER_APPEND")
 {
-    Bench bench(1);
+    ProtocolSwitches switches;
+    switches.high_watermark_stands_below_min_isr = false;
+    Bench bench(1, broker_config(), switches);
     PartitionState registration = state({.isr = {1, 2}});
     sim::own(registration.topic).flush_messages = 1;
     bench.apply_all({registration});
     auto const id = bench.produce(-1, BatchSpec{});
     bench.fetch({.replica = 2, .from = 1, .max_wait = 0_ms});
-    CHECK(bench.log().high_watermark() == Offset{1});
     CHECK_FALSE(bench.answered(id));  // Its flush is not done.
     bench.manager.on_topic_config(bench.env, orders, shared(topic_config(3)), bench.out);
     bench.tell_flushed();
@@ -274,9 +275,10 @@ TEST_CASE("with flush.messages an acks=all produce waits for the flush, too")
     bench.apply_all({registration});
     auto const id = bench.produce(-1, BatchSpec{});
     bench.fetch({.replica = 2, .from = 1, .max_wait = 0_ms});
-    CHECK(bench.log().high_watermark() == Offset{1});
+    CHECK(bench.log().high_watermark() == Offset{0});
     CHECK_FALSE(bench.answered(id));
     bench.tell_flushed();
+    CHECK(bench.log().high_watermark() == Offset{1});
     CHECK(bench.produced(id).error == Error::none);
 }
 
