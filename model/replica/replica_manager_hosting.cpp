@@ -148,8 +148,12 @@ void ReplicaManager::make_replica(Env const& env, PartitionState const& state, O
 {
     ReplicaContext const at = context(env, out);
     std::uint32_t const slot = host(at, state);
-    if (slot != PartitionTable::none)
-        partitions_.at(slot)->set_topic_config(state.topic);
+    if (slot == PartitionTable::none)
+        return;
+    partitions_.at(slot)->set_topic_config(state.topic);
+    // The checkers must learn that the log is empty, even if the partition never gets a leader.
+    out.observe(BecameFollower{self_, state.partition, no_broker, state.leader_epoch, Offset{0},
+                               Offset{0}});
 }
 
 void ReplicaManager::stop_fetching(Env const& env, std::vector<TopicPartition> const& stopped,
