@@ -128,10 +128,22 @@ bool Log::owns(sim::FileId file) const
                        [file](LogSegment const& segment) { return segment.file() == file; });
 }
 
+// LocalLog.logDirNameWithSuffixCappedLength: shortens the topic's part of a directory name that
+// would be too long for a file system. The partition and topic ID at its end keep the name unique.
+static std::string with_capped_name(std::string path)
+{
+    constexpr std::size_t max_name = 255;
+    constexpr std::size_t kept_end = 80;
+    std::size_t const begin = path.rfind('/') + 1;
+    if (std::size_t const length = path.size() - begin; length > max_name)
+        path.erase(begin + max_name - kept_end, length - max_name);
+    return path;
+}
+
 void Log::mark_deleted(Env const& env, Duration delay, Out& out) const
 {
     std::string const directory =
-        path_->text + "." + std::to_string(partition_.topic.value) + "-delete";
+        with_capped_name(path_->text + "." + std::to_string(partition_.topic.value) + "-delete");
     auto const mark = [&](sim::FileId file) {
         std::string const& path = env.disk->path(file);
         std::string const marked = directory + path.substr(path_->text.size());
