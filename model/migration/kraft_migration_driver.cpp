@@ -173,7 +173,7 @@ void KRaftMigrationDriver::interrupt(words::MigrationInterrupted::Why why, Out& 
 {
     using Then = words::MigrationInterrupted::Then;
     task_ = {};
-    if (state_ == State::zk_migration) {
+    if (state_ == State::zk_migration || why == words::MigrationInterrupted::Why::deposed) {
         out.note_exit_reason(words::MigrationInterrupted{why, Then::halts});
         queue_.clear();
         return out.exit();
@@ -304,10 +304,15 @@ void KRaftMigrationDriver::poll(Env const& env, MigrationZkClient& zk,
 // A part each time: it is woken when that is committed.
 void KRaftMigrationDriver::copy(MigrationZkClient& zk, Out& out)
 {
-    if (copy_.waits())
-        return;
-    if (!copy_.has_begun())
+    // A change of leadership can be queued behind this poll. A transaction that began now would
+    // stay open after the driver has left this state.
+    bool const deposed = std::any_of(queue_.begin(), queue_.end(), [](Event const& event) {
+        return event.kind == Event::Kind::leadership;
+    });
+    if (!copy_.has_begun() && !deposed)
         return copy_.begin();
+    if (!copy_.is_open() || copy_.waits())
+        return;
     if (!copy_.is_read()) {
         MigrationZkClient::Metadata const found = zk.metadata();
         words::MetadataCopied copied;
