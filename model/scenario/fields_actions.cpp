@@ -371,6 +371,8 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
     if (lasts != nullptr && !row.lasts)
         decoder.error(*lasts, fmt::format("\"{}\" cannot be undone automatically", verb),
                       "remove \"for\"");
+    if (lasts == nullptr && action.verb == Verb::disk_wipe)
+        action.lasts = DurationSpec::constant(sim::Duration{1'000'000'000});
     read_details(decoder, fields, action, verb);
     if (auto const* const restart = std::get_if<CleanRestartDetails>(&action.with);
         restart != nullptr && restart->policy == RestartPolicy::strimzi &&

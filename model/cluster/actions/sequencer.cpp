@@ -184,6 +184,8 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
 
 void Sequencer::heal_network(ResolvedStep const& step)
 {
+    if (step.targets.empty() && !step.action.target.empty())
+        return;  // An empty list would heal every link.
     auto const* details = std::get_if<HealDetails>(&step.action.with);
     if (details == nullptr || details->step.empty())
         return drivers_.steps.heal_network(step.targets, std::nullopt);
