@@ -57,6 +57,13 @@ std::string objection_of_cleaner(Change const& change)
 
 }  // namespace
 
+ConfigMap without_dynamic_only(ConfigMap server)
+{
+    for (char const* const key : dynamic_only_keys)
+        server.erase(key);
+    return server;
+}
+
 ConfigMap with_dynamic(KafkaVersion version, ConfigMap server, ConfigMap const& of_all,
                        ConfigMap const& own)
 {

@@ -3,12 +3,19 @@
 // DynamicThreadPool, DataPlaneAcceptor.validateReconfiguration, LogCleaner.validateReconfiguration.
 #pragma once
 
+#include <array>
 #include <string>
 
 #include "model/config/config_map.h"
 #include "model/versions/version.h"
 
 namespace odradek::kafka {
+
+// Only BrokerConfigHandler applies these quotas, so Kafka ignores them in server.properties.
+inline constexpr std::array dynamic_only_keys{"leader.replication.throttled.rate",
+                                              "follower.replication.throttled.rate",
+                                              "replica.alter.log.dirs.io.max.bytes.per.second"};
+ConfigMap without_dynamic_only(ConfigMap server);
 
 // server.properties with what was altered since: of all brokers, then of this one. Kafka writes
 // down more than a broker takes up while it runs.

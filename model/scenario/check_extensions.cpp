@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/config/check_storage.h"
+#include "model/config/reconfiguration.h"
 #include "model/config/values.h"
 #include "model/protocol/remote_log_metadata.h"
 #include "model/protocol/share_state.h"
@@ -69,17 +70,17 @@ void check_broker_storage(Decoder& decoder)
                         fmt::format("set \"{}\": true in cluster.config", tiered_storage_key));
 }
 
-// Only BrokerConfigHandler applies this quota, so Kafka ignores it in server.properties.
-void warn_of_static_move_throttle(Decoder& decoder)
+void warn_of_static_throttles(Decoder& decoder)
 {
-    constexpr std::string_view key = "replica.alter.log.dirs.io.max.bytes.per.second";
     std::vector<std::string> places{"/cluster/config"};
     for (auto const& [id, config] : decoder.scenario().cluster.broker_config)
         places.push_back(fmt::format("/cluster/nodeConfig/broker:{}", id));
     for (std::string const& place : places)
-        if (Node const* const value = value_at(decoder.root(), fmt::format("{}/{}", place, key)))
-            decoder.warning(*value, fmt::format("Kafka ignores a static {}", key),
-                            "set it with a \"config\" step");
+        for (char const* const key : dynamic_only_keys)
+            if (Node const* const value =
+                    value_at(decoder.root(), fmt::format("{}/{}", place, key)))
+                decoder.warning(*value, fmt::format("Kafka ignores a static {}", key),
+                                "set it with a \"config\" step");
 }
 
 void check_auto_join(Decoder& decoder)
@@ -241,10 +242,27 @@ void Decoder::add_internal_topic(Topic topic, std::string_view key_prefix, bool 
     topics_by_asking_.push_back(std::move(topic));
 }
 
+// Steps, selectors and expectations may name a coordinator's topic. Workloads must define it.
+void Decoder::add_coordinator_topic(std::string const& name, std::int32_t partitions,
+                                    std::int32_t replicas)
+{
+    auto const names_it = [&](auto const& use) { return use.first == name; };
+    bool const used = std::any_of(used_topics_.begin(), used_topics_.end(), names_it) ||
+                      std::any_of(used_selectors_.begin(), used_selectors_.end(),
+                                  [&](auto const& use) { return use.first.name == name; });
+    if (used && topic_named(name) == nullptr &&
+        std::none_of(asked_topics_.begin(), asked_topics_.end(), names_it))
+        topics_by_asking_.push_back({name, partitions, replicas, {}, {}, {}});
+}
+
 void Decoder::add_internal_topics()
 {
     ClusterSpec const& cluster = scenario_.cluster;
     auto const broker = broker_config(cluster.config_of_broker(cluster.brokers.first_id));
+    add_coordinator_topic("__consumer_offsets", broker->offsets_topic_num_partitions,
+                          broker->offsets_topic_replication_factor);
+    add_coordinator_topic("__transaction_state", broker->transaction_state_log_num_partitions,
+                          broker->transaction_state_log_replication_factor);
     if (broker->remote_log_storage_system_enable) {
         RemoteLogMetadataConfig const& metadata = broker->remote_log_metadata;
         add_internal_topic({std::string{remote_log_metadata_topic_name},
@@ -269,7 +287,7 @@ void Decoder::add_internal_topics()
 void Decoder::check_extensions()
 {
     check_broker_storage(*this);
-    warn_of_static_move_throttle(*this);
+    warn_of_static_throttles(*this);
     check_auto_join(*this);
     for (std::size_t i = 0; i < scenario_.expect.metrics.size(); ++i)
         check_storage_labels(*this, scenario_.expect.metrics[i], i);

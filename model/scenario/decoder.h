@@ -154,6 +154,8 @@ private:
     // check_extensions.cpp
     void add_internal_topics();
     void add_internal_topic(Topic topic, std::string_view key_prefix, bool must_work);
+    void add_coordinator_topic(std::string const& name, std::int32_t partitions,
+                               std::int32_t replicas);
     void check_extensions();
     // check_setup.cpp
     bool expects(std::string_view notice) const;

@@ -15,6 +15,7 @@
 #include "model/cluster/making/tiered_storage.h"
 #include "model/cluster/making/workload_clients.h"
 #include "model/cluster/replica_moves.h"
+#include "model/config/reconfiguration.h"
 #include "model/log/meta_properties.h"
 #include "model/metadata/supported_features.h"
 #include "model/scenario/extensions.h"
@@ -148,7 +149,7 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
     config.cluster = quorum.cluster_id;
     config.rack = scenario.cluster.rack_of_broker(id.value);
     config.version = scenario.run.kafka;
-    config.server = scenario.cluster.config_of_broker(id.value);
+    config.server = without_dynamic_only(scenario.cluster.config_of_broker(id.value));
     config.broker = with_limits(configs.resolved(config.server), scenario,
                                 scenario.cluster.machine_of_broker(id.value));
     config.switches = scenario.protocol;

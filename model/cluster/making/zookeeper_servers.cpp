@@ -11,6 +11,7 @@
 #include "model/cluster/making/qualities.h"
 #include "model/cluster/making/workload_clients.h"
 #include "model/cluster/replica_moves.h"
+#include "model/config/reconfiguration.h"
 #include "model/log/meta_properties.h"
 #include "model/metadata/zk_data.h"
 #include "model/scenario/extensions.h"
@@ -57,7 +58,7 @@ KafkaServer make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId i
     config.cluster = cluster_id_text(seed);
     config.rack = scenario.cluster.rack_of_broker(id.value);
     config.version = scenario.run.kafka;
-    config.server = scenario.cluster.config_of_broker(id.value);
+    config.server = without_dynamic_only(scenario.cluster.config_of_broker(id.value));
     config.broker = with_limits(configs.resolved(config.server), scenario,
                                 scenario.cluster.machine_of_broker(id.value));
     config.switches = scenario.protocol;
