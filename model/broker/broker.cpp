@@ -29,7 +29,9 @@ Broker::Broker(Config config)
 // opens its ports.
 bool Broker::start(Env const& env, std::optional<DirectoryId> metadata_directory, Out& out)
 {
-    replicas_.open_directories(env, out, config_.cluster, metadata_directory);
+    // In ZooKeeper mode, the server adds the cluster ID once it has read it.
+    replicas_.open_directories(env, out, config_.zookeeper ? "" : config_.cluster,
+                               metadata_directory);
     LogDirs const& dirs = replicas_.directories();
     bool metadata_offline = false;
     for (std::uint32_t i = 0; i < dirs.all().size(); ++i)

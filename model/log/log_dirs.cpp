@@ -78,6 +78,7 @@ void LogDirs::open(Env const& env, Out& out, std::string const& cluster,
         }
         if (auto const* known = whole_file<MetaPropertiesFile>(env.read(properties))) {
             dir.id = known->id;
+            dir.cluster_id = known->cluster;
             continue;
         }
         if (metadata_id && holds_metadata(i)) {
@@ -87,6 +88,14 @@ void LogDirs::open(Env const& env, Out& out, std::string const& cluster,
         dir.id = new_directory_id(cluster, env.self, env.incarnation, i + 1);
         out.replace(properties, sim::share<MetaPropertiesFile>(cluster, broker_, dir.id));
     }
+}
+
+void LogDirs::write_cluster_id(Env const& env, std::string const& cluster, Out& out) const
+{
+    for (LogDirectory const& dir : dirs_)
+        if (dir.online && dir.cluster_id.empty())
+            out.replace(env.open(dir.path_of(properties_name)),
+                        sim::share<MetaPropertiesFile>(cluster, broker_, dir.id));
 }
 
 void LogDirs::begin_loading(Env const& env, Out& out)

@@ -32,6 +32,7 @@ public:
 struct LogDirectory {
     std::string path;  // As BrokerConfig::log_dirs has it.
     DirectoryId id{unassigned_directory};
+    std::string cluster_id;  // From meta.properties at startup; empty if it had none.
     bool online{false};
     LastShutdown last{LastShutdown::unclean};
     bool loaded{false};  // Its logs have been read back.
@@ -56,6 +57,8 @@ public:
     // there is no such log.
     void open(Env const& env, Out& out, std::string const& cluster = {},
               std::optional<DirectoryId> metadata_id = {});
+    // Writes the cluster ID to the online directories that had none.
+    void write_cluster_id(Env const& env, std::string const& cluster, Out& out) const;
     // The logs of these are about to be loaded: from here on the end of this life is unclean unless
     // it says otherwise.
     void begin_loading(Env const& env, Out& out);

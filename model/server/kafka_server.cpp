@@ -39,6 +39,7 @@ void KafkaServer::settle(Env const& env, Out& out)
     for (auto events = client_.take_events(); !events.empty(); events = client_.take_events())
         for (zookeeper::Client::Event const& event : events)
             on_zookeeper(env, event, out);
+    check_startup(env);
     if (life_ == Life::recovering && broker_.serves()) {
         life_ = Life::registering;
         register_broker(env, out);

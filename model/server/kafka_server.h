@@ -16,6 +16,7 @@
 #include <deque>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -58,6 +59,8 @@ public:
     }
     // The broker's metadata cache.
     MetadataImage const& image() const { return broker_.image(); }
+    // The reason for which a starting Kafka broker would have exited, while this one retries.
+    std::string_view startup_failure() const { return startup_failure_; }
 
 private:
     enum class Life : std::uint8_t { connecting, recovering, registering, running, leaving, over };
@@ -83,6 +86,7 @@ private:
                         Out& out);
     // -- kafka_server_life.cpp
     void start_up(Env const& env, Out& out);
+    void check_startup(Env const& env);
     void read_cluster(Env const& env, zookeeper::ResumableTask& task, Out& out);
     void register_broker(Env const& env, Out& out);
     void on_registered(Env const& env, BrokerEpoch epoch, Out& out);
@@ -111,6 +115,9 @@ private:
     zookeeper::ResumableTask asking_;   // Who the controller is, before KAFKA-9189.
     std::deque<Control> control_;
     std::size_t untold_directories_{0};
+    std::string cluster_id_;  // From ZooKeeper.
+    Instant started_;
+    std::string_view startup_failure_;
     Life life_{Life::connecting};
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/log/meta_properties.h"
 #include "model/protocol/client_quota_entity.h"
 #include "model/server/kafka_server.h"
 #include "model/server/zk_requests.h"
@@ -15,6 +16,7 @@ namespace odradek::kafka {
 void KafkaServer::on_start(Env const& env, Out& out)
 {
     out.note(words::ServerStep::connects);
+    started_ = env.now;
     client_.start(env, out);
     // inter.broker.protocol.version is the latest.
     MetadataImage image;
@@ -38,9 +40,28 @@ void KafkaServer::start_up(Env const& env, Out& out)
     } catch (zk::SessionExpired const&) {
         return;  // Begun again in the next one.
     }
+    LogDirs const& dirs = broker_.replicas().directories();
+    for (LogDirectory const& dir : dirs.all())
+        if (!dir.cluster_id.empty() && dir.cluster_id != cluster_id_) {
+            out.note_exit_reason(words::ClusterIdMismatch{dir.cluster_id, cluster_id_});
+            return out.exit();
+        }
+    dirs.write_cluster_id(env, cluster_id_, out);
     life_ = Life::recovering;
     out.note(words::ServerStep::recovers);
     broker_.recover(env, out);
+}
+
+void KafkaServer::check_startup(Env const& env)
+{
+    // zookeeper.connection.timeout.ms defaults to the session timeout.
+    if (life_ == Life::connecting && client_.session() == zookeeper::no_session &&
+        env.now - started_ > broker_.config().broker->zookeeper_session_timeout)
+        startup_failure_ = "ZooKeeper was unreachable for zookeeper.connection.timeout.ms";
+    else if (life_ == Life::registering && registration_.found_id_taken())
+        startup_failure_ = "its previous ZooKeeper session still held the broker ID";
+    else
+        startup_failure_ = {};
 }
 
 // Users and client ids that have any.
@@ -60,6 +81,19 @@ static void add_quotas(zookeeper::ResumableTask& task, std::vector<std::string>&
     }
 }
 
+// KafkaServer.getOrGenerateClusterId
+static std::string get_or_create_cluster_id(zookeeper::ResumableTask& task, std::string proposed)
+{
+    std::string const path = ClusterIdZNode::path();
+    for (;;) {
+        if (auto const& found = zk::ask(task, zk::get_data(path)); found.code == zk::Code::ok)
+            return read<ClusterIdZNode>(found.results.front().data).id;
+        if (zk::ask(task, zk::create(path, znode(ClusterIdZNode{proposed}))).code !=
+            zk::Code::node_exists)
+            return proposed;
+    }
+}
+
 // The last answers are those of configurations: what is done with them is done once.
 void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, Out& out)
 {
@@ -67,9 +101,12 @@ void KafkaServer::read_cluster(Env const& env, zookeeper::ResumableTask& task, O
     for (std::string const& path : persistent_zk_paths())
         paths.push_back(zk::create(path));
     zk::ask(task, std::move(paths));
-    if (zk::ask(task, zk::get_data(ClusterIdZNode::path())).code == zk::Code::no_node)
-        zk::ask(task, zk::create(ClusterIdZNode::path(),
-                                 znode(ClusterIdZNode{broker_.config().cluster})));
+    // The first ID is the run's. An ensemble that has lost its data gets a new one.
+    std::string const& first_id = broker_.config().cluster;
+    cluster_id_ = get_or_create_cluster_id(
+        task, env.incarnation == 1
+                  ? first_id
+                  : to_string(made_uuid(env.self.value, first_id + " replaced", env.incarnation)));
     std::vector<std::string> resources{"broker ", "broker " + std::to_string(broker_.id().value)};
     for (std::string const& topic :
          zk::ask(task, zk::get_children(TopicZNode::parent())).results.front().children)

@@ -56,6 +56,7 @@ std::optional<BrokerEpoch> ZkRegistration::go_on(Env const& env, zookeeper::Clie
         former_ = client.session();
         node_.reset();
     } else {
+        found_id_taken_ = true;
         out.note(words::BrokerIdTaken{node_->broker, until_started_again});
         out.arm(start_again, until_started_again);
     }

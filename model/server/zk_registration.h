@@ -25,6 +25,7 @@ public:
                                             zookeeper::Client& client, Out& out);
     // broker_registration: its id was taken.
     void on_timer(Env const& env, zookeeper::Client& client, Out& out);
+    bool found_id_taken() const { return found_id_taken_; }
 
 private:
     std::optional<BrokerEpoch> go_on(Env const& env, zookeeper::Client& client, Out& out);
@@ -32,6 +33,7 @@ private:
                                       Out& out) const;
 
     bool replaces_former_;
+    bool found_id_taken_{false};
     std::optional<BrokerIdZNode> node_;                   // To be made.
     zookeeper::SessionId former_{zookeeper::no_session};  // In which it was registered last.
     zookeeper::ResumableTask task_;

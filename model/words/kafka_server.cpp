@@ -52,6 +52,12 @@ sim::Note words_of(BrokerIdTaken const& is, sim::Who const& /*who*/)
                        is.broker.value, brief(is.again));
 }
 
+sim::Note words_of(ClusterIdMismatch const& is, sim::Who const& /*who*/)
+{
+    return fmt::format("exits: invalid cluster.id: meta.properties has {}, but ZooKeeper has {}",
+                       is.stored, is.expected);
+}
+
 sim::Note words_of(StillLeads const& is, sim::Who const& /*who*/)
 {
     return fmt::format("controlled shutdown: {} partitions remain to be moved", is.partitions);

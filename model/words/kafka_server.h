@@ -33,6 +33,12 @@ struct BrokerIdTaken {
 };
 sim::Note words_of(BrokerIdTaken const& is, sim::Who const& who);
 
+struct ClusterIdMismatch {
+    std::string_view stored;
+    std::string_view expected;
+};
+sim::Note words_of(ClusterIdMismatch const& is, sim::Who const& who);
+
 struct StillLeads {
     std::size_t partitions{0};
 };
