@@ -98,7 +98,7 @@ bool Transformer::step(Env const& env, Out& out)
         }
         break;
     case Step::sending_offsets:
-        if (producer_.must_abort() || !producer_.busy())
+        if (producer_.must_abort() || producer_.call_timed_out() || !producer_.busy())
             end(env, out);
         break;
     case Step::ending:
@@ -170,7 +170,7 @@ void Transformer::send_offsets(Env const& env, Out& out)
 // sendOffsetsToTransaction() has returned, or thrown.
 void Transformer::end(Env const& env, Out& out)
 {
-    bool commit = !producer_.must_abort();
+    bool commit = !producer_.must_abort() && !producer_.call_timed_out();
     if (commit) {
         OffsetsInTransaction sent{plan_.client,
                                   producer_.transaction(),

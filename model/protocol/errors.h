@@ -9,6 +9,7 @@
 namespace odradek::kafka {
 
 enum class Error : std::int16_t {
+    transaction_aborted = -2,  // TransactionAbortedException, which only the client raises.
     unknown_server_error = -1,
     none = 0,
     offset_out_of_range = 1,

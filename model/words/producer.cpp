@@ -208,6 +208,12 @@ sim::Note words_of(TransactionStep const& is, sim::Who const& /*who*/)
     return in_sense(is.kind, note_of(is));
 }
 
+sim::Note words_of(TransactionCallTimedOut const& is, sim::Who const& /*who*/)
+{
+    return note_on(Kind::transaction, std::string(is.transactional_id),
+                   fmt::format("{}() times out after max.block.ms", is.call));
+}
+
 sim::Note words_of(TransactionStateMoved const& is, sim::Who const& /*who*/)
 {
     sim::Note note =

@@ -112,6 +112,12 @@ struct TransactionStep {
 };
 sim::Note words_of(TransactionStep const& is, sim::Who const& who);
 
+struct TransactionCallTimedOut {
+    std::string_view transactional_id;
+    std::string_view call;
+};
+sim::Note words_of(TransactionCallTimedOut const& is, sim::Who const& who);
+
 // TransactionManager, by its states' names.
 struct TransactionStateMoved {
     std::string_view transactional_id;

@@ -50,6 +50,7 @@ void Producer::on_start(Env const& env, Out& out)
     }
     transactions_.new_instance_at = Instant::never();
     transactions_.fatal = Error::none;
+    transactions_.blocked = {};
     sender_ = new_sender();
     call_.reset();
     last_return_ = {};
@@ -155,6 +156,8 @@ void Producer::run(Env const& env, Out& out)
     work(env, out);
     if (finished_)
         return;
+    if (sender_.transactions() != nullptr)
+        enforce_max_block(env, out);
     arm_wake(env, out);
     if (!env.reckons)
         arm_record(env, out);

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -78,6 +79,8 @@ public:
     bool busy() const;
     // The transaction can only be aborted, or the producer only be closed.
     bool must_abort() const;
+    // The current transactional call has exceeded max.block.ms.
+    bool call_timed_out() const { return transactions_.blocked.timed_out; }
     bool failed() const { return transactions_.fatal != Error::none; }
     // How the last transaction has ended.
     TransactionOutcome last_outcome() const { return transactions_.last_outcome; }
@@ -120,6 +123,13 @@ private:
         bool ending{false};
         bool commit{false};
     };
+    // A transactional call that has not returned, such as "initTransactions".
+    struct BlockedCall {
+        std::string_view name;
+        std::uint64_t transaction{0};
+        Instant deadline{Instant::never()};
+        bool timed_out{false};
+    };
     // As the application sees them.
     struct Transactions {
         TransactionsSpec spec;
@@ -127,6 +137,7 @@ private:
         std::uint64_t next{0};
         Instant new_instance_at{Instant::never()};  // After a fatal error.
         Error fatal{Error::none};
+        BlockedCall blocked{};
         TransactionOutcome last_outcome{TransactionOutcome::unknown};
     };
     // -- producer.cpp: lives and calls of send()
@@ -147,6 +158,8 @@ private:
     void begin(Env const& env, Out& out);
     // What the application does between its calls of send().
     void drive_transactions(Env const& env, Out& out);
+    std::string_view blocked_call() const;
+    void enforce_max_block(Env const& env, Out& out);
     void maybe_end_transaction(Env const& env, Out& out);
     // May the application call send() now? Begins a transaction when it is time for one.
     bool may_call_send(Env const& env, Out& out);

@@ -17,6 +17,7 @@ namespace {
 
 constexpr sim::Site abort_site("producer.abort");
 constexpr Duration new_instance_delay{1'000'000'000};
+constexpr Duration min_call_interval{100'000'000};  // max.block.ms can be 0.
 
 }  // namespace
 
@@ -64,6 +65,37 @@ void Producer::drive_transactions(Env const& env, Out& out)
     default:
         break;
     }
+}
+
+std::string_view Producer::blocked_call() const
+{
+    TransactionManager const& manager = *sender_.transactions();
+    if (manager.has_error())
+        return {};
+    std::optional<OpenTransaction> const& open = transactions_.open;
+    if (!open)
+        return manager.takes_records() ? "" : "initTransactions";
+    if (open->ending)
+        return open->commit ? "commitTransaction" : "abortTransaction";
+    return manager.sending_offsets() ? "sendOffsetsToTransaction" : "";
+}
+
+// Each call throws after max.block.ms, but its requests continue. The application repeats the call,
+// as Kafka requires, except that a Transformer aborts after sendOffsetsToTransaction().
+void Producer::enforce_max_block(Env const& env, Out& out)
+{
+    BlockedCall& call = transactions_.blocked;
+    std::string_view const name = blocked_call();
+    if (name != call.name || transactions_.next != call.transaction)
+        call = {name, transactions_.next,
+                name.empty() ? Instant::never()
+                             : std::max(env.now, active_.from) + config_.max_block};
+    if (env.now < call.deadline)
+        return;
+    out.note(words::TransactionCallTimedOut{config_.transactional_id, name});
+    out.observe(ClientError{client_, std::string(name), "TimeoutException"});
+    call.timed_out = true;
+    call.deadline = env.now + std::max(config_.max_block, min_call_interval);
 }
 
 void Producer::maybe_end_transaction(Env const& env, Out& out)

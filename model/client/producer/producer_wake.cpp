@@ -82,6 +82,7 @@ Instant Producer::next_wake(Env const& env)
     if (TransactionManager const* const manager = sender_.transactions()) {
         std::optional<OpenTransaction> const& open = transactions_.open;
         consider(manager->retry_at());
+        consider(transactions_.blocked.deadline);
         if (transactions_.new_instance_at != Instant::never())
             consider(transactions_.new_instance_at);
         if (open && !open->ending && transactions_.spec.within && !served_)

@@ -437,6 +437,7 @@ void Sender::on_transaction_response(Turn const& at, Message const& message)
 // RecordAccumulator.abortUndrainedBatches: what was never sent will not be.
 void Sender::abort_undrained(Turn const& at)
 {
+    Error const cause = transactions_->last_error();
     for (Accumulator::Queue& queue : accumulator_.queues()) {
         std::vector<BatchId> unsent;
         for (BatchId const id : queue.batches)
@@ -444,7 +445,7 @@ void Sender::abort_undrained(Turn const& at)
                 unsent.push_back(id);
         for (BatchId const id : unsent) {
             accumulator_.withdraw(id);
-            fail(at, id, Error::transaction_abortable, false);
+            report_failure(at, id, cause == Error::none ? Error::transaction_aborted : cause);
         }
     }
 }

@@ -160,6 +160,7 @@ private:
     void conclude(Turn const& at, BatchId id, ProducePartitionResponse const& answer);
     void succeed(Turn const& at, BatchId id, Offset base_offset);
     void fail(Turn const& at, BatchId id, Error error, bool adjust, bool expired = false);
+    void report_failure(Turn const& at, BatchId id, Error error);
     void split(Turn const& at, BatchId id);
     void abort(Turn const& at, Error error);
     TopicPartition partition_of(ProducerBatch const& batch) const;

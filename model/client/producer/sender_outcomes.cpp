@@ -182,11 +182,17 @@ void Sender::succeed(Turn const& at, BatchId id, Offset base_offset)
 // used.
 void Sender::fail(Turn const& at, BatchId id, Error error, bool adjust, bool expired)
 {
-    ProducerBatch& batch = accumulator_.pool()[id];
+    ProducerBatch const& batch = accumulator_.pool()[id];
     if (idempotent_)
         sequences_.failed(accumulator_.pool(), id, batch.queue, error, adjust);
     if (transactions_ && !failed_)
         transactions_->on_batch_failed(error, expired);
+    report_failure(at, id, error);
+}
+
+void Sender::report_failure(Turn const& at, BatchId id, Error error)
+{
+    ProducerBatch& batch = accumulator_.pool()[id];
     bool const definite = !batch.maybe_kept;
     (definite ? at.statistics.records_failed : at.statistics.records_unknown) +=
         static_cast<std::uint64_t>(batch.records);

@@ -30,6 +30,12 @@ final class Failure {
         return Errors.UNKNOWN_SERVER_ERROR;
     }
 
+    // The unsent records of an aborted transaction fail with an exception that has no error code.
+    static String name(Throwable error) {
+        return error instanceof TransactionAbortedException ? "TransactionAbortedException"
+                                                            : of(error).name();
+    }
+
     static boolean isRefusal(Errors error, int acks) {
         return REFUSALS.contains(error) || (acks == 1 && REFUSALS_OF_LEADER.contains(error));
     }

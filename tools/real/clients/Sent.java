@@ -44,7 +44,7 @@ final class Sent implements Callback {
             by.say(Fact.of("RecordsFailed", Clock.now(), by.client())
                        .at(partition == null ? new TopicPartition(topic, -1) : partition)
                        .with("record", number)
-                       .with("error", Failure.of(error).name())
+                       .with("error", Failure.name(error))
                        .with("definite", thrown || by.isDefinite(partition, at, error)));
             return;
         }

@@ -32,7 +32,7 @@ kafka::Error error_by_name(std::string const& name)
 {
     static std::map<std::string, kafka::Error> const by_name = [] {
         std::map<std::string, kafka::Error> all;
-        for (std::int16_t code = -1; code < 200; ++code)
+        for (auto code = static_cast<int>(kafka::Error::transaction_aborted); code < 200; ++code)
             all.emplace(to_string(static_cast<kafka::Error>(code)),
                         static_cast<kafka::Error>(code));
         return all;
