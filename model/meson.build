@@ -202,6 +202,7 @@ model_sources = [
   'cluster/cluster.cpp',
   'cluster/controllers.cpp',
   'cluster/deed.cpp',
+  'cluster/differences.cpp',
   'cluster/docket.cpp',
   'cluster/external/cluster_inputs.cpp',
   'cluster/faults/chaos.cpp',

@@ -104,7 +104,8 @@ void Metadata::maybe_update(Env const& env, NetworkClient& network, Out& out)
             without_progress_ = 0;  // Only of age.
         network.send(
             env, *node,
-            MetadataRequest{topics_, {config_.wants_features}, {config_.all_topics}, {creates()}},
+            MetadataRequest{
+                topics_, {config_.wants_features}, {config_.all_topics}, {creates(env.now)}},
             cookie, out);
         under_way_ = true;
         return;
@@ -123,9 +124,12 @@ bool Metadata::must_start_over(Env const& env) const
 }
 
 // allowAutoTopicCreation
-std::vector<std::string> Metadata::creates() const
+std::vector<std::string> Metadata::creates(Instant now) const
 {
-    std::vector<std::string> names = config_.creates.always;
+    std::vector<std::string> names;
+    for (TopicsByAsking::Topic const& topic : config_.creates.unseen)
+        if (now >= topic.from)
+            names.push_back(topic.name);
     if (config_.creates.once_seen)
         for (ClusterView::Topic const& topic : view_.topics())
             if (topic.partitions.empty())

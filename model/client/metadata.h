@@ -88,7 +88,7 @@ private:
     Instant next_update() const;
     bool must_start_over(Env const& env) const;
     void refreshed(Env const& env);
-    std::vector<std::string> creates() const;
+    std::vector<std::string> creates(Instant now) const;
 
     Config config_;
     std::vector<std::string> topics_;

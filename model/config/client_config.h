@@ -31,7 +31,11 @@ std::optional<PartitionerClass> partitioner_class_of(std::string_view name);
 
 // Which topics a client may have created by asking for metadata of them.
 struct TopicsByAsking {
-    std::vector<std::string> always;
+    struct Topic {
+        std::string name;
+        sim::Instant from;
+    };
+    std::vector<Topic> unseen;
     bool once_seen{false};  // And each that it has known, when it is there no more.
 };
 

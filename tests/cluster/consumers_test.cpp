@@ -191,18 +191,4 @@ TEST_CASE("since 4.3 a topic that nobody describes has the controller's replicat
     }
 }
 
-TEST_CASE("a deleted topic comes back by itself where the scenario says that brokers create topics")
-{
-    for (bool const said : {false, true}) {
-        CAPTURE(said);
-        std::vector<std::string> set{
-            R"(/timeline=[{ "at": "20s", "do": "delete-topic", "with": { "topic": "orders" } }])"};
-        if (said)
-            set.emplace_back("/cluster/config/auto.create.topics.enable=true");
-        ModelCluster cluster(set);
-        cluster.run_until(40);
-        CHECK((cluster.leader() > 0) == said);
-    }
-}
-
 }  // namespace odradek::kafka::test

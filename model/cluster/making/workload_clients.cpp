@@ -59,13 +59,27 @@ std::int64_t key_cardinality(Scenario const& scenario, std::string const& topic,
     return most;
 }
 
-// Where the scenario says that brokers create topics: those that it does not describe, and those
-// that were deleted. The others are there before anybody could create them by asking.
+// The time from which a missing topic has been deleted, and is not just waiting to be created.
+sim::Instant first_deletion(Scenario const& scenario, std::string const& topic)
+{
+    constexpr sim::Duration latest_creation{35'000'000'000};
+    sim::Instant first = sim::Instant::never();
+    for (Step const& step : scenario.timeline)
+        if (auto const* const deletion = std::get_if<DeleteTopicDetails>(&step.action.with);
+            deletion != nullptr && deletion->topic == topic) {
+            auto const* const fixed = std::get_if<At>(&step.trigger);
+            first =
+                std::min(first, sim::Instant{} + (fixed != nullptr ? fixed->at : latest_creation));
+        }
+    return first;
+}
+
+// A client asks for the creation of deleted topics, and of undefined ones if the scenario sets
+// auto.create.topics.enable. It waits for the first creation of every other topic.
 TopicsByAsking created_by_asking(Scenario const& scenario, std::vector<std::string> const& topics)
 {
     TopicsByAsking creates;
-    if (scenario.cluster.config.find("auto.create.topics.enable") == scenario.cluster.config.end())
-        return creates;
+    bool const creates_undefined = scenario.cluster.config.contains("auto.create.topics.enable");
     auto const is_made = [&](std::string const& name) {
         return std::any_of(scenario.topics.begin(), scenario.topics.end(),
                            [&](Topic const& topic) { return topic.name == name; }) ||
@@ -76,8 +90,9 @@ TopicsByAsking created_by_asking(Scenario const& scenario, std::vector<std::stri
                    });
     };
     for (std::string const& name : topics)
-        if (!is_made(name))
-            creates.always.push_back(name);
+        creates.unseen.push_back({name, creates_undefined && !is_made(name)
+                                            ? sim::Instant{}
+                                            : first_deletion(scenario, name)});
     creates.once_seen = true;
     return creates;
 }

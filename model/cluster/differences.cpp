@@ -1,0 +1,223 @@
+#include "model/cluster/differences.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "model/cluster/process.h"
+#include "model/config/values.h"
+#include "model/scenario/extensions.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+struct TopicHistory {
+    std::int32_t partitions{0};  // 0 if the scenario does not define the topic.
+    std::int32_t replicas{0};
+    std::optional<sim::Instant> deleted{};  // Empty again once a step recreates the topic.
+};
+
+bool subscribes_or_produces(Workload const& workload, std::string const& topic)
+{
+    auto const has = [&](std::vector<std::string> const& topics) {
+        return std::find(topics.begin(), topics.end(), topic) != topics.end();
+    };
+    if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
+        return has(transform->topics) || has(transform->to);
+    if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
+        return has(reader->topics);
+    auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
+    return producer != nullptr && has(producer->topics);
+}
+
+bool has_consumer_protocol(Workload const& workload)
+{
+    auto const is_set = [](ConfigMap const& config) {
+        auto const found = config.find("group.protocol");
+        return found != config.end() && lower(found->second) == "consumer";
+    };
+    if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
+        return is_set(transform->consumer_config);
+    auto const* const reader = std::get_if<ReaderWorkload>(&workload.is);
+    return reader != nullptr && is_set(reader->config);
+}
+
+class DifferenceReview {
+public:
+    DifferenceReview(RunHistory const& past, Situation const& cluster)
+        : past_(past), cluster_(cluster), scenario_(cluster.scenario)
+    {
+    }
+
+    std::vector<Notice> notices()
+    {
+        for (Topic const& topic : scenario_.topics)
+            topics_[topic.name] = {topic.partitions, topic.replication_factor};
+        for (Deed const& step : past_.steps.applied)
+            see_step(step);
+        for (auto const& [name, history] : topics_)
+            review_topic(name, history);
+        review_features();
+        if (scenario_.cluster.has_machines() && !scenario_.expect.metrics.empty())
+            review_performance();
+        return std::move(notices_);
+    }
+
+private:
+    void differs(std::string about, std::string const& text)
+    {
+        Notice notice{"model-differs", std::move(about), "the model differs from Kafka: " + text};
+        if (std::none_of(notices_.begin(), notices_.end(),
+                         [&](Notice const& known) { return known.what == notice.what; }))
+            notices_.push_back(std::move(notice));
+    }
+
+    BrokerConfig const& broker_config() const
+    {
+        return *cluster_.engine.process(cluster_.roster.brokers().front())
+                    .as<Broker>()
+                    ->config()
+                    .broker;
+    }
+
+    bool succeeded(Deed const& step) const
+    {
+        auto const& results =
+            cluster_.engine.process(cluster_.roster.admin()).as<Admin>()->results();
+        for (auto const& [number, asked] : past_.asked.requests())
+            if (asked == Asked{step.step, step.at})
+                return number < results.size() && results[number].error == Error::none;
+        return true;  // The requests of random faults are not recorded.
+    }
+
+    void see_step(Deed const& step)
+    {
+        auto const& details = step.action.with;
+        if (auto const* const created = std::get_if<CreateTopicDetails>(&details);
+            created && succeeded(step)) {
+            Topic const& topic = created->topic;
+            if (!topics_.contains(topic.name))
+                review_first_creation(topic.name, step.at);
+            topics_[topic.name] = {topic.partitions, topic.replication_factor};
+        } else if (auto const* const added = std::get_if<AddPartitionsDetails>(&details);
+                   added && !topics_[added->topic].deleted && succeeded(step)) {
+            topics_[added->topic].partitions = added->partitions;
+        } else if (auto const* const deleted = std::get_if<DeleteTopicDetails>(&details);
+                   deleted && succeeded(step)) {
+            topics_[deleted->topic].deleted = step.at;
+        } else if (auto const* const config = std::get_if<ConfigDetails>(&details)) {
+            review_config_change(config->set);
+        }
+    }
+
+    void review_first_creation(std::string const& topic, sim::Instant at)
+    {
+        for (Workload const& workload : scenario_.workloads)
+            if (sim::Instant{} + workload.start < at && subscribes_or_produces(workload, topic) &&
+                broker_config().auto_create_topics_enable)
+                return differs(
+                    topic,
+                    fmt::format(
+                        "{} waited for the step that creates topic {}, but a "
+                        "Kafka client would auto-create it first; start the workload later, or set "
+                        "auto.create.topics.enable=false",
+                        workload.name, topic));
+    }
+
+    void review_config_change(ConfigMap const& changed)
+    {
+        for (auto const& [key, value] : changed)
+            if (key == "segment.index.bytes" || key == "log.index.size.max.bytes" ||
+                key.ends_with("index.interval.bytes"))
+                differs(key, "the change of " + key + " also applied to active segments");
+            else if (key == "producer.id.expiration.ms")
+                differs(key, "the change of " + key + " can take effect one check early");
+            else if (key == "num.recovery.threads.per.data.dir" &&
+                     scenario_.run.kafka >= KafkaVersion{4, 1})
+                differs(key, "log recovery ignores a dynamic " + key);
+    }
+
+    void review_topic(std::string const& name, TopicHistory const& history)
+    {
+        auto const topic = cluster_.image().topic(std::string_view(name));
+        if (!topic)
+            return;
+        if (broker_config().remote_log_storage_system_enable) {
+            auto const config = resolve_topic_config(
+                scenario_.run.kafka, cluster_.image().topic_configs(name), broker_config());
+            if (config->remote_storage_enable && config->retention_bytes >= 0)
+                differs("retention.bytes",
+                        "retention.bytes deletes tiered records too early more often in Kafka "
+                        "(finished-upload-counts-twice)");
+        }
+        std::vector<std::string> const& names = cluster_.names.topics();
+        if (std::count(names.begin(), names.end(), name) < 2)
+            return;
+        if (history.deleted)
+            notices_.push_back(
+                {"topic-recreated", name,
+                 fmt::format("topic {} was deleted at {}, but a client recreated it "
+                             "(auto.create.topics.enable): its partition count is now {}{}, and "
+                             "its replication factor {}{}",
+                             name, to_string(*history.deleted), topic->partition_count(),
+                             former(history.partitions, topic->partition_count()),
+                             topic->partition(0).replicas.size(),
+                             former(history.replicas, std::ssize(topic->partition(0).replicas)))});
+        for (Workload const& workload : scenario_.workloads)
+            if (scenario_.run.kafka >= KafkaVersion{4, 2} && has_consumer_protocol(workload) &&
+                subscribes_or_produces(workload, name))
+                differs(name, "offsets of the recreated topic " + name +
+                                  " are committed and deleted as in Kafka 4.1");
+    }
+
+    static std::string former(std::int64_t before, std::int64_t now)
+    {
+        return before == 0 || before == now ? "" : fmt::format(" instead of {}", before);
+    }
+
+    void review_features()
+    {
+        if (scenario_.run.kafka < KafkaVersion{4, 0} &&
+            std::any_of(scenario_.workloads.begin(), scenario_.workloads.end(),
+                        has_consumer_protocol))
+            differs("group.protocol", "group.protocol=consumer uses the client of Kafka 4.0");
+        if (scenario_.run.kafka < KafkaVersion{4, 4} && uses_share_groups(scenario_) &&
+            !past_.steps.applied.empty())
+            differs("share-group",
+                    "share groups retry state writes and fail pending commits as in Kafka 4.4");
+        for (Notice const& incident : past_.incidents.notices())
+            if (scenario_.cluster.zookeeper && incident.name == "server-halted" &&
+                incident.about.starts_with("controller"))
+                differs(
+                    "migrate",
+                    "a controller that halts during a migration is restarted, and "
+                    "brokers that Kafka leaves fenced after a failed metadata copy are unfenced");
+    }
+
+    void review_performance()
+    {
+        if (uses_share_groups(scenario_))
+            differs("machine", "the CPU costs of share group requests are not calibrated");
+        if (broker_config().remote_log_storage_system_enable)
+            differs("machine", "the threads of tiered storage use no CPU time or heap");
+    }
+
+    RunHistory const& past_;
+    Situation const& cluster_;
+    Scenario const& scenario_;
+    std::map<std::string, TopicHistory> topics_;
+    std::vector<Notice> notices_;
+};
+
+}  // namespace
+
+std::vector<Notice> difference_notices(RunHistory const& past, Situation const& cluster)
+{
+    return DifferenceReview(past, cluster).notices();
+}
+
+}  // namespace odradek::kafka

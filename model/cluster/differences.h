@@ -1,0 +1,13 @@
+// Notices for runs that meet a difference from Kafka (model/differences.md), or in which clients
+// undo the deletion of a topic.
+#pragma once
+
+#include <vector>
+
+#include "model/cluster/outcome/notices.h"
+
+namespace odradek::kafka {
+
+std::vector<Notice> difference_notices(RunHistory const& past, Situation const& cluster);
+
+}  // namespace odradek::kafka
