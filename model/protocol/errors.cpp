@@ -40,6 +40,7 @@ constexpr ErrorRow error_rows[] = {
     {Error::concurrent_transactions, "CONCURRENT_TRANSACTIONS", true, false},
     {Error::transaction_coordinator_fenced, "TRANSACTION_COORDINATOR_FENCED", false, false},
     {Error::transactional_id_not_found, "TRANSACTIONAL_ID_NOT_FOUND", false, false},
+    {Error::producer_closed, "ProducerClosed", false, false},
     {Error::transaction_aborted, "TransactionAbortedException", false, false},
     {Error::transaction_abortable, "TRANSACTION_ABORTABLE", false, false},
     {Error::record_list_too_large, "RECORD_LIST_TOO_LARGE", false, false},

@@ -9,6 +9,7 @@
 namespace odradek::kafka {
 
 enum class Error : std::int16_t {
+    producer_closed = -3,      // The application closed the producer during send().
     transaction_aborted = -2,  // TransactionAbortedException, which only the client raises.
     unknown_server_error = -1,
     none = 0,

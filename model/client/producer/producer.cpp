@@ -114,7 +114,7 @@ void Producer::on_shutdown(Env const& env, Out& out)
     shutting_down_ = true;
     arrivals_.stop_now();
     if (call_)
-        fail_call(Error::unknown_server_error, SendFails::Because::closed, out);
+        fail_call(Error::producer_closed, SendFails::Because::closed, out);
     out.note(ProducerStep{ProducerStep::Kind::closes, sender_.accumulator().incomplete()});
     run(env, out);
 }
