@@ -41,12 +41,11 @@ std::string with_name(std::string_view deflated, std::string_view raw, std::uint
     return bytes;
 }
 
-std::string deflated(std::string_view raw)
+std::string deflated(std::string_view raw, int effort = Z_DEFAULT_COMPRESSION)
 {
     z_stream stream{};
     // Negative window bits: without a header of its own.
-    int const made =
-        deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, -MAX_WBITS, 8, Z_DEFAULT_STRATEGY);
+    int const made = deflateInit2(&stream, effort, Z_DEFLATED, -MAX_WBITS, 8, Z_DEFAULT_STRATEGY);
     ENSURE(made == Z_OK, "zlib initialization must succeed");
     std::string bytes(deflateBound(&stream, static_cast<uLong>(raw.size())), '\0');
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(raw.data()));
@@ -82,6 +81,8 @@ std::string gzip_by_library(std::string_view raw) { return with_name(deflated(ra
 std::optional<std::string> gzip_of(std::string_view raw, std::uint64_t size)
 {
     std::string body = deflated(raw);
+    if (gzip_header + body.size() + trailer > size)
+        body = deflated(raw, Z_BEST_COMPRESSION);
     if (gzip_header + body.size() + trailer > size)
         body = stored_blocks(raw);
     std::uint64_t const least = gzip_header + body.size() + trailer;

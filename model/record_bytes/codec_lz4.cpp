@@ -4,6 +4,7 @@
 // format is described by lz4_Block_format.md.
 #include <lz4.h>
 #include <lz4frame.h>
+#include <lz4hc.h>
 
 #include <algorithm>
 #include <vector>
@@ -173,12 +174,16 @@ std::optional<std::string> widened(std::string_view block, std::string_view raw,
     return block_of(sequences, raw);
 }
 
-std::string compressed_block(std::string_view raw)
+// Level 0 is the fast compressor.
+std::string compressed_block(std::string_view raw, int hc_level = 0)
 {
     std::string bytes(static_cast<std::size_t>(LZ4_compressBound(static_cast<int>(raw.size()))),
                       '\0');
-    int const size = LZ4_compress_default(raw.data(), bytes.data(), static_cast<int>(raw.size()),
-                                          static_cast<int>(bytes.size()));
+    int const length = static_cast<int>(raw.size());
+    int const room = static_cast<int>(bytes.size());
+    int const size = hc_level == 0
+                         ? LZ4_compress_default(raw.data(), bytes.data(), length, room)
+                         : LZ4_compress_HC(raw.data(), bytes.data(), length, room, hc_level);
     ENSURE(size > 0, "lz4 compression must succeed");
     bytes.resize(static_cast<std::size_t>(size));
     return bytes;
@@ -205,7 +210,8 @@ std::string lz4_by_library(std::string_view raw)
     return bytes;
 }
 
-std::optional<std::string> lz4_of(std::string_view raw, std::uint64_t size)
+static std::optional<std::string> lz4_at_level(std::string_view raw, std::uint64_t size,
+                                               int hc_level)
 {
     struct Block {
         std::string_view raw;
@@ -216,7 +222,7 @@ std::optional<std::string> lz4_of(std::string_view raw, std::uint64_t size)
     std::uint64_t least = frame_header.size() + end_mark_bytes;
     for (std::size_t at = 0; at < raw.size(); at += lz4_block) {
         Block block{raw.substr(at, lz4_block), {}, 0};
-        block.compressed = compressed_block(block.raw);
+        block.compressed = compressed_block(block.raw, hc_level);
         if (block.compressed.size() < block.raw.size())
             block.saved = block.raw.size() - block.compressed.size();
         least += length_bytes + block.raw.size() - block.saved;
@@ -241,6 +247,12 @@ std::optional<std::string> lz4_of(std::string_view raw, std::uint64_t size)
     }
     put_le32(bytes, 0);
     return bytes;
+}
+
+std::optional<std::string> lz4_of(std::string_view raw, std::uint64_t size)
+{
+    auto fast = lz4_at_level(raw, size, 0);
+    return fast ? fast : lz4_at_level(raw, size, LZ4HC_CLEVEL_MAX);
 }
 
 Decompressed unlz4(std::string_view bytes, std::uint64_t bytes_max)

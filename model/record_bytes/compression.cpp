@@ -58,7 +58,7 @@ void compress(Codec codec, std::string_view raw, std::uint64_t size, std::string
                       : codec == Codec::lz4    ? lz4_of(raw, size)
                       : codec == Codec::zstd   ? zstd_of(raw, size)
                                                : std::optional{std::string(raw)};
-    // The size model underestimates long texts, and correcting it would change existing digests.
+    // The size model is an empirical upper bound, which another codec version could exceed.
     if (!made)
         throw sim::StorageError({},
                                 fmt::format("cannot encode a simulated batch: {} does not compress "

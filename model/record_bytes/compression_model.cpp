@@ -13,23 +13,40 @@ struct CodecModel {
     std::uint64_t per_record;      // What telling two records apart takes beyond their framing ...
     std::uint64_t per_number;      // ... and their numbers, where values have room for them.
     std::uint64_t frame;           // Once.
+    std::uint64_t window;          // The greatest distance at which it reliably finds a repetition.
+    std::uint64_t block;           // It forgets all earlier input after this many bytes.
 };
 
 CodecModel model_of(Codec codec)
 {
     switch (codec) {
     case Codec::gzip:
-        return {64, 2, 7, 28};
+        return {64, 2, 7, 28, 8'192, UINT64_MAX};
     case Codec::snappy:
-        return {14, 5, 10, 36};
+        return {14, 5, 10, 36, 2'048, snappy_chunk};
     case Codec::lz4:
-        return {24, 5, 12, 24};
+        return {24, 5, 12, 24, 4'096, lz4_block};
     case Codec::zstd:
-        return {64, 2, 7, 28};
+        return {64, 2, 7, 28, 65'536, UINT64_MAX};
     case Codec::none:
         break;
     }
-    return {1, 0, 0, 0};
+    return {1, 0, 0, 0, 0, UINT64_MAX};
+}
+
+// Placeholders count in full. The constant text counts in full at the start of each block, and as
+// back-references afterwards.
+std::uint64_t text_bytes(CodecModel const& model, Compressible const& is)
+{
+    // With tombstones, `constant` is too high and hides the bytes of placeholders.
+    std::uint64_t const per_place = is.has_tombstones ? 32 : 12;
+    std::uint64_t const constant = std::min(is.value_bytes, is.plain_bytes * is.records);
+    if (is.records == 0 || is.text_bytes + (is.raw_bytes - constant) / is.records > model.window)
+        return is.raw_bytes;
+    // Codecs skip ahead in input without matches, so they can miss the first repetition.
+    std::uint64_t const copies = 2 * (is.raw_bytes / model.block + 1);
+    return copies * is.text_bytes + is.value_bytes - constant +
+           constant * 3 / (2 * model.sequence_ratio) + is.records * (is.places + 1) * per_place;
 }
 
 // What stands around values (lengths, deltas, keys, headers) counts in full: it is short and
@@ -51,13 +68,8 @@ std::uint64_t modelled_bytes(Codec codec, Compressible const& is)
         if (codec == Codec::zstd)
             return once + 64 + around + numbers / 4 + is.value_bytes * 21 / 32;
         break;
-    case RecordShape::Filling::text: {
-        // What stands between two places is found again, or it is too short to be looked for.
-        constexpr std::uint64_t seam = 8;
-        std::uint64_t const again = std::min(is.value_bytes, is.plain_bytes * is.records);
-        return once + 64 + is.plain_bytes + around + (is.value_bytes - again) +
-               is.records * (is.places + 1) * seam;
-    }
+    case RecordShape::Filling::text:
+        return once + 64 + around + text_bytes(model, is);
     case RecordShape::Filling::random:
         break;
     }
@@ -86,6 +98,8 @@ Compressible compressible(RecordShape const* shape, std::uint64_t raw_bytes,
         is.name_bytes = shape->description().sender.size() + colon_number_space;
         is.filling = shape->description().filling;
         is.plain_bytes = shape->description().text.plain_size();
+        is.text_bytes = shape->description().text.text().size();
+        is.has_tombstones = shape->description().tombstones.numerator != 0;
         is.places = shape->description().text.places();
     }
     return is;

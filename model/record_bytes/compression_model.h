@@ -19,6 +19,8 @@ struct Compressible {
     // Of texts: what is the same in each, and how many places differ.
     std::uint64_t plain_bytes{0};
     std::uint64_t places{0};
+    std::uint64_t text_bytes{0};  // As written, with all alternatives of its placeholders.
+    bool has_tombstones{false};
 };
 
 // Bytes behind the batch header. With Codec::none: raw_bytes.

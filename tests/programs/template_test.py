@@ -111,19 +111,6 @@ class TemplateTest(ProgramTest):
         self.assertEqual(dump.stdout.count("key: order-"), 480)
         self.assertIn("key: order-480 payload: 480 0 1 2", dump.stdout)
 
-    def test_a_text_that_exceeds_its_modelled_size_is_refused(self):
-        value = {"text": "{number} " + " ".join(map(str, range(1000)))}
-        config = {"compression.type": "snappy", "linger.ms": 200}
-        shop = {"type": "producer", "topic": "orders", "value": value, "config": config}
-        path = self.write_scenario(scenario_with({"shop": shop}))
-        for command, *options in (
-            ["run", "--backend", "posix", "--data", "files"],
-            ["test", "--", *fixture("dump_topic", "orders", 3, 10, "records.json")],
-        ):
-            done = self.odradek(command, path, "--seed", 1, *options)
-            self.assertEqual(done.returncode, 74, done)
-            self.assertIn("with a `template`", done.stderr)
-
 
 if __name__ == "__main__":
     unittest.main(verbosity=2)
