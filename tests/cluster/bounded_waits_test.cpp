@@ -67,7 +67,7 @@ TEST_CASE("a transaction completes when its topic is deleted while a marker wait
          R"(/workloads={"p": {"type": "producer", "topic": "orders", "rate": "10/s",
             "start": "5s", "stop": "15s", "transactions": {"records": 1000},
             "config": {"transactional.id": "p", "transaction.timeout.ms": 15000}}})",
-         "/run/settle=60s",
+         "/run/settle=60s", "/cluster/config/auto.create.topics.enable=false",
          R"(/timeline=[{"at": "10s", "do": "crash", "target": "broker:4", "for": "40s"},
             {"at": "45s", "do": "delete-topic", "with": {"topic": "orders"}}])"},
         1);

@@ -37,7 +37,8 @@ TEST_CASE(
                 R"({ "type": "consumer-group", "group": "billing", "topics": ["orders"],
                      "config": { "auto.offset.reset": "earliest", "group.protocol": ")" +
                     protocol + "\" } }",
-                {R"(/timeline=[{ "at": "20s", "do": "delete-topic", "with": { "topic": "orders" } },
+                {"/cluster/config/auto.create.topics.enable=false",
+                 R"(/timeline=[{ "at": "20s", "do": "delete-topic", "with": { "topic": "orders" } },
                                { "at": ")" +
                  again + R"(", "do": "create-topic", "with": { "topic": "orders" } }])"}));
             cluster.run_until(20);

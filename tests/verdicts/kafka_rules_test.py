@@ -1,0 +1,179 @@
+"""Rules of Kafka that decide a verdict, and the notices for the remaining differences."""
+
+import random
+import unittest
+
+from launcher import call, call_json, main
+
+PRODUCER = {"type": "producer", "topic": "t", "rate": "5/s", "start": "5s"}
+TRANSACTIONAL = {**PRODUCER, "transactions": {"records": 10},
+                 "config": {"transactional.id": "x", "max.block.ms": 3000}}
+GROUP = {"type": "consumer-group", "group": "g", "topics": ["t"],
+         "config": {"auto.offset.reset": "earliest"}}
+POSIX = ("--backend", "posix", "--data", "files")
+
+
+def step(at, action, target=None, seconds=None, **details):
+    fields = {"at": f"{at}s", "do": action, "target": target, "for": seconds and f"{seconds}s",
+              "with": details}
+    return {key: value for key, value in fields.items() if value}
+
+
+def scenario(*timeline, seconds=40, topic=None, config=None, **workloads):
+    return {
+        "version": 1, "name": "case", "run": {"kafka": "4.4", "seed": 1, "duration": f"{seconds}s"},
+        "cluster": {"brokers": {"count": 3},
+                    "config": {"offsets.topic.num.partitions": 1,
+                               "transaction.state.log.num.partitions": 1, **(config or {})}},
+        "topics": {"t": topic or {"assignment": {"0": [1, 2, 3]}}},
+        "workloads": {"p": PRODUCER, **workloads}, "timeline": list(timeline)}
+
+
+def with_zookeeper(case):
+    case["run"]["kafka"] = "3.9"
+    case["cluster"].update(controllers={"mode": "zookeeper"}, zookeeper={"count": 1})
+    return case
+
+
+def notices(result, name):
+    return [notice for notice in result["notices"] if notice["name"] == name]
+
+
+def errors(result):
+    return {(error["call"], error["error"]) for error in result["clientErrors"]}
+
+
+class Case(unittest.TestCase):
+    def result(self, case, *arguments, code=0):
+        status, output = call_json("run", case, *arguments)
+        result = output["runs"][0] if "runs" in output else output
+        self.assertEqual(status, code, (result["violations"], result["notices"]))
+        return result
+
+
+class Brokers(Case):
+    def test_a_broker_exits_if_zookeeper_has_another_cluster_id(self):
+        loss = [step(10, "shutdown", "brokers", 25), step(30, "disk-wipe", "zookeepers")]
+        for more, halted in ([], 3), ([step(30, "disk-wipe", "broker:1")], 2):
+            result = self.result(with_zookeeper(scenario(*loss, *more)), code=1)
+            self.assertEqual(halted, sum("cluster.id" in str(notice)
+                                         for notice in notices(result, "server-halted")))
+
+    def test_brokers_that_restart_before_they_reach_zookeeper_join(self):
+        case = scenario(step(0, "crash", "zookeepers", 4), step(1, "crash", "brokers", 1),
+                        step(20, "rolling-restart"))
+        self.assertFalse(notices(self.result(with_zookeeper(case)), "server-halted"))
+
+    def test_a_record_is_not_committed_or_read_before_its_flush(self):
+        self.result(scenario(
+            step(9.5, "disk", "broker:1", 1, fsync="2s"), step(10.6, "power-loss", "broker:1", 5),
+            topic={"assignment": {"0": [1]}, "config": {"flush.messages": 1}}, c=GROUP))
+
+    def test_flushes_on_a_replaced_disk_are_forgotten_without_a_leader(self):
+        self.result(with_zookeeper(scenario(
+            step(10, "disk-wipe", "broker:2", 55), step(40, "crash", "broker:1", 50),
+            step(75, "clean-restart", "broker:2"), seconds=100, p={**PRODUCER, "stop": "8s"},
+            topic={"assignment": {"0": [1, 2]}, "config": {"flush.messages": 1}})))
+
+    def test_static_replication_throttles_are_ignored_with_a_warning(self):
+        for side in "leader", "follower":
+            key = f"{side}.replication.throttled."
+            case = scenario(
+                step(30, "reassign", partitions=[
+                    {"topic": "t", "partition": 0, "replicas": [1, 2, 3]}]),
+                topic={"assignment": {"0": [1, 2]}, "config": {key + "replicas": "*"}},
+                config={key + "rate": 100}, p={**PRODUCER, "value": {"size": 500000}})
+            case["expect"] = {"final": ["reassignments-complete"]}
+            done = call("run", case)
+            self.assertEqual(done.returncode, 0, done)
+            self.assertIn(key + "rate", done.stderr)
+
+
+class Clients(Case):
+    def test_a_client_recreates_a_deleted_topic_unless_that_is_disabled(self):
+        for start in "5s", "25s":
+            case = scenario(step(20, "delete-topic", topic="t"), topic={"partitions": 6},
+                            p={**PRODUCER, "start": start})
+            self.assertIn("1 instead of 6", str(notices(self.result(case), "topic-recreated")))
+        case = scenario(step(20, "delete-topic", topic="t"),
+                        config={"auto.create.topics.enable": False})
+        self.assertFalse(notices(self.result(case), "topic-recreated"))
+
+    def test_transactional_calls_time_out_and_are_repeated(self):
+        for at, abort, name in ((4, 0, "initTransactions"), (10, 0, "commitTransaction"),
+                                (10, 1, "abortTransaction")):
+            producer = {**TRANSACTIONAL, "transactions": {"records": 10, "abort": abort}}
+            result = self.result(scenario(step(at, "isolate", "client:p", 8), p=producer))
+            self.assertIn((name, "TimeoutException"), errors(result))
+
+    def test_a_pipeline_aborts_when_sending_offsets_times_out(self):
+        case = scenario(
+            step(15, "pause", "coordinator:g", 6), topic={"partitions": 3, "replicationFactor": 3},
+            x={"type": "transform", "group": "g", "topics": ["t"], "to": "u",
+               "pattern": "exactly-once", "producerConfig": {"max.block.ms": 2000},
+               "consumerConfig": GROUP["config"]}, p={**PRODUCER, "value": {"size": 20000}})
+        case["topics"]["u"] = {"replicationFactor": 3}
+        self.assertIn(("sendOffsetsToTransaction", "TimeoutException"), errors(self.result(case)))
+
+    def test_unsent_records_of_an_aborted_transaction_have_no_broker_error(self):
+        producer = {**TRANSACTIONAL, "transactions": {"records": 10, "abort": 0.5}}
+        self.assertEqual(errors(self.result(scenario(p=producer))),
+                         {("send", "TransactionAbortedException")})
+
+
+class Steps(Case):
+    def test_an_unmatched_heal_heals_nothing(self):
+        self.result(scenario(
+            {**step(10, "partition"), "between": ["broker:1", "broker:[2-3]"]},
+            step(11, "heal", ["broker:2", "!broker:2"]), step(20, "crash", "broker:1"),
+            p={**PRODUCER, "config": {"acks": "1"}}), code=1)
+
+    def test_a_partition_with_an_empty_side_is_inconclusive(self):
+        case = scenario({**step(10, "partition"), "between": ["leader:t-0", "follower:t-0"]},
+                        topic={"replicationFactor": 1})
+        self.assertTrue(notices(self.result(case, code=2), "step-met-nobody"))
+
+    def test_steps_can_name_the_topics_of_coordinators(self):
+        for name in "__consumer_offsets", "__transaction_state":
+            self.result(scenario(
+                step(15, "reassign", partitions=[
+                    {"topic": name, "partition": 0, "replicas": [3, 2, 1]}]),
+                step(20, "clean-restart", f"leader:{name}-0"), p=TRANSACTIONAL, c=GROUP))
+
+    def test_a_wiped_broker_restarts_without_a_duration(self):
+        self.result(scenario(step(10, "disk-wipe", "broker:3"),
+                             step(35, "pause", ["isr:t-0", "!broker:[1-2]"], 1)))
+
+
+class Files(Case):
+    def test_long_texts_can_be_written_with_every_codec(self):
+        draw = random.Random(1)
+        texts = ["the quick brown fox " * 500, " ".join(map(str, range(400))),
+                 "".join(draw.choices("01", k=3000)), draw.randbytes(20000).hex()]
+        workloads = {
+            f"{codec}{index}": {**PRODUCER, "rate": "unlimited", "records": 100000 // len(text) + 2,
+                                "value": {"text": "{number} " + text},
+                                "config": {"compression.type": codec, "batch.size": 500000}}
+            for codec in ("gzip", "snappy", "lz4", "zstd") for index, text in enumerate(texts)}
+        self.result(scenario(seconds=8, topic={"replicationFactor": 1}, **workloads), *POSIX)
+
+    def test_a_topic_with_the_longest_name_can_be_deleted(self):
+        case = scenario(step(6, "delete-topic", topic="n" * 249), seconds=8)
+        case["topics"]["n" * 249] = {"partitions": 4}
+        self.result(case, *POSIX)
+
+
+class Differences(Case):
+    def test_only_a_run_that_meets_a_difference_reports_it(self):
+        self.assertFalse(notices(self.result(scenario(c=GROUP)), "model-differs"))
+        for case in (
+            with_zookeeper(scenario(step(10, "crash", "broker:3", 1))),
+            with_zookeeper(scenario(step(0, "crash", "zookeepers", 22))),
+            scenario(step(10, "create-topic", topic="u"), q={**PRODUCER, "topic": "u"}),
+            scenario(step(10, "config", set={"producer.id.expiration.ms": 100000})),
+        ):
+            self.assertTrue(notices(self.result(case), "model-differs"), case)
+
+
+if __name__ == "__main__":
+    main()
