@@ -46,7 +46,7 @@ def errors(result):
 class Case(unittest.TestCase):
     def result(self, case, *arguments, code=0):
         status, output = call_json("run", case, *arguments)
-        result = output["runs"][0] if "runs" in output else output
+        (result,) = output["variants"][0]["runs"]
         self.assertEqual(status, code, (result["violations"], result["notices"]))
         return result
 
