@@ -30,6 +30,12 @@ struct ExpectationResult {
     std::optional<Quantity> measured{};  // Of a bound; nothing: there was nothing to measure.
     std::optional<std::size_t> bound{};  // Its place in expect.metrics.
     std::string partition{};             // In which an end state is not reached: "orders-0".
+    // A place where the cluster is not in the expected state. Both empty: the whole cluster.
+    struct Shortfall {
+        std::string partition;
+        std::string group;  // Also a reader outside any group: "audit[0]".
+    };
+    std::vector<Shortfall> shortfalls{};  // Of a failed final state.
 };
 
 // What "ok" alone would hide: something that the scenario set up and that did not happen, or
@@ -40,6 +46,7 @@ struct Notice {
     std::string what;     // One sentence, with the cause.
     bool untried{false};  // What the scenario wanted to try was not tried: the run is inconclusive,
     bool expected{false};  // unless the scenario allows or requires it.
+    std::vector<ExpectationResult::Shortfall> shortfalls{};  // Of `not-recovered`.
 };
 
 // How fast records came to a consumer, and how old they were then.
@@ -82,6 +89,8 @@ struct ClientResult {
     std::vector<std::string> perf_lines;  // As kafka-producer-perf-test prints them.
     // Measured on the wire: `records_consumed` counts fetched records.
     bool external{false};
+    // The part of `records_unknown` that was pending when the producer was killed or closed.
+    std::uint64_t records_abandoned{0};
 };
 
 // How often the clients of a workload met one error.
@@ -246,6 +255,7 @@ struct RunResult {
     std::string digest;
     std::uint64_t events{0};
     sim::Instant end;
+    sim::Duration settle_extension{};  // The time that the run continued after `run.settle`.
 
     // Violations that the scenario neither allows nor requires come first.
     std::vector<check::Violation> violations;

@@ -351,7 +351,6 @@ void judge_expectations(Scenario const& scenario, Names const& names,
             found += notice.name == name && (topic.empty() || notice.about == topic) ? 1 : 0;
         return found;
     };
-    bool ok = true;
     for (Require const& require : expect.require) {
         std::uint64_t const found = tally(require.violation, require.topic);
         bool const held =
@@ -396,6 +395,14 @@ void judge_expectations(Scenario const& scenario, Names const& names,
             }
             result.expectations.push_back(std::move(reached));
         }
+    decide_verdict(result);
+}
+
+void decide_verdict(RunResult& result)
+{
+    using Kind = ExpectationResult::Kind;
+    result.verdict = RunResult::Verdict::held;
+    bool ok = true;
     for (ExpectationResult const& expectation : result.expectations)
         ok = ok && (expectation.held || expectation.kind == Kind::sometimes);
     for (bool const expected : result.expected)

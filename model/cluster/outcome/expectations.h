@@ -44,6 +44,9 @@ void judge_expectations(Scenario const& scenario, Names const& names,
 void judge_expectations(Watches const& watches, std::vector<ExpectationResult> metrics,
                         check::ClusterEnd const& end, Situation const& cluster, RunResult& result);
 
+// Derives the verdict from the violations, expectations and notices. It can be called repeatedly.
+void decide_verdict(RunResult& result);
+
 // Is there a workload of consumers in a group?
 bool has_group(Scenario const& scenario);
 // What members of a group read by that workload; null: they are in none.
