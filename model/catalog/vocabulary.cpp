@@ -388,6 +388,9 @@ std::vector<Word> const& known_notices()
         {"nothing-acknowledged", "none of a producer's records were acknowledged"},
         {"share-group-idle", "a share group was idle with records left, too briefly for a verdict"},
         {"nothing-received", "a consumer received none of the records in its topics"},
+        {"workload-not-started", "no client of a workload started, or a producer sent no record"},
+        {"not-recovered", "the cluster or its clients had not recovered at the end of the run"},
+        {"nothing-checked", "a bound, a final state or a named invariant had nothing to check"},
     };
     return words;
 }

@@ -12,8 +12,6 @@
 #include "model/cluster/making/populate.h"
 #include "model/cluster/outcome/cluster_end.h"
 #include "model/cluster/outcome/expectations.h"
-#include "model/cluster/outcome/machine_results.h"
-#include "model/cluster/outcome/results.h"
 #include "model/cluster/replica_moves.h"
 #include "model/cluster/ticks.h"
 #include "model/external/setup.h"
@@ -273,6 +271,16 @@ void Cluster::begin()
     }
 }
 
+void Cluster::take_samples()
+{
+    if (gateway_) {
+        schedule_external_input();
+        advance_through_samples(end_);
+    } else {
+        look_before_next_event(end_);
+    }
+}
+
 bool Cluster::step()
 {
     if (over_)
@@ -283,19 +291,15 @@ bool Cluster::step()
         result_.inconclusive_because = fmt::format(
             "the run reached its limit of {} events at {}; raise run.maxEvents to let it finish",
             scenario_->run.max_events, to_string(now()));
-        finish();
+        finish(state());
         return false;
     }
-    if (gateway_) {
-        schedule_external_input();
-        advance_through_samples(end_);
-    } else {
-        look_before_next_event(end_);
-    }
-    if (!engine_->has_event_until(end_)) {
-        engine_->advance_to(end_);
-        finish();
-        return false;
+    take_samples();
+    while (!engine_->has_event_until(end_)) {
+        reach_end();
+        if (over_)
+            return false;
+        take_samples();
     }
     engine_->step();
     sim::Event const event = engine_->last().event;
@@ -319,15 +323,19 @@ void Cluster::run_until(sim::Instant time)
 {
     if (!over_ && !begun_)
         step();
-    while (!over_ && next_event_time() <= std::min(time, end_))
-        step();
+    while (!over_) {
+        if (next_event_time() <= std::min(time, end_))
+            step();
+        else if (time >= end_)
+            reach_end();
+        else
+            break;
+    }
     if (over_)
         return;
-    if (gateway_ && time < end_)
+    if (gateway_)
         advance_through_samples(time - sim::Duration{1});  // An input may still arrive at `time`.
-    if (time >= end_)
-        step();  // Nothing is left to happen: the run ends and is judged.
-    else if (now() < time)
+    if (now() < time)
         engine_->advance_to(time);
 }
 
@@ -342,7 +350,7 @@ RunResult Cluster::stop(std::string because)
 {
     if (!over_) {
         result_.inconclusive_because = std::move(because);
-        finish();
+        finish(state());
     }
     return result_;
 }
@@ -418,70 +426,6 @@ void Cluster::on_tick(sim::Event const& event)
         Actions(*this).sequencer.on_event(event);
         break;
     }
-}
-
-void Cluster::finish()
-{
-    over_ = true;
-    Situation const cluster = situation();
-    if (parts_->figures.outages().has_news())
-        parts_->figures.outages().look(cluster, parts_->links);
-    auto const read = [&](MetricBound const& bound) {
-        return reading(bound, cluster, parts_->figures);
-    };
-    parts_->measures.end(now(), read);
-    check::ClusterEnd const end = state();
-    if (result_.inconclusive_because.empty()) {
-        judges().finish(end, names_);
-        for (auto& monitor : parts_->figures.monitors())
-            monitor->finish(end, cluster, judges());
-        if (gateway_)
-            gateway_->check_end(end, names_, judges().verdicts());
-    }
-    result_.digest = digest();
-    result_.events = engine_->events_handled();
-    result_.end = now();
-    result_.messages = engine_->network().messages_sent();
-    result_.bytes_on_the_wire = engine_->network().bytes_sent();
-    result_.violations = judges().violations();
-    result_.properties = judges().properties();
-    result_.groups = parts_->figures.groups().results(now());
-    for (auto const& [name, delivery] : judges().deliveries())
-        for (GroupResult& group : result_.groups)
-            if (group.name == name)
-                group.delivery = delivery;
-    result_.clients = client_results(cluster, parts_->figures.reading());
-    add_external_clients(parts_->figures.external(), cluster, result_.clients);
-    for (auto const& [client, waited] : parts_->figures.throttled().clients()) {
-        result_.clients[client].throttled = waited.all();
-        result_.clients[client].quota = waited.most();
-    }
-    result_.client_errors = parts_->figures.failures().results(result_.clients, names_);
-    result_.partitions = partition_results(end, names_);
-    result_.availability = parts_->availability.result(now());
-    parts_->figures.outages().sum_up(cluster, parts_->steps.script, parts_->steps.applied,
-                                     result_.availability);
-    result_.machines =
-        machine_results(cluster, gateway_ ? std::min(settle_begin_, now()) : settle_begin_);
-    for (AdminResult const& done : admin().results())
-        if (auto const asked = parts_->operators.requests().find(done.request);
-            asked != parts_->operators.requests().end())
-            result_.availability.requests.push_back(
-                {done.what, parts_->availability.done_at(now(), done) - asked->second.at});
-    if (result_.inconclusive_because.empty()) {
-        result_.records = record_account(judges(), result_.clients);
-        result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
-        result_.notices = notices_of({parts_->steps, parts_->request_faults, parts_->operators,
-                                      parts_->incidents, parts_->saturation, judges()},
-                                     result_, cluster);
-    }
-    if (gateway_) {
-        result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};
-        gateway_->describe(*result_.external, result_.notices);
-    }
-    for (auto const& monitor : parts_->figures.monitors())
-        monitor->report(end, cluster, judges(), result_);
-    judge_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster, result_);
 }
 
 }  // namespace odradek::kafka

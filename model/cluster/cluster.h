@@ -63,11 +63,13 @@ public:
     bool step();
     // Until that moment of the run, or its end.
     void run_until(sim::Instant time);
+    // The same, but the run stays open at its end, so that it can be prolonged.
+    void run_without_finishing(sim::Instant time);
     // To the end, and judges it.
     RunResult run();
     // Ends the run now, before its time; what its end would have to be is not judged.
     RunResult stop(std::string because);
-    sim::Instant end() const { return end_; }
+    sim::Instant end() const { return end_; }  // It grows if the settle phase is extended.
     bool over() const { return over_; }
     sim::Instant now() const;
     sim::Instant next_event_time() const;  // Includes external inputs.
@@ -117,6 +119,7 @@ public:
     Names const& names() const { return names_; }
     // What the judges say so far; ask again after a step.
     std::vector<check::Violation> const& violations() const { return judges().violations(); }
+    check::Verdicts& verdicts() { return judges().verdicts(); }
     std::string digest() const;
     // Everything as it is now, for who looks closer (model/cluster/situation.h).
     Situation situation() const;
@@ -191,7 +194,13 @@ private:
     void disturb();
     void heal();
     void begin_settle(std::string const& reason = {});
-    void finish();
+    void take_samples();
+
+    // end_of_run.cpp
+    bool extend_settle(std::optional<check::ClusterEnd>& final_state);
+    void reach_end();
+    void finish(check::ClusterEnd const& end);
+    void collect_results(check::ClusterEnd const& end);
 
     // external/cluster_inputs.cpp
     ExternalGateway::World gateway_world();

@@ -1,12 +1,14 @@
-// The checkers, metrics and results of an optional feature. A monitor never changes a run.
+// The checkers, metrics and results of an optional feature. A monitor can only lengthen a run.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string_view>
 
 #include "model/check/history.h"
+#include "model/cluster/outcome/pending_work.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
 
@@ -31,7 +33,16 @@ public:
     virtual bool has_metric(std::string_view name) const = 0;
     virtual std::optional<std::int64_t> metric(std::string_view name, Labels const& labels,
                                                Situation const& cluster) const = 0;
+    // False if the labels select no partition that has the feature.
+    virtual bool has_subject(Labels const& /*labels*/, Situation const& /*cluster*/) const
+    {
+        return true;
+    }
 
+    // Called whenever the settle phase would end. `state` reads every log, so it is costly.
+    using LazyState = std::function<check::ClusterEnd const&()>;
+    virtual void add_pending_work(Situation const& cluster, LazyState const& state,
+                                  std::vector<PendingWork>& work) const = 0;
     // Adds to the final state that the core checkers see, such as records in the remote store.
     virtual void complete(check::ClusterEnd& /*end*/, Situation const& /*cluster*/) const {}
     // Runs after the core checkers' final checks, unless the run was cut short.

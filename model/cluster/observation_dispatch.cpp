@@ -184,8 +184,13 @@ void Cluster::after_event()
     if (!engine_->notes().empty())
         tell(engine_->name_of_node(node), last.what, engine_->notes());
     // There nobody states it when a broker hears of the others.
-    if (scenario_->cluster.zookeeper)
+    if (scenario_->cluster.zookeeper) {
         start_admin_when_ready();
+        if (auto const* const server = engine_->process(node).as<KafkaServer>();
+            server != nullptr && !server->startup_failure().empty())
+            parts_->incidents.retried_startup(node, std::string{server->startup_failure()},
+                                              situation());
+    }
     if (parts_->waiting.any_for(node))
         Actions(*this).clients.send_queued(node);
     if (node == roster_.admin() && parts_->operators.resets_any())

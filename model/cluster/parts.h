@@ -17,6 +17,7 @@
 #include "model/cluster/figures/measures.h"
 #include "model/cluster/machine_updater.h"
 #include "model/cluster/outcome/notices.h"
+#include "model/cluster/outcome/settle_extension.h"
 #include "model/cluster/process.h"
 #include "model/cluster/repeated_facts.h"
 #include "model/cluster/steps/operator.h"
@@ -48,6 +49,7 @@ struct Cluster::Parts {
     Availability availability;
     ServerIncidents incidents;
     Saturation saturation;
+    SettleExtension extension;
     std::uint64_t metadata_turn{1};  // Another one whenever the controllers may know more or less.
     std::optional<NodeId> decider;   // The active controller, as it was seen last.
     Offset facts_until{0};   // Of the metadata log: what stands before it was stated already.

@@ -7,6 +7,7 @@
 
 #include "model/config/client_config.h"
 #include "model/config/server_config.h"
+#include "model/scenario/check_labels.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
@@ -31,6 +32,7 @@ void Decoder::check_all()
     check_intent();
     check_programs();
     check_sizes();
+    check_expectation_labels(*this);
 }
 
 Topic const* Decoder::topic_named(std::string_view name) const

@@ -186,8 +186,12 @@ constexpr std::array run_fields{
     field<&Run::duration>("duration",
                           "Simulated time during which workloads run and faults are injected."),
     field<&Run::settle>("settle",
-                        "Length of the settle phase: the simulated time that the cluster has to "
-                        "recover after `duration` ends and all faults are healed."),
+                        "Minimum length of the settle phase, in which the cluster recovers after "
+                        "`duration` ends and all faults are healed. With 0, the run ends at once."),
+    field<&Run::max_settle_extension>(
+        "maxSettleExtension",
+        "Maximum time that the settle phase continues after `settle`, while a Kafka timeout is "
+        "still running or a backlog is draining. With 0, `settle` is a deadline for the recovery."),
     field<&Run::max_events>("maxEvents", "Maximum number of simulation events. A run that reaches "
                                          "the limit stops and is inconclusive.")
         .from(1),

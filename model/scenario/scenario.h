@@ -40,6 +40,7 @@ struct Run {
     sim::Duration duration{60'000'000'000};
     sim::Duration settle{30'000'000'000};
     std::int64_t max_events{100'000'000};
+    sim::Duration max_settle_extension{900'000'000'000};
 
     bool operator==(Run const&) const = default;
 };

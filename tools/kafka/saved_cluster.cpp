@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
-#include "model/explain/planned_end.h"
 #include "model/scenario/reader.h"
 #include "tools/text/user_error.h"
 #include "tools/text/values.h"
@@ -81,10 +80,9 @@ SavedCluster run_again(SavedCluster opened, RunFolderArguments const& arguments)
 {
     SavedRun const& saved = opened.saved;
     std::optional<sim::Instant> const at = moment(arguments, saved);
-    if (at && *at < kafka::explain::planned_end(opened.cluster->scenario())) {
-        opened.cluster->run_until(*at);
+    opened.cluster->run_until(at.value_or(sim::Instant::never()));
+    if (!opened.cluster->over())
         return opened;
-    }
     std::string const digest = opened.cluster->run().digest;
     if (!saved.complete || digest == saved.digest || (!is_of_this_build(saved) && !saved.served))
         return opened;
@@ -99,9 +97,8 @@ SavedCluster run_again(SavedCluster opened, RunFolderArguments const& arguments)
 // Stopped before its end, so that it can be asked and run on.
 SavedCluster run_to_ask(SavedCluster opened, RunFolderArguments const& arguments)
 {
-    sim::Instant const last =
-        kafka::explain::planned_end(opened.cluster->scenario()) - sim::Duration{1};
-    opened.cluster->run_until(std::min(moment(arguments, opened.saved).value_or(last), last));
+    opened.cluster->run_without_finishing(
+        moment(arguments, opened.saved).value_or(sim::Instant::never()));
     return opened;
 }
 

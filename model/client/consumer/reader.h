@@ -72,6 +72,8 @@ public:
     // The next offset that poll() gives out of a partition; nothing while it is not known.
     std::optional<Offset> position(TopicPartition partition) const;
     bool finished() const { return stage_ == Stage::finished; }
+    bool paused() const { return positions_.paused(); }
+    ConsumerConfig const& config() const { return config_; }
     // Null: it is in no group.
     ConsumerCoordinator const* group() const { return group_ ? &*group_ : nullptr; }
 

@@ -64,6 +64,7 @@ void Producer::on_start(Env const& env, Out& out)
 
     Instant const first = std::max(env.now, active_.from);
     arrivals_.begin(first);
+    statistics_.records_abandoned = statistics_.records_without_callback();
     if (!lived_) {
         lived_ = true;
         statistics_.started = first;

@@ -94,6 +94,7 @@ public:
     // Records before it were handed to send() at least.
     std::uint64_t next_number() const { return arrivals_.next_number(); }
     std::string const& name() const { return name_; }
+    ProducerConfig const& config() const { return config_; }
     // Of its application's thread, if that has a machine.
     std::optional<Duration> time_of_send() const { return config_.send_call; }
     // No record is left to send and none is unsettled.

@@ -29,6 +29,7 @@ struct ProducerStatistics {
     std::uint64_t records_acknowledged{0};       // acks=0: handed to the connection.
     std::uint64_t records_failed{0};             // Definitely not in the log.
     std::uint64_t records_unknown{0};     // Failed, and nobody knows whether they are in the log.
+    std::uint64_t records_abandoned{0};   // Pending at the end of an earlier incarnation.
     std::uint64_t bytes_acknowledged{0};  // Of values.
     std::uint64_t batches_acknowledged{0};
     std::uint64_t produce_requests{0};
@@ -42,6 +43,12 @@ struct ProducerStatistics {
     PerfWindow window;                // The one being filled.
 
     bool operator==(ProducerStatistics const&) const = default;
+
+    std::uint64_t records_without_callback() const
+    {
+        return records_accepted + records_thrown - records_acknowledged - records_failed -
+               records_unknown;
+    }
 
     // `records` records of `bytes` value bytes in all, with latencies of the given sum and maximum,
     // were acknowledged at `now`; their latencies are in the histogram already.

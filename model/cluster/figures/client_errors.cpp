@@ -9,7 +9,8 @@ namespace odradek::kafka {
 
 void ClientErrors::see(Observation const& fact)
 {
-    if (auto const* failed = get_if<RecordsFailed>(&fact))
+    if (auto const* failed = get_if<RecordsFailed>(&fact);
+        failed != nullptr && failed->error != Error::producer_closed)
         counts_[{failed->client, "send", to_string(failed->error), false}] +=
             static_cast<std::uint64_t>(failed->batch->record_count);
     else if (auto const* response = get_if<ProduceError>(&fact))

@@ -17,11 +17,17 @@ public:
     // Between two looks at what goes up and down.
     static constexpr sim::Duration interval{100'000'000};
 
+    // The clients or topics that the bound has selected so far.
+    struct Subjects {
+        std::int64_t started{1};
+        std::int64_t ended{0};
+    };
     // What there is to see at one moment: latencies so far, or a value; neither if nothing is there
     // yet.
     struct Reading {
         LatencyHistogram latency;
         std::optional<std::int64_t> value;
+        Subjects subjects{};
     };
 
     Measure(sim::Instant from, sim::Instant until, bool counts)
@@ -39,6 +45,7 @@ public:
     std::optional<std::int64_t> value(Statistic statistic) const;
     // The last value minus the first.
     std::optional<std::int64_t> increase() const;
+    bool had_subject() const { return last_.subjects.started > first_.subjects.ended; }
 
 private:
     sim::Instant until_;

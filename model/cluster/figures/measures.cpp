@@ -82,6 +82,7 @@ void Measures::look(sim::Instant time, Read const& read)
 // A run that ends inside a window has measured up to there.
 void Measures::end(sim::Instant time, Read const& read)
 {
+    end_ = time;
     for (std::size_t i = 0; i < measures_.size(); ++i)
         if (is_sampled(bounds_[i]) && measures_[i].next())
             measures_[i].look(time, read(bounds_[i]));
@@ -121,7 +122,14 @@ std::vector<ExpectationResult> Measures::judge(Read const& read) const
                           (!limit.max || *value <= limit.max->value);
             result.detail =
                 value ? fmt::format("measured {}", show(*value, unit)) : "nothing was measured";
-            if (value)
+            bool const too_late = bound.window && sim::Instant{} + bound.window->first >= end_;
+            bool const had_subject =
+                bound.window ? measure.had_subject() : whole.subjects.started != 0;
+            if (too_late ? value.has_value() : result.held && value == 0 && !had_subject) {
+                result.held = result.vacuous = true;
+                result.detail = too_late ? "the run ended before the window"
+                                         : "no matching client or partition was active";
+            } else if (value)
                 result.measured = Quantity{unit, *value};
             result.bound = i;
             results.push_back(std::move(result));

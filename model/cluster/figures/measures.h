@@ -30,6 +30,7 @@ private:
     std::vector<MetricBound> bounds_;
     std::vector<Measure> measures_;  // By bound; without a window never looked at.
     std::optional<sim::Instant> look_at_;
+    sim::Instant end_{sim::Instant::never()};
 };
 
 // Whether the bound needs more than the metric's final value.

@@ -8,8 +8,6 @@
 
 namespace odradek::kafka {
 
-namespace {
-
 bool names_it(Labels const& labels, std::string_view label, std::string const& value)
 {
     auto const found = labels.find(label);
@@ -20,6 +18,16 @@ std::string const& workload_name_of(std::uint32_t client, Situation const& clust
 {
     return cluster.workload(cluster.roster.plans()[cluster.names.process_of(client)]).name;
 }
+
+std::uint64_t abandoned_records(NodeId node, Situation const& cluster)
+{
+    Producer const& producer = *cluster.engine.process(node).as<Producer>();
+    return cluster.engine.running(node) && !producer.finished()
+               ? producer.statistics().records_abandoned
+               : producer.statistics().records_without_callback();
+}
+
+namespace {
 
 // Calls visit(TopicPartition, PartitionRegistration const&) for the partitions that the labels
 // name.
@@ -214,10 +222,11 @@ std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& 
                 !names_it(labels, "workload", cluster.workload(client).name))
                 continue;
             ProducerStatistics const& s = producer->statistics();
-            sum +=
-                static_cast<std::int64_t>(metric == "produce.records.acked" ? s.records_acknowledged
-                                          : metric == "produce.records.failed" ? s.records_failed
-                                                                               : s.records_unknown);
+            sum += static_cast<std::int64_t>(
+                metric == "produce.records.acked" ? s.records_acknowledged
+                : metric == "produce.records.failed"
+                    ? s.records_failed
+                    : s.records_unknown + abandoned_records(client.node, cluster));
         }
         for (auto const& [name, client] : figures.external().clients())
             if (names_it(labels, "client", name) &&
@@ -258,6 +267,7 @@ bool measures_reading(Scenario const& scenario)
 Measure::Reading reading(MetricBound const& bound, Situation const& cluster, Figures const& figures)
 {
     Measure::Reading reading;
+    reading.subjects = subjects_of(bound, cluster, figures);
     if (!is_latency(bound)) {
         Labels labels = bound.labels;
         if (!bound.workload.empty())
@@ -294,6 +304,7 @@ Measure::Reading reading(MetricBound const& bound, Situation const& cluster, Fig
         Producer const* producer = cluster.engine.process(client.node).as<Producer>();
         std::string const& workload = cluster.workload(client).name;
         if (producer != nullptr && (bound.workload.empty() || bound.workload == workload) &&
+            names_it(bound.labels, "workload", workload) &&
             names_it(bound.labels, "client", producer->name()))
             reading.latency.add(producer->statistics().latency);
     }
@@ -301,6 +312,20 @@ Measure::Reading reading(MetricBound const& bound, Situation const& cluster, Fig
         if (is_wanted(client.index))
             reading.latency.add(client.latency);
     return reading;
+}
+
+Measure::Reading final_reading(MetricBound const& bound, Situation const& cluster,
+                               Figures const& figures, std::vector<ClientResult> const& clients)
+{
+    Measure::Reading last = reading(bound, cluster, figures);
+    if (bound.metric != "produce.records.unknown")
+        return last;
+    for (ClientResult const& client : clients)
+        if ((bound.workload.empty() || bound.workload == client.workload) &&
+            names_it(bound.labels, "workload", client.workload) &&
+            names_it(bound.labels, "client", client.name))
+            *last.value += static_cast<std::int64_t>(client.records_unsettled);
+    return last;
 }
 
 }  // namespace odradek::kafka

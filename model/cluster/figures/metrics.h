@@ -14,6 +14,12 @@
 
 namespace odradek::kafka {
 
+// True if the label is absent or has this value.
+bool names_it(Labels const& labels, std::string_view label, std::string const& value);
+std::string const& workload_name_of(std::uint32_t client, Situation const& cluster);
+// The records that were pending whenever this producer was killed or closed.
+std::uint64_t abandoned_records(NodeId node, Situation const& cluster);
+
 // Nothing when there is none yet.
 std::optional<std::int64_t> metric_value(std::string_view metric, Labels const& labels,
                                          Situation const& cluster, Figures const& figures);
@@ -36,6 +42,11 @@ bool is_outage(MetricBound const& bound);
 bool measures_reading(Scenario const& scenario);
 Measure::Reading reading(MetricBound const& bound, Situation const& cluster,
                          Figures const& figures);
+// At the end of the run, the outcome of pending records is unknown too.
+Measure::Reading final_reading(MetricBound const& bound, Situation const& cluster,
+                               Figures const& figures, std::vector<ClientResult> const& clients);
+Measure::Subjects subjects_of(MetricBound const& bound, Situation const& cluster,
+                              Figures const& figures);
 std::optional<std::int64_t> latency_statistic(LatencyHistogram const& latency, Statistic statistic);
 
 }  // namespace odradek::kafka

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "model/broker/moves/move_service.h"
 #include "model/check/judges.h"
 #include "model/check/moves/move_checks.h"
@@ -62,6 +64,25 @@ void DirectoryMonitor::see(check::Fact const& fact, NodeId /*node*/, Situation c
     checkers.verdicts().enable(Law::Judged::with_replica_moves);
     if (change->state == MoveState::completed)
         check::check_promotion(fact, *change, move.started, cluster.names, checkers.verdicts());
+}
+
+void DirectoryMonitor::add_pending_work(Situation const& cluster, LazyState const& /*state*/,
+                                        std::vector<PendingWork>& work) const
+{
+    constexpr sim::Duration timeout{60'000'000'000};  // A request to the controller and its retry.
+    for (NodeId const node : cluster.roster.brokers()) {
+        Broker const& broker = *cluster.engine.process(node).as<Broker>();
+        auto const* const service = static_cast<MoveService const*>(broker.service(Owner::moves));
+        if (service == nullptr || !cluster.engine.running(node))
+            continue;
+        for (auto const& [id, move] : service->moves()) {
+            std::string const text = fmt::format("{} is moving {} to another log directory",
+                                                 cluster.name(node), cluster.names.partition(id));
+            work.push_back({PendingWork::Kind::background, text, text,
+                            timeout + broker.config().broker->replica_fetch_backoff,
+                            service->last_progress(move).ns});
+        }
+    }
 }
 
 void DirectoryMonitor::finish(check::ClusterEnd const& end, Situation const& cluster,

@@ -21,6 +21,8 @@ public:
 
     void see(check::Fact const& fact, NodeId node, Situation const& cluster,
              check::Judges& checkers) override;
+    void add_pending_work(Situation const& cluster, LazyState const& state,
+                          std::vector<PendingWork>& work) const override;
     void finish(check::ClusterEnd const& end, Situation const& cluster,
                 check::Judges& checkers) override;
 

@@ -39,13 +39,16 @@ std::set<std::string> rebalancing(GroupShard const& shard, sim::Instant now)
     return groups;
 }
 
-bool has_closed_consumer(std::string const& group, Situation const& cluster)
+bool has_departed_consumer(std::string const& group, Situation const& cluster)
 {
     std::vector<NodeId> const& clients = cluster.roster.clients();
     return std::any_of(clients.begin(), clients.end(), [&](NodeId node) {
         Reader const* const reader = cluster.engine.process(node).as<Reader>();
-        return reader != nullptr && reader->finished() && reader->group() != nullptr &&
-               reader->group()->group() == group && !reader->group()->failed();
+        if (reader == nullptr || reader->group() == nullptr || reader->group()->group() != group)
+            return false;
+        bool const has_exited =
+            cluster.engine.incarnation(node) > (cluster.engine.running(node) ? 1U : 0U);
+        return has_exited || (reader->finished() && !reader->group()->failed());
     });
 }
 
@@ -70,7 +73,8 @@ std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& bro
         }
     }
     // Otherwise the silent member stands for no consumer at all, which is a bug.
-    std::erase_if(groups, [&](std::string const& id) { return !has_closed_consumer(id, cluster); });
+    std::erase_if(groups,
+                  [&](std::string const& id) { return !has_departed_consumer(id, cluster); });
     return groups;
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/cluster/differences.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
@@ -178,12 +179,13 @@ std::vector<Notice> Notices::all()
     notice_unfinished_steps();
     notice_unfired_faults();
     notice_protocol();
-    for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_)})
+    add_workload_notices(result_, cluster_, notices_);
+    for (auto const& more : {past_.incidents.notices(), past_.saturation.notices(cluster_),
+                             difference_notices(past_, cluster_)})
         notices_.insert(notices_.end(), more.begin(), more.end());
     for (Notice& notice : notices_of_records(
              {cluster_.scenario, cluster_.names, cluster_.image(), past_.judges}, result_))
         notices_.push_back(std::move(notice));
-    weigh(notices_, cluster_.scenario.expect);
     return std::move(notices_);
 }
 
@@ -202,7 +204,10 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
     std::set<std::uint32_t> met;
     for (Deed const& deed : steps.applied) {
         done.try_emplace(deed.step, &deed);
-        if (!deed.action.target.empty())
+        auto const& sides = deed.action.between;
+        if (!deed.action.target.empty() ||
+            (!sides.empty() &&
+             std::ranges::none_of(sides, [](Selector const& side) { return side.empty(); })))
             met.insert(deed.step);
     }
     steps.script.for_each_step([&](std::uint32_t number, Step const& one) {
@@ -222,11 +227,14 @@ void add_step_notices(TimelineState const& steps, Situation const& layout,
                                  ? " never ran because the programs ended before its time"
                                  : " never ran because the server stopped before its time"),
                      true});
-        } else if (!one.action.target.empty() && !met.contains(number)) {
+        } else if ((!one.action.target.empty() || !one.action.between.empty()) &&
+                   !met.contains(number)) {
             notices.push_back(
                 {"step-met-nobody", one.id,
                  fmt::format("{} at {} found no target: no process matched {}", name,
-                             to_string(first->second->at), to_string(one.action.target)),
+                             to_string(first->second->at),
+                             one.action.target.empty() ? "one side of \"between\""
+                                                       : to_string(one.action.target)),
                  true});
         }
     });
@@ -246,7 +254,7 @@ std::vector<Notice> notices_of(RunHistory const& past, RunResult const& result,
                                Situation const& cluster)
 {
     std::vector<Notice> notices = Notices(past, result, cluster).all();
-    // Added last, so that no scenario can allow it.
+    // These two are not among known_notices(), so no scenario can allow them.
     if (auto const& setup = cluster.scenario.external; setup && !setup->recording_gap.empty())
         notices.insert(notices.begin(), {"recording-incomplete", "", setup->recording_gap, true});
     if (!cluster.scenario.external && cluster.scenario.has_program_workload())

@@ -35,6 +35,9 @@ std::string step_label(Script const& script, Asked const& step);
 void add_step_notices(TimelineState const& steps, Situation const& layout,
                       std::vector<Notice>& notices);
 
+void add_workload_notices(RunResult const& result, Situation const& cluster,
+                          std::vector<Notice>& notices);
+
 // Are they there, or does a step delete them?
 bool has_topics(std::vector<std::string> const& topics, Situation const& cluster);
 bool has_topics(std::vector<std::string> const& topics, Scenario const& scenario,

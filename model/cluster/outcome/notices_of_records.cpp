@@ -40,6 +40,11 @@ std::string why_text(ReceiptResult::Why why, std::uint64_t count, std::string co
     return {};
 }
 
+std::string call_noun(std::string const& call)
+{
+    return call.find("Transaction") == std::string::npos ? call : call + "() call";
+}
+
 // Does some step delete that topic?
 bool deletes(Scenario const& scenario, std::string const& topic)
 {
@@ -81,6 +86,7 @@ private:
     }
     void notice_producers();
     void notice_errors();
+    bool has_read_deleted_topic(ReceiptResult const& receipt) const;
     void notice_readers();
     void notice_deliveries();
     void notice_asides();
@@ -101,6 +107,7 @@ void RecordNotices::notice_producers()
             ClientResult const& client = result_.clients[i];
             sum.records_sent += client.records_sent;
             sum.records_acknowledged += client.records_acknowledged;
+            sum.records_abandoned += client.records_abandoned;
             sum.records_unsettled += client.records_unsettled;
         }
         if (producer != nullptr && sum.records_sent != 0 && sum.records_acknowledged == 0 &&
@@ -123,6 +130,11 @@ void RecordNotices::notice_producers()
                     sum.records_unsettled, records(sum.records_sent), workload.name),
                 false);
         }
+        if (sum.records_abandoned != 0)
+            notice("sends-abandoned", workload.name,
+                   fmt::format("{} was killed or closed with {} pending, whose outcome is unknown",
+                               workload.name, records(sum.records_abandoned)),
+                   false);
     }
 }
 
@@ -132,8 +144,9 @@ void RecordNotices::notice_errors()
         std::string list;
         for (ClientErrorResult const& one : result_.client_errors)
             if (one.workload == workload.name && one.call != "attempt")
-                list += fmt::format("{}{} {}{} failed with {}{}", list.empty() ? "" : ", ",
-                                    one.count, one.call, one.count == 1 ? "" : "s", one.error,
+                list += fmt::format("{}{} {}{} {} with {}{}", list.empty() ? "" : ", ", one.count,
+                                    call_noun(one.call), one.count == 1 ? "" : "s",
+                                    one.call == "send" ? "ended" : "failed", one.error,
                                     one.fatal ? " (fatal)" : "");
         // A send that timed out does not show the error that was retried until then.
         std::string const sends = most_frequent_error(result_, workload.name, "send");
@@ -143,6 +156,20 @@ void RecordNotices::notice_errors()
         if (!list.empty())
             notice("client-errors", workload.name, workload.name + ": " + list, false);
     }
+}
+
+// Receipts cover only the topics that exist at the end of the run.
+bool RecordNotices::has_read_deleted_topic(ReceiptResult const& receipt) const
+{
+    bool any_deleted = false;
+    for (std::uint32_t id = 1; id < past_.names.topics().size(); ++id)
+        any_deleted = any_deleted || !past_.image.topic(TopicId{id});
+    auto const& workloads = past_.scenario.workloads;
+    return any_deleted && std::ranges::any_of(result_.clients, [&](ClientResult const& client) {
+               auto const workload = std::ranges::find(workloads, client.workload, &Workload::name);
+               return client.records_consumed != 0 && workload != workloads.end() &&
+                      receipt.name == (receipt.group ? group_of(*workload) : client.name);
+           });
 }
 
 void RecordNotices::notice_readers()
@@ -164,7 +191,7 @@ void RecordNotices::notice_readers()
         if (receipt.stale_keys != 0)
             why +=
                 fmt::format("; deleted keys that it still has a value for: {}", receipt.stale_keys);
-        bool const nothing = receipt.received == 0;
+        bool const nothing = receipt.received == 0 && !has_read_deleted_topic(receipt);
         bool const no_coordinator =
             receipt.group && nothing && !past_.image.topic(consumer_offsets_topic_name);
         if (no_coordinator)

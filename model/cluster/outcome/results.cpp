@@ -7,6 +7,7 @@
 
 #include "model/client/producer/perf_report.h"
 #include "model/client/share_consumer.h"
+#include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
 #include "model/log/offset_map.h"
 #include "model/text/name_pattern.h"
@@ -135,7 +136,8 @@ std::vector<ClientResult> client_results(Situation const& cluster, ReadingFigure
             client.records_sent = statistics.records_accepted + statistics.records_thrown;
             client.records_acknowledged = statistics.records_acknowledged;
             client.records_failed = statistics.records_failed;
-            client.records_unknown = statistics.records_unknown;
+            client.records_abandoned = abandoned_records(life.node, cluster);
+            client.records_unknown = statistics.records_unknown + client.records_abandoned;
             client.records_unsettled = client.records_sent - client.records_acknowledged -
                                        client.records_failed - client.records_unknown;
             client.produce_requests = statistics.produce_requests;
@@ -168,7 +170,7 @@ check::RecordAccount record_account(check::Judges const& judges,
     std::uint64_t unsettled = 0;
     for (ClientResult const& client : clients) {
         sent += client.records_sent;
-        unsettled += client.records_unsettled;
+        unsettled += client.records_unsettled + client.records_abandoned;
     }
     account.unknown += std::min(sent - std::min(sent, account.sent()), unsettled);
     return account;

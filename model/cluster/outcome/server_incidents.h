@@ -23,6 +23,11 @@ public:
     void stopped(NodeId node, Situation const& cluster);
     void ran_out_of_memory(NodeId node, Situation const& cluster);
     void lost_directory(NodeId node, std::string const& directory, Situation const& cluster);
+    // Kafka's broker would have exited for this reason.
+    void retried_startup(NodeId node, std::string const& reason, Situation const& cluster)
+    {
+        add("model-differs", node, "retried its startup where Kafka would exit", reason, cluster);
+    }
 
     // The first incident of each server and reason, in order.
     std::vector<Notice> const& notices() const { return notices_; }

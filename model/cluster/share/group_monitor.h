@@ -27,6 +27,7 @@ public:
     void stopped(std::uint32_t client) { checker_.on_client_stopped(client); }
     void stopped(BrokerId broker) { checker_.on_broker_stopped(broker); }
     void finish(check::ClusterEnd const& end, Names const& names, check::Verdicts& verdicts);
+    auto const& partitions() const { return checker_.partitions(); }
 
     static bool has_metric(std::string_view name) { return name.starts_with("share."); }
     std::optional<std::int64_t> metric(std::string_view name, Labels const& labels,

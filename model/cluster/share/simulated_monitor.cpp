@@ -1,12 +1,18 @@
 // Connects the monitor of share groups to a simulated cluster.
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "model/check/judges.h"
 #include "model/cluster/extension_monitor.h"
+#include "model/cluster/figures/metrics.h"
+#include "model/cluster/outcome/consumer_status.h"
 #include "model/cluster/process.h"
 #include "model/cluster/share/group_monitor.h"
+#include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
 
@@ -48,6 +54,47 @@ public:
                                        Situation const& cluster) const override
     {
         return groups_.metric(name, labels, cluster.names);
+    }
+    bool has_subject(Labels const& labels, Situation const& cluster) const override
+    {
+        return std::ranges::any_of(groups_.partitions(), [&](auto const& entry) {
+            TopicPartition const id = entry.first.partition;
+            return names_it(labels, "group", entry.first.group) &&
+                   names_it(labels, "topic", cluster.names.topic(id.topic)) &&
+                   names_it(labels, "partition", std::to_string(id.partition));
+        });
+    }
+
+    // The final checks know the timeouts of locks and sessions, so they are tried on a copy.
+    void add_pending_work(Situation const& cluster, LazyState const& state,
+                          std::vector<PendingWork>& work) const override
+    {
+        using share_check::Backlog;
+        if (!uses_share_groups(cluster.scenario) || has_active_producer(cluster))
+            return;
+        share::GroupMonitor trial = groups_;
+        check::Verdicts ignored;
+        trial.finish(state(), cluster.names, ignored);
+        auto consumers = consumer_statuses(cluster);
+        BrokerConfig const& server =
+            *cluster.engine.process(cluster.roster.brokers().front()).as<Broker>()->config().broker;
+        for (auto const& [key, checks] : trial.partitions()) {
+            if (checks.backlog != Backlog::in_progress && checks.backlog != Backlog::undecided)
+                continue;
+            ShareGroupConfig const config =
+                resolve_share_group_config(cluster.image().configs("group " + key.group), server);
+            std::string const partition = cluster.names.partition(key.partition);
+            std::string const text =
+                fmt::format("share group {} has unfinished records in {}", key.group, partition);
+            work.push_back(
+                {PendingWork::Kind::backlog,
+                 text,
+                 text,
+                 consumers[key.group].timeout +
+                     std::max(config.share_record_lock_duration, config.share_session_timeout),
+                 -checks.account.count(share_check::Fate::unfinished),
+                 {partition, key.group}});
+        }
     }
 
     void finish(check::ClusterEnd const& end, Situation const& cluster,

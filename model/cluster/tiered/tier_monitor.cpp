@@ -2,8 +2,11 @@
 #include <algorithm>
 #include <memory>
 
+#include <fmt/format.h>
+
 #include "model/check/tiered/tier_checker.h"
 #include "model/cluster/extension_monitor.h"
+#include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
 #include "model/cluster/tiered/tier_results.h"
 
@@ -35,7 +38,7 @@ sim::Duration task_grace(Situation const& cluster)
             return step.action.verb != Verb::remote_store &&
                    (step.action.target != Selector{} || !step.action.between.empty());
         });
-    return std::min(interval, cluster.scenario.run.settle) * 2 + second * (disrupted ? 40 : 10);
+    return std::min(interval, open_ended_duration) * 2 + second * (disrupted ? 40 : 10);
 }
 
 class TierMonitor final : public ExtensionMonitor {
@@ -80,6 +83,31 @@ public:
                                        Situation const& cluster) const override
     {
         return tier_metric(name, labels, partitions_, cluster);
+    }
+    bool has_subject(Labels const& labels, Situation const& cluster) const override
+    {
+        return std::ranges::any_of(partitions_, [&](auto const& entry) {
+            return entry.second.tiers.ever_tiered &&
+                   names_it(labels, "topic", cluster.names.topic(entry.first.topic)) &&
+                   names_it(labels, "partition", std::to_string(entry.first.partition));
+        });
+    }
+
+    // The timeout matches the quiet period that the liveness invariants need.
+    void add_pending_work(Situation const& cluster, LazyState const& /*state*/,
+                          std::vector<PendingWork>& work) const override
+    {
+        if (has_active_producer(cluster))
+            return;
+        for (auto const& [id, partition] : partitions_)
+            if (std::string const task = pending_work(partition, view_leader(cluster, id));
+                !task.empty()) {
+                std::string const name = cluster.names.partition(id);
+                work.push_back(
+                    {PendingWork::Kind::background, "tiering " + name,
+                     fmt::format("{} has {}", name, task), task_grace(cluster),
+                     std::max({partition.tiers.changed_at, reconfigured_, last_deletion_}).ns});
+            }
     }
 
     void complete(check::ClusterEnd& end, Situation const& cluster) const override

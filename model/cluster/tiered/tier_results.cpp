@@ -214,26 +214,6 @@ void add_tier_notices(MonitoredPartitions const& partitions, Situation const& cl
     }
 }
 
-// Empty if the tasks have nothing left to do.
-std::string pending_work(MonitoredPartition const& partition,
-                         std::optional<ReplicaView> const& leader)
-{
-    for (ReplicaCatchUp const& rebuild : partition.statistics.rebuilds())
-        if (!rebuild.joined && !partition.tiers.deleted)
-            return fmt::format("an unfinished rebuild on broker-{}", rebuild.broker.value);
-    if (leader && leader->uploads() && leader->copy_lag().segments > 0 &&
-        leader->copy_status() != CopyStatus::delayed)
-        return fmt::format("segments to upload ({})", upload_obstacle(leader->copy_status()));
-    sim::Duration const round =
-        leader ? leader->config.remote_log_manager_task_interval : sim::Duration{};
-    for (auto const& [key, segment] : partition.tiers.segments())
-        if (segment.stored)
-            if (char const* const reason =
-                    garbage_reason(segment, partition.tiers, leader ? &*leader : nullptr, round))
-                return fmt::format("remote segments to delete ({})", reason);
-    return {};
-}
-
 // The liveness invariants cannot tell slow work from stuck work until the cluster is at rest.
 void add_pending_work_notice(MonitoredPartitions const& partitions, Situation const& cluster,
                              RunResult& result)
@@ -318,6 +298,25 @@ void summarize_tiers(MonitoredPartitions const& partitions, Situation const& clu
 }
 
 }  // namespace
+
+std::string pending_work(MonitoredPartition const& partition,
+                         std::optional<ReplicaView> const& leader)
+{
+    for (ReplicaCatchUp const& rebuild : partition.statistics.rebuilds())
+        if (!rebuild.joined && !partition.tiers.deleted)
+            return fmt::format("an unfinished rebuild on broker-{}", rebuild.broker.value);
+    if (leader && leader->uploads() && leader->copy_lag().segments > 0 &&
+        leader->copy_status() != CopyStatus::delayed)
+        return fmt::format("segments to upload ({})", upload_obstacle(leader->copy_status()));
+    sim::Duration const round =
+        leader ? leader->config.remote_log_manager_task_interval : sim::Duration{};
+    for (auto const& [key, segment] : partition.tiers.segments())
+        if (segment.stored)
+            if (char const* const reason =
+                    garbage_reason(segment, partition.tiers, leader ? &*leader : nullptr, round))
+                return fmt::format("remote segments to delete ({})", reason);
+    return {};
+}
 
 void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,
                       Situation const& cluster, RunResult& result)

@@ -36,6 +36,9 @@ ResultTable local_segment_table(MonitoredPartitions const& partitions, Situation
 ResultTable outage_tolerance_table(MonitoredPartitions const& partitions, Situation const& cluster);
 
 // -- tier_results.cpp
+// Empty if the tasks have nothing left to do.
+std::string pending_work(MonitoredPartition const& partition,
+                         std::optional<ReplicaView> const& leader);
 void add_tier_results(MonitoredPartitions const& partitions, ResultTable local_segments,
                       Situation const& cluster, RunResult& result);
 

@@ -306,7 +306,7 @@ Evaluation RunEvaluator::evaluate()
     seen.resize(scenario_.expect.sometimes.size());
     RealState const state(scenario_, names_, disks_, readers_, end_, active_group_receipts());
     kafka::judge_expectations(scenario_, names_, seen, metrics_.judge(how_.at), end_, state,
-                              result_);
+                              judges_, result_);
     // What a real cluster does not show may well have been reached.
     std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& one) {
         return one.kind == kafka::ExpectationResult::Kind::sometimes &&

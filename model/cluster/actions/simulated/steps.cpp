@@ -1,8 +1,24 @@
 #include "model/cluster/actions/simulated/steps.h"
 
+#include <algorithm>
+#include <array>
+
 #include <fmt/format.h>
 
 namespace odradek::kafka {
+
+// Admin requests, workload changes and repairs are not faults.
+static bool injects_fault(Verb verb)
+{
+    using enum Verb;
+    constexpr std::array faults{crash,         restart,      clean_restart, rolling_restart,
+                                shutdown,      pause,        power_loss,    partition,
+                                isolate,       hold,         link,          disk,
+                                disk_full,     disk_corrupt, disk_fail,     disk_wipe,
+                                clock,         kill_client,  bounce,        drop_request,
+                                drop_response, remote_store};
+    return std::ranges::count(faults, verb) != 0;
+}
 
 static std::string step_heading(ResolvedStep const& step, Situation const& cluster)
 {
@@ -53,7 +69,7 @@ bool SimulatedSteps::admits(ResolvedStep const& step)
 
 void SimulatedSteps::before_step(ResolvedStep const& step, Deed const& record)
 {
-    ++admission_.applied;
+    admission_.applied += injects_fault(step.action.verb) ? 1 : 0;
     context_.notes.clear();
     if (step.action.verb != Verb::note && step.action.verb != Verb::snapshot)
         context_.observer.before_change();

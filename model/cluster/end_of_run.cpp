@@ -1,0 +1,141 @@
+// Decides whether a run can end, and then assembles its result.
+#include <algorithm>
+#include <utility>
+
+#include "model/cluster/figures/metrics.h"
+#include "model/cluster/outcome/expectations.h"
+#include "model/cluster/outcome/machine_results.h"
+#include "model/cluster/outcome/results.h"
+#include "model/cluster/parts.h"
+
+namespace odradek::kafka {
+
+using namespace sim::literals;
+
+// Admin requests and controlled shutdowns can outlast the step that began them.
+static void add_step_work(TimelineState const& steps, Operator const& operators,
+                          Situation const& cluster, std::vector<PendingWork>& work)
+{
+    constexpr sim::Duration admin_timeout = 61_s;  // default.api.timeout.ms
+    constexpr sim::Duration shutdown_timeout = 5_min;
+    auto const& results = cluster.engine.process(cluster.roster.admin()).as<Admin>()->results();
+    if (!operators.requests().empty() && operators.requests().rbegin()->first >= results.size())
+        work.push_back({PendingWork::Kind::background, "admin", "an admin request is in flight",
+                        admin_timeout, std::ssize(results)});
+    for (NodeId const node : cluster.roster.servers())
+        if (steps.processes[node].stopping && cluster.engine.running(node))
+            work.push_back({PendingWork::Kind::background, cluster.name(node),
+                            cluster.name(node) + " is shutting down", shutdown_timeout});
+}
+
+// No event is left until end_. `final_state` is set if the decision needed it.
+bool Cluster::extend_settle(std::optional<check::ClusterEnd>& final_state)
+{
+    take_samples();
+    engine_->advance_to(end_);
+    Situation const cluster = situation();
+    std::vector<PendingWork> work;
+    add_server_work(cluster, work);
+    add_client_work(cluster, work);
+    add_step_work(parts_->steps, parts_->operators, cluster, work);
+    auto const lazy_state = [&]() -> check::ClusterEnd const& {
+        return final_state ? *final_state : final_state.emplace(state());
+    };
+    for (auto const& monitor : parts_->figures.monitors())
+        monitor->add_pending_work(cluster, lazy_state, work);
+    end_ = end_ + parts_->extension.extend(std::move(work), cluster);
+    return end_ > now();
+}
+
+void Cluster::reach_end()
+{
+    std::optional<check::ClusterEnd> final_state;
+    if (!extend_settle(final_state))
+        finish(final_state ? *std::move(final_state) : state());
+}
+
+void Cluster::run_without_finishing(sim::Instant time)
+{
+    while (!over_) {
+        std::optional<check::ClusterEnd> final_state;
+        if (next_event_time() <= std::min(time, end_))
+            step();
+        else if (time < end_)
+            return run_until(time);
+        else if (!extend_settle(final_state))
+            return;
+    }
+}
+
+void Cluster::collect_results(check::ClusterEnd const& end)
+{
+    Situation const cluster = situation();
+    result_.digest = digest();
+    result_.events = engine_->events_handled();
+    result_.end = now();
+    result_.messages = engine_->network().messages_sent();
+    result_.bytes_on_the_wire = engine_->network().bytes_sent();
+    result_.violations = judges().violations();
+    result_.properties = judges().properties();
+    result_.groups = parts_->figures.groups().results(now());
+    for (auto const& [name, delivery] : judges().deliveries())
+        for (GroupResult& group : result_.groups)
+            if (group.name == name)
+                group.delivery = delivery;
+    result_.clients = client_results(cluster, parts_->figures.reading());
+    add_external_clients(parts_->figures.external(), cluster, result_.clients);
+    for (auto const& [client, waited] : parts_->figures.throttled().clients()) {
+        result_.clients[client].throttled = waited.all();
+        result_.clients[client].quota = waited.most();
+    }
+    result_.client_errors = parts_->figures.failures().results(result_.clients, names_);
+    result_.partitions = partition_results(end, names_);
+    result_.availability = parts_->availability.result(now());
+    parts_->figures.outages().sum_up(cluster, parts_->steps.script, parts_->steps.applied,
+                                     result_.availability);
+    result_.machines =
+        machine_results(cluster, gateway_ ? std::min(settle_begin_, now()) : settle_begin_);
+    for (AdminResult const& done : admin().results())
+        if (auto const asked = parts_->operators.requests().find(done.request);
+            asked != parts_->operators.requests().end())
+            result_.availability.requests.push_back(
+                {done.what, parts_->availability.done_at(now(), done) - asked->second.at});
+}
+
+void Cluster::finish(check::ClusterEnd const& end)
+{
+    over_ = true;
+    Situation const cluster = situation();
+    if (parts_->figures.outages().has_news())
+        parts_->figures.outages().look(cluster, parts_->links);
+    if (result_.inconclusive_because.empty()) {
+        judges().finish(end, names_);
+        for (auto& monitor : parts_->figures.monitors())
+            monitor->finish(end, cluster, judges());
+        if (gateway_)
+            gateway_->check_end(end, names_, judges().verdicts());
+    }
+    collect_results(end);
+    if (result_.inconclusive_because.empty()) {
+        result_.records = record_account(judges(), result_.clients);
+        result_.receipts = receipt_results(parts_->figures.receipts(), judges(), end, cluster);
+        result_.notices = notices_of({parts_->steps, parts_->request_faults, parts_->operators,
+                                      parts_->incidents, parts_->saturation, judges()},
+                                     result_, cluster);
+    }
+    if (gateway_) {
+        result_.external = {std::min(settle_begin_, now()) - sim::Instant{}, {}};
+        gateway_->describe(*result_.external, result_.notices);
+    }
+    for (auto const& monitor : parts_->figures.monitors())
+        monitor->report(end, cluster, judges(), result_);
+    parts_->extension.report(cluster, result_);
+    auto const read = [&](MetricBound const& bound) {
+        return final_reading(bound, cluster, parts_->figures, result_.clients);
+    };
+    parts_->measures.end(now(), read);
+    judge_expectations(parts_->steps.watches, parts_->measures.judge(read), end, cluster, judges(),
+                       result_);
+}
+
+}  // namespace odradek::kafka

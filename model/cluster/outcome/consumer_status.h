@@ -1,0 +1,29 @@
+// The current state of each simulated consumer group, and of each reader outside a group.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "model/cluster/outcome/final_states.h"
+#include "model/cluster/situation.h"
+
+namespace odradek::kafka {
+
+struct ConsumerStatus {
+    bool is_group{false};
+    bool is_running{false};         // At least one consumer is.
+    bool stopped_as_planned{true};  // All consumers have reached the `stop` of their workload.
+    bool is_rebalancing{false};     // According to the coordinator.
+    bool lacks_position{false};
+    std::optional<FinalState::Lack> instability;
+    std::optional<FinalState::Lack> backlog;  // The first partition with readable records left.
+    std::int64_t positions{0};                // Their sum, as a measure of progress.
+    sim::Duration timeout;                    // The longest that Kafka may keep it waiting.
+};
+
+// By the name in ReceiptResult. For share groups, only the membership is inspected.
+std::map<std::string, ConsumerStatus> consumer_statuses(Situation const& cluster);
+
+}  // namespace odradek::kafka

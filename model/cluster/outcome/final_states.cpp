@@ -1,0 +1,189 @@
+#include "model/cluster/outcome/final_states.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/check/replication/ledger.h"
+#include "model/cluster/outcome/expectations.h"
+#include "model/cluster/outcome/replica_comparison.h"
+#include "model/protocol/transaction_state.h"
+#include "model/scenario/extensions.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// An external producer is disconnected before the settle phase, so its open transaction lasts until
+// its timeout. That is not a hanging transaction as long as the coordinator tracks it.
+bool waits_for_external_timeout(check::ReplicaEnd const& leader, check::ClusterEnd const& end)
+{
+    for (BatchRef const& batch : leader.batches.one_by_one())
+        if (batch->end_offset() > leader.last_stable_offset)
+            return batch->external() &&
+                   std::any_of(
+                       end.transactions.begin(), end.transactions.end(), [&](auto const& one) {
+                           return one.is.producer_id == batch->producer_id &&
+                                  std::binary_search(one.is.partitions.begin(),
+                                                     one.is.partitions.end(), leader.partition);
+                       });
+    return false;
+}
+
+// The reason that a partition has not reached the state.
+std::optional<std::string> missing_in(check::PartitionEnd const& partition,
+                                      std::string const& final_state, FinishedRun const& run)
+{
+    check::ClusterEnd const& end = run.end;
+    auto const name = [&] { return run.names.partition(partition.partition); };
+    if (final_state == "all-partitions-online" && partition.leader == no_broker)
+        return fmt::format("{} has no leader (ISR {})", name(), sim::print(partition.isr));
+    if (final_state == "all-partitions-online" &&
+        end.replica(partition.partition, partition.leader) == nullptr)
+        return fmt::format("{} has no log on its leader broker-{}", name(), partition.leader.value);
+    if (final_state == "isr-full" && partition.isr.size() != partition.replicas.size())
+        return fmt::format("{} is under-replicated: ISR {}, replicas {}", name(),
+                           sim::print(partition.isr), sim::print(partition.replicas));
+    if (final_state == "reassignments-complete") {
+        PartitionRegistration const* const now = run.cluster.image().partition(partition.partition);
+        if (now != nullptr && now->reassigning())
+            return fmt::format(
+                "{} is still being reassigned: replicas {}, adding {}, removing {}, ISR {}", name(),
+                sim::print(now->replicas), sim::print(now->adding), sim::print(now->removing),
+                sim::print(now->isr));
+    }
+    if (final_state == "preferred-leaders" && partition.leader != partition.replicas.front())
+        return fmt::format("{} is led by broker-{}, not by its preferred leader broker-{}", name(),
+                           partition.leader.value, partition.replicas.front().value);
+    if (final_state == "no-hanging-transactions") {
+        check::ReplicaEnd const* const leader = end.replica(partition.partition, partition.leader);
+        if (leader != nullptr && leader->last_stable_offset < leader->high_watermark &&
+            !waits_for_external_timeout(*leader, end))
+            return fmt::format("a transaction is open in {}: last stable offset {}, high "
+                               "watermark {}",
+                               name(), leader->last_stable_offset.value,
+                               leader->high_watermark.value);
+    }
+    if (final_state == "replicas-identical")
+        if (auto const difference = replica_difference(
+                end, partition, run.checkers.ledger().of(partition.partition).compacted))
+            return fmt::format("the replicas of {} have different logs: {}", name(), *difference);
+    return std::nullopt;
+}
+
+bool has_unread_records(ReceiptResult const& receipt)
+{
+    return receipt.unfinished.value_or(0) != 0 ||
+           receipt.missed.contains(ReceiptResult::Why::not_yet);
+}
+
+std::optional<FinalState::Lack> remaining_lag(FinishedRun const& run)
+{
+    for (ReceiptResult const& receipt : run.result.receipts) {
+        if (receipt.unfinished.value_or(0) != 0)
+            return {{fmt::format("share group {} has not finished {} of {} records", receipt.name,
+                                 *receipt.unfinished, receipt.acknowledged)}};
+        if (receipt.received == 0 && has_unread_records(receipt))
+            return {{fmt::format("{}{} has read none of {} records", receipt.group ? "group " : "",
+                                 receipt.name, receipt.acknowledged)}};
+    }
+    if (run.cluster.lag().value_or(0) != 0)
+        return run.cluster.furthest_behind();
+    return std::nullopt;
+}
+
+// Returns the first reason that the state is not reached, and lists all the places.
+std::optional<FinalState::Lack> find_shortfalls(std::string const& state, FinishedRun const& run,
+                                                std::vector<ExpectationResult::Shortfall>& places)
+{
+    for (Topic const& topic : run.scenario.topics)
+        if (!run.cluster.has_topic(topic.name))
+            return {{fmt::format("topic {} was never created", topic.name)}};
+    std::optional<FinalState::Lack> first;
+    if (state == "lag-zero") {
+        first = remaining_lag(run);
+        for (ReceiptResult const& receipt : run.result.receipts)
+            if (first && has_unread_records(receipt))
+                places.push_back({{}, receipt.name});
+    } else if (state == "groups-stable") {
+        first = run.cluster.unstable_group();
+        for (std::string const& group : run.cluster.unstable_group_names())
+            places.push_back({{}, group});
+    } else if (state == "controller-present" && !run.cluster.has_controller()) {
+        first = {"there is no active controller"};
+        places.emplace_back();
+    }
+    for (check::PartitionEnd const& partition : run.end.partitions)
+        if (auto const what = missing_in(partition, state, run)) {
+            places.push_back({run.names.partition(partition.partition), {}});
+            if (!first)
+                first = {*what, places.back().partition};
+        }
+    return first;
+}
+
+bool can_reassign(Scenario const& scenario)
+{
+    auto const reassigns = [](auto const& step) { return step.action.verb == Verb::reassign; };
+    return scenario.external || std::ranges::any_of(scenario.timeline, reassigns) ||
+           (scenario.chaos && std::ranges::any_of(scenario.chaos->faults, reassigns));
+}
+
+std::string missing_consumers(std::string const& state, FinishedRun const& run)
+{
+    if (state == "groups-stable")
+        return !has_group(run.scenario) && !uses_share_groups(run.scenario)
+                   ? "there is no consumer group"
+               : run.cluster.has_group_members() ? ""
+                                                 : "no group has a running member";
+    bool const has_positions = run.cluster.lag().has_value();
+    bool has_records = false;
+    for (ReceiptResult const& receipt : run.result.receipts) {
+        if (receipt.acknowledged != 0 && (has_positions || !has_unread_records(receipt)))
+            return {};
+        has_records = has_records || receipt.acknowledged != 0;
+    }
+    return run.result.receipts.empty() ? "there is no consumer"
+           : has_records               ? "all consumers stopped before the last record"
+                                       : "the consumers' topics have no acknowledged record";
+}
+
+// The reason that the state could not have failed. Empty: it was checked.
+std::string missing_subject(std::string const& state, FinishedRun const& run)
+{
+    if (state == "lag-zero" || state == "groups-stable") {
+        std::string const reason = missing_consumers(state, run);
+        return run.scenario.external && !reason.empty() ? "not checked for external clients"
+                                                        : reason;
+    }
+    if (state != "controller-present" && run.end.partitions.empty())
+        return "there is no partition";
+    if (state == "replicas-identical" &&
+        std::ranges::all_of(run.end.partitions,
+                            [](auto const& partition) { return partition.replicas.size() == 1; }))
+        return "no partition has a second replica";
+    if (state == "no-hanging-transactions" &&
+        !run.cluster.image().topic(transaction_state_topic_name))
+        return "no client used transactions";
+    if (state == "reassignments-complete" && !can_reassign(run.scenario))
+        return "no step reassigns a partition";
+    return {};
+}
+
+}  // namespace
+
+ExpectationResult check_final_state(std::string const& state, FinishedRun const& run)
+{
+    ExpectationResult result{ExpectationResult::Kind::final_state, state, true, "reached"};
+    if (auto const lack = find_shortfalls(state, run, result.shortfalls)) {
+        result.held = false;
+        result.detail = lack->what;
+        result.partition = lack->partition;
+    } else if (std::string const reason = missing_subject(state, run); !reason.empty()) {
+        result.vacuous = true;
+        result.detail = reason;
+    }
+    return result;
+}
+
+}  // namespace odradek::kafka

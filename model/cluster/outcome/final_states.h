@@ -1,0 +1,53 @@
+// Checks the entries of `expect.final`, for simulated and real clusters.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/check/judges.h"
+#include "model/cluster/result.h"
+#include "model/cluster/situation.h"
+
+namespace odradek::kafka {
+
+// The state of a cluster that its logs do not show.
+class FinalState {
+public:
+    // The reason that a final state is not reached.
+    struct Lack {
+        std::string what;
+        std::string partition{};
+    };
+
+    virtual ~FinalState() = default;
+    virtual MetadataImage const& image() const = 0;
+    // Also true if a step has deleted it.
+    virtual bool has_topic(std::string const& name) const = 0;
+    virtual bool has_controller() const = 0;
+    // In records. Nothing: no consumer has a position.
+    virtual std::optional<std::int64_t> lag() const = 0;
+    virtual Lack furthest_behind() const = 0;
+    // The first member that is not stable, or partition without exactly one owner.
+    virtual std::optional<Lack> unstable_group() const = 0;
+    virtual std::vector<std::string> unstable_group_names() const { return {}; }
+    virtual bool has_group_members() const { return true; }
+};
+
+// Both arguments must outlive it. The result must have its receipts and client errors.
+std::unique_ptr<FinalState> simulated_final_state(Situation const& cluster,
+                                                  RunResult const& result);
+
+struct FinishedRun {
+    Scenario const& scenario;
+    Names const& names;
+    check::ClusterEnd const& end;
+    FinalState const& cluster;
+    check::Judges& checkers;
+    RunResult const& result;
+};
+ExpectationResult check_final_state(std::string const& state, FinishedRun const& run);
+
+}  // namespace odradek::kafka
