@@ -138,8 +138,9 @@ Admin const& Cluster::admin() const { return *engine_->process(roster_.admin()).
 
 check::ClusterEnd Cluster::state() const
 {
+    sim::Instant const quiet_since = std::max(settle_begin_, parts_->last_restart);
     check::ClusterEnd end =
-        cluster_end(situation(), settling_ ? now() - settle_begin_ : sim::Duration{});
+        cluster_end(situation(), settling_ ? now() - quiet_since : sim::Duration{});
     for (auto const& monitor : parts_->figures.monitors())
         monitor->complete(end, situation());
     return end;
@@ -202,6 +203,8 @@ void Cluster::heal()
     else
         parts_->figures.outages().disturbed(now());
     parts_->figures.outages().heal(now());
+    if (!gateway_ && std::min(scenario_->run.settle, scenario_->run.max_settle_extension).ns != 0)
+        parts_->steps.restarts.keep_delayed(parts_->steps.applied);
     actions.sequencer.heal();
 }
 
@@ -422,7 +425,12 @@ void Cluster::on_tick(sim::Event const& event)
             break;  // The rest of a staggered bounce would disturb the drain phase.
         [[fallthrough]];
     case TickKind::restart:
+        Actions(*this).sequencer.on_event(event);
+        break;
     case TickKind::restart_in_order:
+        if (auto const& left = parts_->steps.restarts[event.payload].left;
+            !left.empty() && parts_->steps.restarts.is_taking_down(left.front()))
+            parts_->last_restart = now();
         Actions(*this).sequencer.on_event(event);
         break;
     }

@@ -12,7 +12,7 @@ namespace odradek::kafka {
 
 using namespace sim::literals;
 
-// Admin requests and controlled shutdowns can outlast the step that began them.
+// Admin requests, restarts and controlled shutdowns can outlast `run.duration`.
 static void add_step_work(TimelineState const& steps, Operator const& operators,
                           Situation const& cluster, std::vector<PendingWork>& work)
 {
@@ -22,6 +22,12 @@ static void add_step_work(TimelineState const& steps, Operator const& operators,
     if (!operators.requests().empty() && operators.requests().rbegin()->first >= results.size())
         work.push_back({PendingWork::Kind::background, "admin", "an admin request is in flight",
                         admin_timeout, std::ssize(results)});
+    for (Restarts::Round const& round : steps.restarts.rounds())
+        if (!round.left.empty()) {
+            std::string const text = step_label(steps.script, round.by) + " is in progress";
+            work.push_back({PendingWork::Kind::background, text, text,
+                            shutdown_timeout + round.how.down, -std::ssize(round.left)});
+        }
     for (NodeId const node : cluster.roster.servers())
         if (steps.processes[node].stopping && cluster.engine.running(node))
             work.push_back({PendingWork::Kind::background, cluster.name(node),
@@ -105,6 +111,7 @@ void Cluster::collect_results(check::ClusterEnd const& end)
 void Cluster::finish(check::ClusterEnd const& end)
 {
     over_ = true;
+    parts_->steps.restarts.stop();
     Situation const cluster = situation();
     if (parts_->figures.outages().has_news())
         parts_->figures.outages().look(cluster, parts_->links);

@@ -90,6 +90,10 @@ class SettleExtension(RunCase):
         self.needs_extension(scenario(step("29s", "crash", "broker:1"), settle="1s",
                                       expect=final("isr-full")))
 
+    def test_a_rolling_restart_that_a_fault_delayed_finishes(self):
+        case = scenario(step("15s", "rolling-restart"), step("16s", "isolate", "broker:1", "13s"))
+        self.assertNotIn("step-unfinished", notices(self.needs_extension(case, code_without=2)))
+
     def test_the_transaction_of_a_dead_producer_times_out(self):
         producer = {**PRODUCER, "config": {"transactional.id": "x"}, "onCrash": "stop",
                     "transactions": {"records": 50}}

@@ -48,10 +48,30 @@ std::string Restarts::Unfinished::text(std::string const& server) const
                 : "it was waiting for the controller handover between ZooKeeper and KRaft");
 }
 
+void Restarts::keep_delayed(std::vector<Deed> const& applied)
+{
+    for (Round& round : rounds_)
+        round.outlasts_faults =
+            !round.migrates && std::ranges::any_of(applied, [&](Deed const& fault) {
+                return fault.action.lasts && fault.step != round.by.step &&
+                       fault.undone.value_or(sim::Instant::never()) > round.by.at;
+            });
+}
+
+bool Restarts::is_taking_down(NodeId node) const
+{
+    return std::ranges::any_of(rounds_, [&](Round const& round) {
+        return !round.left.empty() && round.left.front() == node &&
+               (round.phase == Round::Phase::stopping || round.phase == Round::Phase::down);
+    });
+}
+
 void Restarts::stop()
 {
     using Wait = Unfinished::Wait;
     for (Round& round : rounds_) {
+        if (std::exchange(round.outlasts_faults, false))
+            continue;
         std::vector<NodeId> const left = std::exchange(round.left, {});
         if (left.empty())
             continue;

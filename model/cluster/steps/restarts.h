@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/cluster/deed.h"
 #include "model/cluster/situation.h"
 #include "model/cluster/steps/orders.h"
 
@@ -48,6 +49,7 @@ public:
         Phase phase{Phase::due};
         Offset metadata{0};  // What a server has to know when it is back.
         Reconciliation reconciliation{};
+        bool outlasts_faults{false};  // The next stop() skips it.
     };
 
     // A rolling restart is one round; else each of the servers has one. The first one's number.
@@ -71,6 +73,9 @@ public:
         // The rest of a sentence that starts with the step.
         std::string text(std::string const& server) const;
     };
+    // Lets the restarts that a temporary fault may have delayed finish in the settle phase.
+    void keep_delayed(std::vector<Deed> const& applied);
+    bool is_taking_down(NodeId node) const;  // It is stopping, or waits to be started again.
     // Nobody is shut down any more. Whose time was over before it was their turn:
     void stop();
     std::vector<Unfinished> const& unfinished() const { return unfinished_; }
