@@ -1,27 +1,33 @@
-// The named cause of a violation: a known Kafka bug, or behaviour that Kafka has by design.
+// The named cause of a violation: a known Kafka bug, Kafka's design or one of the user's settings.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace odradek::kafka::explain {
 
 struct Cause {
-    enum class Kind : std::uint8_t { known_bug, design };
+    enum class Kind : std::uint8_t { known_bug, design, setting };
 
     Kind kind{Kind::known_bug};
-    std::string name;
+    std::string name;  // A protocol switch, or listed in model/catalog/cause_names.cpp.
     std::string summary;
     std::string ticket{};    // Empty: none is known.
     std::string fixed_in{};  // The first Kafka version with the fix; empty: no release has one.
     std::string evidence{};  // The reason for attributing this violation to it.
+    bool injected{false};    // The Kafka version has the fix, and the scenario switches it off.
 };
 
-// A run has at most one violation for each invariant and partition.
+// A run has at most one violation for each invariant and partition, which can have several causes.
 struct Attribution {
-    std::string invariant;
+    std::string invariant;  // Or a final state that was not reached.
     std::string partition;  // "orders-0"; empty: the violation concerns no topic.
-    Cause cause;
+    Cause cause;            // If the scenario accepts only some causes, one of the others.
+    std::vector<Cause> other_causes{};
+    std::uint64_t count{0};          // As in the violation.
+    bool partly_unexplained{false};  // Some occurrences have no known cause.
+    bool accepted{false};            // `expect.allow` accepts all of its causes.
 };
 
 }  // namespace odradek::kafka::explain

@@ -29,6 +29,14 @@ bool is_known_bug(Attribution const& found)
     return found.cause.kind == kafka::explain::Cause::Kind::known_bug;
 }
 
+std::string_view category_name(kafka::explain::Cause const& cause)
+{
+    using Kind = kafka::explain::Cause::Kind;
+    if (cause.kind == Kind::known_bug)
+        return "known-bug";
+    return cause.kind == Kind::setting ? "setting" : "design";
+}
+
 std::string cause_title(Attribution const& found)
 {
     auto const& cause = found.cause;
@@ -113,6 +121,7 @@ nlohmann::ordered_json cause_json(Attribution const& found)
         return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
     };
     return {{"kind", is_known_bug(found) ? "known-bug" : "design"},
+            {"category", category_name(found.cause)},
             {"name", found.cause.name},
             {"summary", found.cause.summary},
             {"ticket", or_null(found.cause.ticket)},

@@ -26,6 +26,8 @@ kafka::explain::Attribution const* find_cause(Attributions const& all, std::stri
 kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
 
 bool is_known_bug(kafka::explain::Attribution const& found);
+// "setting", "design" or "known-bug".
+std::string_view category_name(kafka::explain::Cause const& cause);
 // The name of the cause, with the ticket and the fixed version of a bug.
 std::string cause_title(kafka::explain::Attribution const& found);
 // The entry for `expect.allow`, as JSON.
