@@ -294,7 +294,9 @@ inline constexpr Law laws[] = {
      .counts = "record"},
     // -- Transactions
     {.name = "G1a",
-     .sentence = "records of an aborted transaction are never visible to read_committed consumers",
+     .sentence = "records of an aborted transaction are never visible to read_committed "
+                 "consumers, and no group processes them as the input or output of an "
+                 "exactly-once pipeline",
      .counts = "record",
      .seen = Law::Seen::by_clients,
      .broken = "a client read a record from an operation that definitely failed (aborted read)"},
@@ -343,11 +345,11 @@ inline constexpr Law laws[] = {
                  "(classic protocol) or at any time (KIP-848)"},
     {.name = "committed-offset-monotonic",
      .sentence = "a group's committed offset never decreases, and no member resumes below an "
-                 "acknowledged commit, except after an offset reset or deletion, detected log "
-                 "truncation, or an unclean election in __consumer_offsets"},
+                 "acknowledged commit, except after an offset reset, an offset deletion or a "
+                 "detected log truncation"},
     {.name = "lost-processing",
-     .sentence = "with at-least-once or exactly-once semantics, a group has processed every "
-                 "available record between its starting offset and its committed offset",
+     .sentence = "a group processes every record that it moves past after its starting offset, "
+                 "unless a seek or an operator skipped it, or compaction removed it",
      .counts = "record",
      .seen = Law::Seen::by_clients},
     {.name = "double-processing",

@@ -10,6 +10,7 @@
 #include "model/check/clients/quotas.h"
 #include "model/check/clients/run_history.h"
 #include "model/check/clients/sequences.h"
+#include "model/check/groups/group_accounts.h"
 #include "model/check/groups/groups.h"
 #include "model/check/groups/resets.h"
 #include "model/check/metadata/ensemble.h"
@@ -84,6 +85,7 @@ struct Judges::Bench {
     OpenTransactionLaws open_transactions;
     FencingLaws fencing;
     GroupLaws groups;
+    GroupAccounts group_accounts;
     TransformationLaws transformations;
     std::optional<RunHistory> run;  // Nothing: nobody will ask for it.
     PollLaws polls;
@@ -151,6 +153,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         if (names.is_external(consumed->client))
             return true;
         key_order.see(fact);
+        group_accounts.see(fact);
         resets.see(fact, names, verdicts);
         transformations.see(fact, removals);
     } else if (holds_alternative<MetadataAppended>(fact.is) ||
@@ -194,6 +197,7 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->open_transactions.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->fencing.see(fact, names, bench_->verdicts);
     bench_->key_order.see(fact);
+    bench_->group_accounts.see(fact);
     bench_->resets.see(fact, names, bench_->verdicts);
     bench_->transformations.see(fact, bench_->removals);
 }
@@ -224,6 +228,7 @@ void Judges::finish(ClusterEnd const& end, Names const& names)
     bench_->open_transactions.finish(end, bench_->ledger, names, bench_->verdicts);
     bench_->deletion.finish(end, names, bench_->verdicts);
     bench_->groups.finish(end, names, bench_->verdicts);
+    bench_->group_accounts.finish(end, bench_->clients, bench_->removals, names, bench_->verdicts);
     bench_->transformations.finish(end, bench_->removals, names, bench_->verdicts);
     bench_->polls.finish(end, names, bench_->verdicts);
     bench_->key_order.finish(end, names, bench_->verdicts);
@@ -248,9 +253,18 @@ void Judges::for_each_written(Written const& visit) const
 
 RecordAccount const& Judges::account() const { return bench_->clients.account(); }
 
-std::map<std::string, Delivery> Judges::deliveries() const
+Delivery Judges::delivery(std::string const& group, Delivery by_members) const
 {
-    return bench_->transformations.deliveries();
+    auto const& by_output = bench_->transformations.deliveries();
+    Delivery delivery = by_output.contains(group) ? by_output.at(group) : by_members;
+    delivery.lost += bench_->group_accounts.never_received(group);
+    return delivery;
+}
+
+std::optional<GroupAccount> Judges::account(std::string const& group,
+                                            std::set<TopicPartition> const& partitions) const
+{
+    return bench_->group_accounts.of(group, partitions);
 }
 
 std::vector<Violation> const& Judges::violations() const { return bench_->verdicts.violations(); }

@@ -2,8 +2,9 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -60,8 +61,11 @@ public:
     void for_each_written(Written const& visit) const;
     // After finish(); it does not depend on the options.
     RecordAccount const& account() const;
-    // What came of each record that a group has made records of; by group.
-    std::map<std::string, Delivery> deliveries() const;
+    // Completes the members' own count with the group's output and its skipped records.
+    Delivery delivery(std::string const& group, Delivery by_members) const;
+    // Nothing: the group has external members.
+    std::optional<GroupAccount> account(std::string const& group,
+                                        std::set<TopicPartition> const& partitions) const;
 
     Verdicts& verdicts();  // For checkers in other components.
     Ledger& ledger();

@@ -84,10 +84,8 @@ void Cluster::collect_results(check::ClusterEnd const& end)
     result_.violations = judges().violations();
     result_.properties = judges().properties();
     result_.groups = parts_->figures.groups().results(now());
-    for (auto const& [name, delivery] : judges().deliveries())
-        for (GroupResult& group : result_.groups)
-            if (group.name == name)
-                group.delivery = delivery;
+    for (GroupResult& group : result_.groups)
+        group.delivery = judges().delivery(group.name, group.delivery);
     result_.clients = client_results(cluster, parts_->figures.reading());
     add_external_clients(parts_->figures.external(), cluster, result_.clients);
     for (auto const& [client, waited] : parts_->figures.throttled().clients()) {

@@ -142,6 +142,7 @@ struct ReceiptResult {
     std::optional<std::uint64_t> unfinished{};  // Set only for a share group.
     std::uint64_t missed_tombstones{0};  // Among the records that were compacted away.
     std::uint64_t stale_keys{0};         // It has a value for them, and missed their deletion.
+    std::optional<check::GroupAccount> account{};  // Set for a simulated consumer group.
 };
 
 std::string_view to_string(ReceiptResult::Why why);  // "reset", "notYet".

@@ -115,7 +115,7 @@ private:
     void replay(bool with_notes)
     {
         Cluster cluster(run_.scenario, run_.seed);
-        LogIncidents logs(cluster.names(), evidence_);
+        LogIncidents logs(cluster.names(), cluster.scenario(), evidence_);
         DivergenceIncidents divergence(cluster.names(), evidence_);
         ClientIncidents clients(cluster.names(), evidence_);
         GroupIncidents groups(cluster.names(), evidence_);

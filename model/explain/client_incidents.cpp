@@ -85,8 +85,6 @@ void ClientIncidents::see_groups(check::Fact const& fact)
     } else if (auto const* transformed = get_if<RecordsTransformed>(&fact.is)) {
         member(transformed->client).inputs.insert(transformed->partition);
         member(transformed->client).busy_since = fact.time;
-    } else if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
-        consumed_[{member(consumed->client).group, consumed->partition}] = consumed->to;
     } else if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
         committed_[{commit->group, commit->partition}] = commit->offset;
     } else if (auto const* position = get_if<PositionFromCommitted>(&fact.is)) {
@@ -97,22 +95,6 @@ void ClientIncidents::see_groups(check::Fact const& fact)
         std::pair const key{member(reset->client).group, reset->partition};
         bool const uncommitted = reset->reason == words::ResetReason::nothing_committed;
         evidence_.stale_offset_fetched |= uncommitted && committed_.contains(key);
-        bool const skips_retry = uncommitted && !committed_.contains(key) &&
-                                 consumed_.contains(key) && reset->to >= consumed_[key];
-        if (reset->to > Offset{0})
-            evidence_.incidents.push_back(
-                {.cause = Cause{Cause::Kind::design, "offset-reset",
-                                "A consumer without a valid offset starts where auto.offset.reset "
-                                "says, and skips all earlier records."},
-                 .evidence = fmt::format("{} was reset to offset {} of {} at {} ({})",
-                                         names_.client(reset->client), reset->to.value,
-                                         names_.partition(reset->partition), to_string(fact.time),
-                                         to_string(reset->reason)),
-                 .time = fact.time,
-                 .invariants =
-                     skips_retry ? "reset-skips-nothing lost-processing" : "reset-skips-nothing",
-                 .partition = reset->partition,
-                 .until = skips_retry ? sim::Instant::never() : fact.time});
     }
 }
 

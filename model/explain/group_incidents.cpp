@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "model/explain/invariant_sets.h"
+
 namespace odradek::kafka::explain {
 
 void GroupIncidents::see(check::Fact const& fact)
 {
+    settings_.see(fact);
     if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
         group_of_client_[assigned->client] = assigned->group;
         client_of_member_[assigned->member] = assigned->client;
@@ -49,14 +52,17 @@ void GroupIncidents::on_error(sim::Instant time, ClientError const& error)
                                 "afterwards",
                                 names_.client(error.client), error.name, to_string(time)),
         .time = time,
-        .invariants = "group-owns-all",
+        .invariants = std::string{broken_by_dead_member},
         .group = group->second};
 }
 
 void GroupIncidents::finish()
 {
-    for (auto const& [group, incident] : fatal_errors_)
+    settings_.finish();
+    for (auto& [group, incident] : fatal_errors_) {
+        evidence_.blame_setting("__consumer_offsets", incident);
         evidence_.incidents.push_back(incident);
+    }
 }
 
 }  // namespace odradek::kafka::explain

@@ -6,13 +6,17 @@
 #include <string>
 
 #include "model/explain/incidents.h"
+#include "model/explain/setting_incidents.h"
 #include "model/observations/groups.h"
 
 namespace odradek::kafka::explain {
 
 class GroupIncidents {
 public:
-    GroupIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
+    GroupIncidents(Names const& names, Evidence& evidence)
+        : names_(names), evidence_(evidence), settings_(names, evidence)
+    {
+    }
     void see(check::Fact const& fact);
     void finish();
 
@@ -22,6 +26,7 @@ private:
 
     Names const& names_;
     Evidence& evidence_;
+    SettingIncidents settings_;
     std::map<std::uint32_t, std::string> group_of_client_;
     std::map<std::string, std::uint32_t> client_of_member_;
     // By group: a member's fatal error, unless a member has received an assignment since.

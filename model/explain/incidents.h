@@ -30,6 +30,7 @@ struct Incident {
     std::string group{};
     sim::Instant until{sim::Instant::never()};
     std::string_view suspects{};  // Bugs that leave the same pattern; they are tried first.
+    std::string lossy_topic{};    // The topic that lost committed records in this incident.
 };
 
 struct Evidence {
@@ -39,12 +40,20 @@ struct Evidence {
     std::map<TopicPartition, std::set<TopicPartition>> outputs;  // Of pipelines, by input.
     std::set<TopicPartition> transactional;        // Partitions with records of transactions.
     std::set<TopicPartition> replaced_at_startup;  // A future log replaced the current log.
+    std::set<TopicPartition> elected_uncleanly;    // Other than as the last known leader.
+
+    Incident const* first_loss(std::string const& topic) const;  // Null: none has a cause.
+    // If a setting made `topic` lose records earlier, it becomes the cause of the consequence.
+    void blame_setting(std::string const& topic, Incident& consequence) const;
 };
 
 // Records that replicas lose or store twice.
 class LogIncidents {
 public:
-    LogIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
+    LogIncidents(Names const& names, Scenario const& scenario, Evidence& evidence)
+        : names_(names), scenario_(scenario), evidence_(evidence)
+    {
+    }
     void see(check::Fact const& fact);
     void finish(check::ClusterEnd const& end);
 
@@ -89,6 +98,9 @@ private:
         BrokerId last_elected{no_broker};  // By the controller; the broker may never have led.
         bool last_known_elected{false};    // In the last unclean election.
         std::optional<LossyElection> lossy_election;
+        bool committed_alone{false};  // Only the leader has the last committed records.
+
+        Cause election_cause() const;  // Of the last unclean election.
     };
 
     void on_append(RecordsAppended const& append);
@@ -105,12 +117,17 @@ private:
     void add_loss(TopicPartition id, std::optional<Cause> const& cause, std::string const& evidence,
                   std::string_view suspects = {});
     std::string describe(TopicPartition id, BrokerId broker, DiskLoss const& loss) const;
+    bool has_min_isr_1(TopicPartition id);
+    // The setting that made the partition's records depend on one disk.
+    std::optional<Cause> unsafe_setting(TopicPartition id);
 
     Names const& names_;
+    Scenario const& scenario_;
     Evidence& evidence_;
     sim::Instant now_;
     std::map<TopicPartition, Partition> partitions_;
     std::map<BrokerId, sim::Instant> registered_at_;
+    std::map<std::string, std::string> min_isr_;  // Dynamic values, by resource.
 };
 
 // Groups that cannot rebalance, and transactions that end wrongly.
@@ -146,7 +163,6 @@ private:
     Evidence& evidence_;
     std::map<std::string, Member> members_;  // By process.
     std::map<std::pair<std::string, TopicPartition>, Offset> committed_;
-    std::map<std::pair<std::string, TopicPartition>, Offset> consumed_;
     std::map<std::string, Transaction, std::less<>> transactions_;
     std::map<std::uint32_t, std::string> id_of_client_;
     std::map<ProducerId, std::string> id_of_producer_;

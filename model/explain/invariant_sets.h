@@ -37,6 +37,9 @@ inline constexpr std::string_view broken_by_wrong_marker =
 inline constexpr std::string_view broken_by_stale_offset =
     " committed-offset-monotonic double-processing ";
 
+// A member of a group has failed permanently.
+inline constexpr std::string_view broken_by_dead_member = " group-owns-all groups-stable lag-zero ";
+
 // Brokers receive no metadata from the controller.
 inline constexpr std::string_view broken_by_stale_metadata =
     " metadata-cache-agrees zookeeper-agrees-with-log led-when-possible deleted-topic-gone "

@@ -6,6 +6,7 @@
 
 #include "model/check/verdicts.h"
 #include "model/explain/invariant_sets.h"
+#include "model/explain/loss_causes.h"
 #include "model/observations/replica_moves.h"
 #include "model/protocol/list_of_brokers.h"
 #include "model/protocol/transaction_state.h"
@@ -13,46 +14,6 @@
 namespace odradek::kafka::explain {
 
 namespace {
-
-Cause unclean_election_cause()
-{
-    return {Cause::Kind::design, "unclean-election",
-            "An unclean election chooses a leader from outside the ISR and discards the committed "
-            "records that it lacks."};
-}
-
-Cause disk_loss_cause()
-{
-    return {
-        Cause::Kind::design, "data-lost-on-disk",
-        "Kafka trusts the log of an in-sync replica or last leader even after a power loss or disk "
-        "failure has shortened it. By default, records are acknowledged before they are flushed."};
-}
-
-Cause last_known_leader_cause()
-{
-    return {Cause::Kind::design, "last-known-leader-lacks-records",
-            "When unclean restarts have emptied the ISR and the ELR, Kafka elects the last known "
-            "leader, even if unclean elections are disabled and another replica has the records "
-            "that it lost.",
-            "KIP-966"};
-}
-
-Cause replaced_disk_cause()
-{
-    return {Cause::Kind::design, "last-leader-disk-replaced",
-            "Only the last leader can be elected, and it returned with a new, empty log directory. "
-            "If it is unfenced before it reports that directory, the partition stays offline until "
-            "a later election chooses the empty replica."};
-}
-
-Cause weak_acks_cause(std::int16_t acks)
-{
-    return {Cause::Kind::design, fmt::format("acks-{}", acks),
-            acks == 0
-                ? "With acks=0, a record counts as written as soon as it is sent."
-                : "With acks=1, the leader acknowledges a record before any follower has it."};
-}
 
 constexpr std::string_view bugs_after_disk_loss =
     "former-life-leaves-isr unclean-shutdown-detected startup-keeps-current-log";
@@ -95,6 +56,9 @@ void LogIncidents::see(check::Fact const& fact)
     } else if (auto const* deletion = get_if<ReplicaDeleted>(&fact.is)) {
         on_tail_dropped(deletion->partition, deletion->broker, Offset{0});
         partitions_[deletion->partition].replicas.erase(deletion->broker);
+    } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
+        if (config->key == "min.insync.replicas")
+            min_isr_[config->resource] = config->value;
     } else if (auto const* refusal = get_if<BatchRefused>(&fact.is)) {
         on_refusal(*refusal);
     }
@@ -118,7 +82,7 @@ void LogIncidents::on_append(RecordsAppended const& append)
     Writer& writer = partition.writers[batch.client];
     if (writer.appended == 0 && batch.producer_id == no_producer)
         evidence_.incidents.push_back(
-            {.cause = Cause{Cause::Kind::design, "no-idempotence",
+            {.cause = Cause{Cause::Kind::setting, "no-idempotence",
                             "Without enable.idempotence, a broker cannot detect a batch that is "
                             "retried or arrives out of order."},
              .evidence = fmt::format("{} wrote these records without a producer id",
@@ -137,7 +101,7 @@ void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
         return;
     if (advance.leader_epoch < partition.unclean_epoch && partition.unclean_epoch > partition.epoch)
         evidence_.incidents.push_back(
-            {.cause = unclean_election_cause(),
+            {.cause = partition.election_cause(),
              .evidence = fmt::format("broker-{} still committed records at {}, after an unclean "
                                      "election had replaced it",
                                      advance.broker.value, to_string(now_)),
@@ -147,7 +111,7 @@ void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
              .until = now_});
     if (advance.leader_epoch < partition.unclean_epoch &&
         partition.unclean_epoch <= partition.epoch) {
-        add_loss(advance.partition, unclean_election_cause(),
+        add_loss(advance.partition, partition.election_cause(),
                  fmt::format("broker-{} still committed records of {} at {}, after an unclean "
                              "election had replaced it",
                              advance.broker.value, names_.partition(advance.partition),
@@ -155,6 +119,7 @@ void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
         partition.unclean_epoch = no_epoch;
     } else if (advance.to > partition.committed) {
         partition.committed = advance.to;
+        partition.committed_alone = partition.state.isr.size() == 1;
         partition.committed_epoch = partition.replicas[advance.broker].last_epoch;
     }
 }
@@ -170,6 +135,8 @@ void LogIncidents::on_change(PartitionChanged const& change)
             change.elr_enabled && change.leader == partition.last_elected &&
             std::all_of(elr.begin(), elr.end(),
                         [&](BrokerId broker) { return registered_at_[broker] == now_; });
+        if (!partition.last_known_elected)
+            evidence_.elected_uncleanly.insert(change.partition);
     }
     if (change.leader != no_broker)
         partition.last_elected = change.leader;
@@ -178,8 +145,9 @@ void LogIncidents::on_change(PartitionChanged const& change)
         partition.unclean_epoch > partition.epoch &&
         partition.replicas[winner].end < partition.committed)
         evidence_.incidents.push_back(
-            {.cause = partition.last_known_elected ? last_known_leader_cause()
-                                                   : unclean_election_cause(),
+            {.cause = partition.last_known_elected
+                          ? unsafe_setting(change.partition).value_or(last_known_leader_cause())
+                          : unclean_election_cause(),
              .evidence =
                  fmt::format("broker-{} won the unclean election of epoch {} with log end "
                              "{}; the high watermark had reached {}",
@@ -191,6 +159,7 @@ void LogIncidents::on_change(PartitionChanged const& change)
              .until = now_});
     partition.isr_at_election =
         std::max(partition.state.isr.size() + partition.state.elr.size(), change.isr.size());
+    partition.committed_alone &= change.isr.size() <= 1;
     partition.state = change;
 }
 
@@ -241,7 +210,12 @@ void LogIncidents::on_committed_lost(BecameLeader const& leader, bool unclean)
         fmt::format("became leader at {} with log end {}; the high watermark had reached {}",
                     to_string(now_), leader.log_end.value, partition.committed.value);
     // KIP-966 counts the election of the last known leader as unclean, too.
-    if (replica.loss && (!unclean || replica.loss->to >= partition.committed)) {
+    if (auto const setting = unsafe_setting(id);
+        setting && replica.loss && (!unclean || leader.broker == partition.leader)) {
+        add_loss(id, setting,
+                 fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
+                 "startup-keeps-current-log");
+    } else if (replica.loss && (!unclean || partition.last_known_elected)) {
         std::size_t const begin = evidence_.incidents.size();
         add_loss(id, disk_loss_cause(),
                  fmt::format("{} and {}", describe(id, leader.broker, *replica.loss), election),
@@ -251,7 +225,7 @@ void LogIncidents::on_committed_lost(BecameLeader const& leader, bool unclean)
             partition.lossy_election = LossyElection{leader.leader_epoch, partition.committed,
                                                      begin, evidence_.incidents.size()};
     } else if (unclean) {
-        add_loss(id, unclean_election_cause(),
+        add_loss(id, partition.election_cause(),
                  fmt::format("broker-{} was outside the ISR of {} and {}", leader.broker.value,
                              names_.partition(id), election),
                  "unclean-leader-cuts-to-stable");
@@ -269,7 +243,10 @@ void LogIncidents::on_truncation(LogTruncated const& truncation)
         election && replica.last_epoch < election->epoch &&
         truncation.from >= election->committed && truncation.to < election->committed) {
         for (std::size_t i = election->incidents_begin; i < election->incidents_end; ++i) {
-            evidence_.incidents[i].cause = last_known_leader_cause();
+            evidence_.incidents[i].cause =
+                has_min_isr_1(truncation.partition)
+                    ? min_isr_cause(names_.topic(truncation.partition.topic))
+                    : last_known_leader_cause();
             evidence_.incidents[i].evidence +=
                 fmt::format("; broker-{} then truncated {}", truncation.broker.value,
                             check::offsets_text(truncation.to.value, truncation.from.value));
@@ -292,7 +269,7 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
         replica.loss = DiskLoss{now_, end, replica.loss ? replica.loss->to : replica.end,
                                 evidence_.incidents.size()};
         evidence_.incidents.push_back(
-            {.cause = disk_loss_cause(),
+            {.cause = unsafe_setting(id).value_or(disk_loss_cause()),
              .evidence = describe(id, broker, *replica.loss),
              .time = now_,
              .invariants = contains(partitions_[id].state.isr, broker) ||
@@ -373,7 +350,8 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
                       .time = now_,
                       .invariants = std::string{broken_by_log_loss},
                       .partition = id,
-                      .suspects = suspects};
+                      .suspects = suspects,
+                      .lossy_topic = names_.topic(id.topic)};
     evidence_.incidents.push_back(incident);
     incident.partition.reset();
     if (names_.topic(id.topic) == transaction_state_topic_name)
@@ -383,10 +361,11 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
                         broken_by_wrong_marker);
     else if (names_.topic(id.topic) == consumer_offsets_topic_name)
         incident.invariants =
-            fmt::format("{} txn-atomic group-single-owner", broken_by_stale_offset);
+            fmt::format("{} txn-atomic group-single-owner lost-processing", broken_by_stale_offset);
     else if (names_.topic(id.topic) == "__share_group_state")
-        incident.invariants = "share-state-replay share-acknowledged-final share-start-offset "
-                              "share-delivery-count share-group-drains";
+        incident.invariants =
+            "share-state-replay share-acknowledged-final share-start-offset "
+            "share-delivery-count share-group-drains share-record-skipped share-state-epoch";
     else
         return;
     evidence_.incidents.push_back(std::move(incident));
@@ -397,87 +376,6 @@ std::string LogIncidents::describe(TopicPartition id, BrokerId broker, DiskLoss 
     return fmt::format("broker-{} restarted at {} without {} of {}", broker.value,
                        to_string(loss.time), check::offsets_text(loss.from.value, loss.to.value),
                        names_.partition(id));
-}
-
-// The controller holds an election when it unfences the broker, but the replica is then still
-// assigned to the old directory (KIP-858).
-bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
-                                         check::PartitionEnd const& last)
-{
-    Partition& partition = partitions_[last.partition];
-    BrokerId const broker = partition.last_elected;
-    check::ReplicaEnd const* const replica = end.replica(last.partition, broker);
-    bool const only_candidate =
-        last.elr.empty() && (last.isr.empty() || last.isr == std::vector{broker});
-    if (end.znodes != nullptr || !only_candidate || replica == nullptr || !replica->running ||
-        replica->log_end != Offset{0} ||
-        partition.replicas[broker].loaded_at >= registered_at_[broker])
-        return false;
-    Incident incident{
-        .cause = replaced_disk_cause(),
-        .evidence = fmt::format("broker-{}, the last leader of {}, registered at {} without its "
-                                "log, and no other replica is in the ISR or ELR",
-                                broker.value, names_.partition(last.partition),
-                                to_string(registered_at_[broker])),
-        .time = registered_at_[broker],
-        .invariants = "lost-write unseen led-when-possible replicas-identical-after-settle "
-                      "hanging-transaction",
-        .partition = last.partition};
-    evidence_.incidents.push_back(incident);
-    // An offline internal partition leaves its groups or transactions without a coordinator.
-    incident.partition.reset();
-    if (names_.topic(last.partition.topic) == consumer_offsets_topic_name)
-        incident.invariants = "group-owns-all group-rebalance-ends";
-    else if (names_.topic(last.partition.topic) == transaction_state_topic_name)
-        incident.invariants = "hanging-transaction unseen";
-    else
-        return true;
-    evidence_.incidents.push_back(std::move(incident));
-    return true;
-}
-
-void LogIncidents::finish(check::ClusterEnd const& end)
-{
-    for (check::PartitionEnd const& last : end.partitions) {
-        TopicPartition const id = last.partition;
-        Partition const& partition = partitions_[id];
-        auto const add = [&](Cause cause, std::string evidence, std::string invariants) {
-            evidence_.incidents.push_back(
-                {std::move(cause), std::move(evidence), {}, std::move(invariants), id});
-        };
-        for (auto const& [client, writer] : partition.writers)
-            if (writer.acks == 0 && writer.acknowledged > writer.appended)
-                add(weak_acks_cause(0),
-                    fmt::format("{} sent {} records to {}, and leaders appended {}",
-                                names_.client(client), writer.acknowledged, names_.partition(id),
-                                writer.appended),
-                    "lost-write unseen lost-processing");
-        if (last.leader != no_broker || explain_replaced_disk(end, last) ||
-            partition.leader == no_broker)
-            continue;
-        check::ReplicaEnd const* const replica = end.replica(id, partition.leader);
-        bool const runs =
-            std::any_of(end.nodes.begin(), end.nodes.end(), [&](check::NodeEnd const& node) {
-                return node.broker == partition.leader && node.running;
-            });
-        if (contains(last.replicas, partition.leader)) {
-            if (runs && (replica == nullptr || replica->log_end < partition.committed))
-                add(disk_loss_cause(),
-                    fmt::format("broker-{}, the last leader of {}, no longer has the committed "
-                                "records, and no other replica was elected",
-                                partition.leader.value, names_.partition(id)),
-                    "lost-write unseen led-when-possible");
-        } else if (end.znodes != nullptr && !last.isr.empty() &&
-                   !contains(last.isr, partition.leader)) {
-            add({Cause::Kind::known_bug, "leader-moved-away",
-                 "With ZooKeeper, changing a running reassignment can remove the leader, and no "
-                 "new one is elected.",
-                 "KAFKA-14808"},
-                fmt::format("broker-{}, the last leader of {}, was removed from its replicas",
-                            partition.leader.value, names_.partition(id)),
-                "led-when-possible unseen replicas-identical-after-settle");
-        }
-    }
 }
 
 }  // namespace odradek::kafka::explain

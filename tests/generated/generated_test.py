@@ -14,6 +14,8 @@ from functools import partial
 from pathlib import Path
 
 from cases import SECOND
+from consumer_cases import consumer_case
+from consumers import check_groups
 from feature_cases import AUDIT_START_NS, feature_case
 from feature_oracles import (
     audited_records,
@@ -59,15 +61,19 @@ class Program:
 
 
 def generate(seed):
-    return probe_case(seed) if seed % 4 == 0 else mixed_case(seed)
+    if seed % 4 == 0:
+        return probe_case(seed)
+    return consumer_case(seed) if seed % 4 == 2 else mixed_case(seed)
 
 
-def check_causes(run, counts):
+def check_causes(run, case, counts):
+    names = set()
     for violation in run["violations"]:
-        cause = violation["cause"]["name"] if "cause" in violation else "none"
-        counts[f"violations with safe settings, cause {cause}"] += 1
         if "cause" not in violation:
             yield f"no cause for {violation['name']}: {violation['what']}"
+        else:
+            names.add(f"{violation['cause'].get('category')} {violation['cause']['name']}")
+    counts.update(f"{'safe' if case.safe else 'unsafe'} scenarios with {name}" for name in names)
 
 
 def check_case(program, case, seed, counts):
@@ -97,8 +103,8 @@ def check_case(program, case, seed, counts):
         yield from check_share_states(run, workloads["workers"], committed_offsets(run, data))
     if case.probed:
         yield from check_outage(run, sends)
-    if case.safe:
-        yield from check_causes(run, counts)
+    yield from check_groups(run, case, history, sends, data, counts)
+    yield from check_causes(run, case, counts)
     yield from check_formats(program, run, seed)
 
 

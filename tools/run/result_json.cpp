@@ -109,6 +109,18 @@ Json groups_json(RunResult const& result)
     return groups;
 }
 
+Json group_account_json(kafka::check::GroupAccount const& account, std::uint64_t acknowledged)
+{
+    Json skipped = Json::object();
+    std::uint64_t unread = acknowledged - account.processed;
+    for (std::size_t i = 0; i < account.skipped.size(); ++i)
+        if (std::uint64_t const count = account.skipped.at(i); count != 0) {
+            skipped[kafka::check::skip_reason_keys.at(i)] = count;
+            unread -= count;
+        }
+    return {{"processed", account.processed}, {"skipped", std::move(skipped)}, {"unread", unread}};
+}
+
 Json receipts_json(RunResult const& result)
 {
     Json list = Json::array();
@@ -121,6 +133,8 @@ Json receipts_json(RunResult const& result)
                         {"acknowledged", receipt.acknowledged},
                         {"received", receipt.received},
                         {"missed", std::move(missed)}});
+        if (receipt.account)
+            list.back()["account"] = group_account_json(*receipt.account, receipt.acknowledged);
         if (receipt.missed_tombstones + receipt.stale_keys != 0) {
             list.back()["missedTombstones"] = receipt.missed_tombstones;
             list.back()["staleKeys"] = receipt.stale_keys;

@@ -71,7 +71,7 @@ void GroupLaws::went_on(Fact const& fact, PositionFromCommitted const& now, Name
     Progress const& progress = progress_[now.group][now.partition];
     verdicts.exercised(law("committed-offset-monotonic"));
     bool const outdated = is_former_owner(now.group, progress, now.client);
-    if (now.offset.value < progress.acknowledged && !offsets_given_up_ && !outdated) {
+    if (now.offset.value < progress.acknowledged && !outdated) {
         std::string const who = names.client(now.client);
         std::string const where = names.partition(now.partition);
         verdicts.violated(
@@ -96,7 +96,7 @@ void GroupLaws::begins_at(std::string const& group, TopicPartition partition, st
         progress.start = at;
     if (!reset)
         return;
-    // auto.offset.reset: what is before was never asked for, and commits may go back to there.
+    // GroupAccounts checks the records that a reset skips. Commits may go back to its offset.
     progress.processed.add(progress.start, at);
     progress.committed = -1;
     progress.acknowledged = -1;
@@ -111,7 +111,7 @@ void GroupLaws::forgotten(Fact const& fact, OffsetReset const& reset, Names cons
     if (reset.reason != words::ResetReason::nothing_committed)
         return;
     verdicts.exercised(law("committed-offset-monotonic"));
-    if (progress.acknowledged < 0 || offsets_given_up_)
+    if (progress.acknowledged < 0)
         return;
     std::string const who = names.client(reset.client);
     std::string const where = names.partition(reset.partition);
@@ -217,7 +217,7 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
         return;
     }
     verdicts.exercised(law("committed-offset-monotonic"));
-    if (offset < progress.committed && !offsets_given_up_)
+    if (offset < progress.committed)
         verdicts.violated(
             law("committed-offset-monotonic"),
             violation_at(fact, now.partition,

@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/controller.h"
-#include "model/protocol/transaction_state.h"
 #include "model/words/group.h"
 
 namespace odradek::kafka::check {
@@ -65,9 +63,6 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* done = get_if<RecordsProcessed>(&fact.is)) {
         if (!external_.contains(done->group))
             processed(fact, *done, names, verdicts);
-    } else if (auto const* change = get_if<PartitionChanged>(&fact.is)) {
-        offsets_given_up_ |=
-            change->unclean && names.topic(change->partition.topic) == consumer_offsets_topic_name;
     }
 }
 

@@ -115,7 +115,6 @@ private:
     std::set<std::string> external_;
     GroupCoordinators coordinators_;
     std::map<std::string, std::map<TopicPartition, Progress>> progress_;  // By group.
-    bool offsets_given_up_{false};  // An unclean election in __consumer_offsets.
 };
 
 }  // namespace odradek::kafka::check

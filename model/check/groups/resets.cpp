@@ -13,6 +13,7 @@ void ResetLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
 {
     Moment const now{fact.time, fact.event};
     if (auto const* given = get_if<RecordsConsumed>(&fact.is)) {
+        verdicts.exercised(law("reset-skips-nothing"));
         Progress& progress = readers_.of_client(given->client);
         progress.begun = progress.begun.value_or(now);
         std::optional<Position>& position = progress.positions[given->partition];

@@ -249,7 +249,7 @@ void TransformationLaws::finish(ClusterEnd const& end, Removals const& removals,
         for (auto const& [number, made] : outputs) {
             Group& group = groups_[made.group];
             auto const done = committed.of(group.name, made.from);
-            if (group.at_most_once || !done)
+            if (!done)
                 continue;
             for (std::uint64_t i = 0; i < made.count; ++i) {
                 Offset const offset = made.first + static_cast<std::int64_t>(i);

@@ -339,6 +339,12 @@ std::vector<ReceiptResult> receipt_results(Receipts const& receipts, check::Judg
     std::vector<ReceiptResult> results;
     for (Reading& reading : readings) {
         reading.result.stale_keys = reading.stale.count();
+        std::set<TopicPartition> partitions;
+        for (auto const& [id, numbers] : readers)
+            if (numbers.contains(results.size()))
+                partitions.insert(id);
+        if (reading.result.group)
+            reading.result.account = judges.account(reading.result.name, partitions);
         results.push_back(std::move(reading.result));
     }
     return results;

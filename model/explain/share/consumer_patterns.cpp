@@ -1,4 +1,6 @@
 // The patterns of share groups that arise in the consumer.
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "model/explain/share/detector.h"
@@ -10,7 +12,7 @@ void ShareDetector::on_consumer(ShareConsumerEvent const& event)
     using Kind = ShareConsumerEvent::Kind;
     Consumer& consumer = consumers_[event.client];
     if (event.kind == Kind::started)
-        consumer = {event.group, now_, {}, {}};
+        consumer = {event.group, now_, {}, {}, {}};
     else if (event.kind == Kind::delivered)
         consumer.sources[event.partition] = partitions_[{event.group, event.partition}].last_source;
     else if (event.kind == Kind::acknowledged)
@@ -21,15 +23,35 @@ void ShareDetector::on_consumer(ShareConsumerEvent const& event)
 
 void ShareDetector::on_fatal_error(ClientError const& error)
 {
-    for (auto& [key, partition] : partitions_)
-        if (key.group == consumers_[error.client].group &&
-            error.name == to_string(Error::group_id_not_found))
-            partition.stall = incident(
-                key.partition,
-                {Cause::Kind::design, "missing-group-is-fatal",
-                 "A share consumer fails permanently if its coordinator no longer has the group, "
-                 "as after data loss in __consumer_offsets."},
-                "share-group-drains", names_.client(error.client) + " failed with " + error.name);
+    if (error.name == to_string(Error::group_id_not_found))
+        consumers_[error.client].lost_group = now_;
+}
+
+// The member may have failed before any leader loaded the group's share partitions.
+void ShareDetector::explain_lost_group(std::uint32_t client, Consumer const& consumer)
+{
+    if (!consumer.lost_group || consumer.group.empty())
+        return;
+    for (TopicPartition const id : led_) {
+        auto const known = partitions_.find({consumer.group, id});
+        bool const has_successor =
+            std::any_of(consumers_.begin(), consumers_.end(), [&](auto const& other) {
+                return other.second.group == consumer.group && !other.second.lost_group;
+            });
+        if (has_successor && known != partitions_.end() && known->second.stall)
+            continue;
+        Incident failure{
+            .cause = Cause{Cause::Kind::design, "missing-group-is-fatal",
+                           "A share consumer fails permanently if its coordinator no longer has "
+                           "the group, as after data loss in __consumer_offsets."},
+            .evidence = fmt::format("{} failed with GROUP_ID_NOT_FOUND at {}",
+                                    names_.client(client), to_string(*consumer.lost_group)),
+            .time = *consumer.lost_group,
+            .invariants = "share-group-drains",
+            .partition = id};
+        evidence_.blame_setting("__consumer_offsets", failure);
+        evidence_.incidents.push_back(std::move(failure));
+    }
 }
 
 void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consumer)

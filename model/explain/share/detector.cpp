@@ -43,6 +43,8 @@ void ShareDetector::finish()
                 "share-group-drains",
                 fmt::format("group {} still started at offset {}, which compaction had removed",
                             key.group, partition.start.value));
+    for (auto const& [client, consumer] : consumers_)
+        explain_lost_group(client, consumer);
     if (scenario_.run.kafka < KafkaVersion{4, 4})
         for (auto const& [client, consumer] : consumers_)
             explain_pending(client, consumer);
@@ -298,6 +300,7 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
 
 void ShareDetector::on_election(BecameLeader const& leader)
 {
+    led_.insert(leader.partition);
     for (auto const& [key, partition] : partitions_) {
         if (key.partition != leader.partition || leader.leader_epoch <= partition.leader_epoch ||
             leader.log_end >= partition.end)

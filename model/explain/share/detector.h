@@ -50,10 +50,12 @@ private:
         // The broker of each acknowledgement without an outcome, by its first offset.
         std::map<std::pair<TopicPartition, Offset>, BrokerId> pending;
         std::map<TopicPartition, BrokerId> sources;
+        std::optional<sim::Instant> lost_group;  // It failed with GROUP_ID_NOT_FOUND.
     };
 
     void on_consumer(ShareConsumerEvent const& event);
     void on_fatal_error(ClientError const& error);
+    void explain_lost_group(std::uint32_t client, Consumer const& consumer);
     void explain_pending(std::uint32_t client, Consumer const& consumer);
     void on_change(SharePartitionChanged const& change);
     void on_load(SharePartitionChanged const& load, Partition& partition);
@@ -74,6 +76,7 @@ private:
     std::map<SharePartitionKey, Partition> partitions_;
     std::map<std::uint32_t, Consumer> consumers_;
     std::map<BrokerId, sim::Instant> unfenced_at_;
+    std::set<TopicPartition> led_;  // Every partition that has had a leader.
 };
 
 }  // namespace odradek::kafka::explain

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "model/explain/invariant_sets.h"
+#include "model/explain/loss_causes.h"
 #include "model/protocol/remote_log_metadata.h"
 
 namespace odradek::kafka::explain {
@@ -84,7 +85,7 @@ constexpr TieredPattern tiered_patterns[] = {
      nullptr,
      {},
      {},
-     Cause::Kind::design},
+     Cause::Kind::setting},
     {"remote-segment-shadowed",
      "Two leaders can upload the same offsets. If one segment lies within the other, the metadata "
      "cache can lose track of the longer one.",
@@ -187,6 +188,11 @@ void TierDetector::attribute(check::Violation const& violation)
                       .time = best->time,
                       .invariants = violation.name,
                       .partition = violation.partition};
+    if (pattern->name == "remote-metadata-lost")
+        evidence_.blame_setting(std::string{remote_log_metadata_topic_name}, incident);
+    if (pattern->name == "unclean-election" &&
+        !evidence_.elected_uncleanly.contains(violation.partition))
+        incident.cause = last_known_leader_cause();
     evidence_.incidents.insert(evidence_.incidents.begin(), incident);
     if (lists_name("remote-garbage tiered-offset-lookup tiering-progress", violation.name))
         return;

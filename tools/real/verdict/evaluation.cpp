@@ -282,10 +282,8 @@ Evaluation RunEvaluator::evaluate()
         if (!is_checked_in_real_runs(property.name))
             property.exercised = property.violated = 0;
     result_.groups = figures_.groups().results(how_.at);
-    for (auto const& [name, delivery] : judges_.deliveries())
-        for (kafka::GroupResult& group : result_.groups)
-            if (group.name == name)
-                group.delivery = delivery;
+    for (kafka::GroupResult& group : result_.groups)
+        group.delivery = judges_.delivery(group.name, group.delivery);
     result_.clients = clients_.results();
     result_.client_errors = figures_.failures().results(result_.clients);
     result_.partitions = kafka::partition_results(end_, names_);

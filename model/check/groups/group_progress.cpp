@@ -1,0 +1,184 @@
+#include "model/check/groups/group_progress.h"
+
+#include <algorithm>
+
+#include "model/observations/groups.h"
+#include "model/observations/replicas.h"
+
+namespace odradek::kafka::check {
+
+namespace {
+
+// The log has other records from this offset on, or none.
+void forget_skips_from(GroupProgress::Partition& partition, std::int64_t offset)
+{
+    std::erase_if(partition.skips, [&](auto const& skip) { return skip.from >= offset; });
+    if (!partition.skips.empty())
+        partition.skips.back().to = std::min(partition.skips.back().to, offset);
+    partition.passed_to = std::min(partition.passed_to, offset);
+    partition.received_to = std::min(partition.received_to, offset);
+    partition.committed = std::min(partition.committed, offset);
+}
+
+}  // namespace
+
+GroupProgress::LogStart GroupProgress::log_start(TopicPartition partition) const
+{
+    auto const known = logs_.find(partition);
+    return known != logs_.end() ? known->second : LogStart{};
+}
+
+GroupProgress::Partition* GroupProgress::of_member(std::uint32_t client, TopicPartition partition)
+{
+    return groups_.is_member(client) ? &groups_.of_client(client).partitions[partition] : nullptr;
+}
+
+void GroupProgress::see(Fact const& fact)
+{
+    now_ = {fact.time, fact.event};
+    if (auto const* poll = get_if<RecordsConsumed>(&fact.is)) {
+        on_poll(*poll);
+    } else if (auto const* done = get_if<RecordsProcessed>(&fact.is)) {
+        if (Partition* const partition = of_member(done->client, done->partition)) {
+            resume(done->partition, *partition, done->from.value);
+            partition->processed.add(done->from.value, done->to.value);
+            partition->position = done->to.value;
+            partition->passed_to = std::max(partition->passed_to, done->to.value);
+        }
+    } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
+        groups_.join(assigned->client, assigned->group);
+        groups_.of_group(assigned->group).at_most_once |= assigned->at_most_once;
+    } else if (auto const* output = get_if<RecordsTransformed>(&fact.is)) {
+        if (output->exactly_once && exactly_once_.insert(output->client).second)
+            groups_.of_group(output->group).exactly_once = true;
+    } else if (auto const* reset = get_if<OffsetReset>(&fact.is)) {
+        on_reset(*reset);
+    } else if (auto const* moved = get_if<PositionMoved>(&fact.is)) {
+        Partition* const partition = of_member(moved->client, moved->partition);
+        if (partition == nullptr || moved->to < Offset{0})
+            return;
+        if (moved->truncated)
+            forget_skips_from(*partition, moved->to.value);
+        move(moved->partition, *partition, moved->to.value,
+             moved->truncated ? SkipReason::log_diverged : SkipReason::seek);
+    } else {
+        see_commits(fact.is);
+        see_log(fact.is);
+    }
+}
+
+void GroupProgress::on_poll(RecordsConsumed const& poll)
+{
+    Partition* const partition = of_member(poll.client, poll.partition);
+    if (partition == nullptr)
+        return;
+    for (BatchRef const& batch : poll.batches) {
+        add_records(partition->received[batch->leader_epoch], *batch, poll.from, poll.to);
+        partition->read_undecided |= batch->transactional && !poll.read_committed;
+    }
+    partition->received_to = std::max(partition->received_to, poll.to.value);
+}
+
+void GroupProgress::on_reset(OffsetReset const& reset)
+{
+    using words::ResetReason;
+    Partition* const partition = of_member(reset.client, reset.partition);
+    if (partition == nullptr)
+        return;
+    SkipReason reason = SkipReason::offset_reset;
+    if (reset.reason == ResetReason::out_of_range || reset.reason == ResetReason::log_truncated)
+        forget_skips_from(*partition, reset.to.value);
+    else if (reset.reason == ResetReason::seeks_there || partition->commit_deleted)
+        reason = SkipReason::seek;
+    else if (partition->last_commit && !partition->commit_expired)
+        reason = SkipReason::lost_commit;
+    if (reason != SkipReason::seek)
+        skip(reset.partition, *partition,
+             std::min(logs_[reset.partition].removed_to, reset.to.value), SkipReason::retention);
+    move(reset.partition, *partition, reset.to.value, reason);
+}
+
+void GroupProgress::see_commits(Observation const& fact)
+{
+    auto const of_group = [&](auto const& event) -> Partition& {
+        return groups_.of_group(event.group).partitions[event.partition];
+    };
+    if (auto const* commit = get_if<OffsetCommitted>(&fact)) {
+        Partition& partition = of_group(*commit);
+        partition.committed = commit->offset.value;
+        partition.last_commit = now_;
+        partition.commit_deleted = partition.commit_expired = false;
+        if (commit->member.empty() && commit->generation < 0 && !commit->transactional)
+            skip(commit->partition, partition, commit->offset.value, SkipReason::seek);
+    } else if (auto const* resumed = get_if<PositionFromCommitted>(&fact)) {
+        Partition& partition = of_group(*resumed);
+        partition.last_commit = partition.last_commit.value_or(now_);
+        resume(resumed->partition, partition, resumed->offset.value);
+    } else if (auto const* deleted = get_if<OffsetDeleted>(&fact)) {
+        of_group(*deleted).commit_deleted = true;
+    } else if (auto const* expired = get_if<OffsetExpired>(&fact)) {
+        of_group(*expired).commit_expired = true;
+    } else if (auto const* use = get_if<ExternalGroupUse>(&fact)) {
+        groups_.of_group(use->group).external = true;
+    }
+}
+
+void GroupProgress::see_log(Observation const& fact)
+{
+    if (auto const* segment = get_if<SegmentDeleted>(&fact)) {
+        LogStart& log = logs_[segment->partition];
+        log.removed_to = std::max(log.removed_to, segment->to.value);
+    } else if (auto const* raise = get_if<LogStartRaised>(&fact)) {
+        LogStart& log = logs_[raise->partition];
+        log.removed_to = std::max(log.removed_to, raise->to.value);
+        if (raise->reason == LogStartReason::client_record_deletion ||
+            raise->reason == LogStartReason::tiering_disabled)
+            log.requested_to = log.deleted_to = std::max(log.deleted_to, raise->to.value);
+    } else if (auto const* request = get_if<DeletionAsked>(&fact)) {
+        // A real consumer can notice a deletion before the operator gets the response.
+        std::int64_t& to = logs_[request->partition].requested_to;
+        to = request->offset < Offset{0} ? INT64_MAX : std::max(to, request->offset.value);
+    } else if (auto const* leader = get_if<BecameLeader>(&fact)) {
+        LogStart& log = logs_[leader->partition];
+        if (leader->leader_epoch < log.leader_epoch)
+            return;
+        log.leader_epoch = leader->leader_epoch;
+        log.removed_to = std::min(log.removed_to, leader->log_end.value);
+    }
+}
+
+// A member commits only offsets that it has received, so an operator chose any higher one.
+void GroupProgress::resume(TopicPartition id, Partition& partition, std::int64_t offset)
+{
+    skip(id, partition, std::min(offset, partition.received_to), SkipReason::early_commit);
+    move(id, partition, offset, SkipReason::seek);
+}
+
+void GroupProgress::move(TopicPartition id, Partition& partition, std::int64_t offset,
+                         SkipReason reason)
+{
+    skip(id, partition, offset, reason);
+    partition.position = offset;
+    partition.started = true;
+}
+
+void GroupProgress::skip(TopicPartition id, Partition& partition, std::int64_t offset,
+                         SkipReason reason)
+{
+    if (offset <= partition.passed_to)
+        return;
+    bool const is_start =
+        !partition.started && reason != SkipReason::retention && reason != SkipReason::lost_commit;
+    partition.skips.push_back({.from = partition.passed_to,
+                               .to = offset,
+                               .reason = is_start ? SkipReason::before_start : reason,
+                               .at = now_,
+                               .unintended = reason == SkipReason::lost_commit ||
+                                             (partition.started && reason != SkipReason::seek),
+                               .commit_expired = partition.commit_expired,
+                               .deletion_requested_to = logs_[id].requested_to,
+                               .last_commit = partition.last_commit});
+    partition.passed_to = offset;
+}
+
+}  // namespace odradek::kafka::check

@@ -1,0 +1,79 @@
+// Follows each consumer group through its partitions, and records why it moved past offsets that it
+// had not processed. The checker and the cause detector both use it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "model/check/clients/readers.h"
+#include "model/check/groups/delivery.h"
+#include "model/check/history.h"
+#include "model/observations/clients.h"
+
+namespace odradek::kafka::check {
+
+class GroupProgress {
+public:
+    // A member may still process these offsets later, or they may have no records.
+    struct Skip {
+        std::int64_t from{0};
+        std::int64_t to{0};
+        SkipReason reason{};
+        Moment at;
+        bool unintended{false};  // The group had started, and nobody asked for the move.
+        bool commit_expired{false};
+        std::int64_t deletion_requested_to{0};
+        std::optional<Moment> last_commit;
+    };
+    struct Partition {
+        std::map<Epoch, OffsetRanges> received;  // By leader epoch, because offsets can be reused.
+        OffsetRanges processed;
+        std::vector<Skip> skips;  // Ascending and disjoint.
+        std::int64_t received_to{0};
+        std::int64_t passed_to{0};  // Every lower offset is processed or in a skip.
+        std::int64_t position{0};   // Of the member that moved last.
+        std::int64_t committed{0};
+        std::optional<Moment> last_commit;
+        bool started{false};
+        bool commit_deleted{false};
+        bool commit_expired{false};
+        bool read_undecided{false};  // It got transactional records with read_uncommitted.
+    };
+    struct Group {
+        std::map<TopicPartition, Partition> partitions;
+        bool at_most_once{false};
+        bool exactly_once{false};
+        bool external{false};  // External members do not report their processing.
+    };
+    struct LogStart {
+        std::int64_t removed_to{0};  // On any replica.
+        std::int64_t deleted_to{0};  // By an operator.
+        std::int64_t requested_to{0};
+        Epoch leader_epoch{no_epoch};
+    };
+
+    void see(Fact const& fact);
+    Readers<Group> const& groups() const { return groups_; }
+    LogStart log_start(TopicPartition partition) const;
+    bool is_exactly_once(std::uint32_t client) const { return exactly_once_.contains(client); }
+
+private:
+    Partition* of_member(std::uint32_t client, TopicPartition partition);
+    void on_poll(RecordsConsumed const& poll);
+    void on_reset(OffsetReset const& reset);
+    void see_commits(Observation const& fact);
+    void see_log(Observation const& fact);
+    void resume(TopicPartition id, Partition& partition, std::int64_t offset);
+    void move(TopicPartition id, Partition& partition, std::int64_t offset, SkipReason reason);
+    void skip(TopicPartition id, Partition& partition, std::int64_t offset, SkipReason reason);
+
+    Readers<Group> groups_;
+    std::map<TopicPartition, LogStart> logs_;
+    std::set<std::uint32_t> exactly_once_;
+    Moment now_;
+};
+
+}  // namespace odradek::kafka::check
