@@ -61,7 +61,10 @@ Violation violation_with_life(TopicPartition partition, Moment at, std::uint64_t
 
 void Verdicts::violated(LawId law, Violation violation, std::vector<RecordId> records)
 {
-    if (violated_again(law, violation.partition, violation.count))
+    if (wants_case(law, violation.partition))
+        cases_[{laws[law.value].name, violation.partition}].push_back(
+            {violation.time, violation.count, violation.what, records});
+    if (count_again(law, violation.partition, violation.count))
         return;
     seen_[law.value].violated += violation.count;
     violation.name = laws[law.value].name;
@@ -78,7 +81,27 @@ Violation* Verdicts::find(LawId law, TopicPartition partition)
     return nullptr;
 }
 
+bool Verdicts::wants_case(LawId law, TopicPartition partition)
+{
+    constexpr std::size_t max_cases = 10'000;
+    return itemizes_ && seen_[law.value].heard == Heard::violation &&
+           cases_[{laws[law.value].name, partition}].size() < max_cases;
+}
+
+std::vector<ViolationCase> Verdicts::cases_of(Violation const& violation) const
+{
+    auto const found = cases_.find({violation.name, violation.partition});
+    if (found != cases_.end() && !found->second.empty())
+        return found->second;
+    return {{violation.time, 1, violation.what, violation.records}};
+}
+
 bool Verdicts::violated_again(LawId law, TopicPartition partition, std::uint64_t count)
+{
+    return !wants_case(law, partition) && count_again(law, partition, count);
+}
+
+bool Verdicts::count_again(LawId law, TopicPartition partition, std::uint64_t count)
 {
     if (seen_[law.value].heard == Heard::nothing) {
         seen_[law.value].violated += count;

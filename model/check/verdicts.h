@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <iterator>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,14 @@ Violation violation_of(TopicPartition partition, Moment at, std::uint64_t count,
 Violation violation_with_life(TopicPartition partition, Moment at, std::uint64_t count,
                               std::string what, std::vector<Proof> life);
 
+// One of the cases that a violation sums up.
+struct ViolationCase {
+    sim::Instant time;
+    std::uint64_t count{1};
+    std::string what;
+    std::vector<RecordId> records;
+};
+
 class Verdicts {
 public:
     // Whatever is heard of a law, it is counted how often it was exercised and broken.
@@ -52,6 +61,11 @@ public:
     Violation* find(LawId law, TopicPartition partition);  // Null if none was recorded.
     void discard(LawId law);                               // As if it had never been checked.
 
+    // Also keeps the first cases of each violation, which can have different causes. This is
+    // slower.
+    void itemize() { itemizes_ = true; }
+    std::vector<ViolationCase> cases_of(Violation const& violation) const;
+
     std::vector<Violation> const& violations() const { return violations_; }
     std::vector<Violation> const& asides() const { return asides_; }
     // Each that is judged, in the order of the table.
@@ -63,6 +77,8 @@ private:
         std::uint64_t violated{0};
         Heard heard{Heard::violation};
     };
+    bool wants_case(LawId law, TopicPartition partition);
+    bool count_again(LawId law, TopicPartition partition, std::uint64_t count);
     std::vector<Violation>& heard(LawId law)
     {
         return seen_[law.value].heard == Heard::aside ? asides_ : violations_;
@@ -72,6 +88,8 @@ private:
     unsigned features_{0};  // One bit for each Law::Judged.
     std::vector<Violation> violations_;
     std::vector<Violation> asides_;
+    bool itemizes_{false};
+    std::map<std::pair<std::string_view, TopicPartition>, std::vector<ViolationCase>> cases_;
 };
 
 }  // namespace odradek::kafka::check

@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "model/check/history.h"
 #include "model/explain/cause.h"
 #include "model/scenario/scenario.h"
 
@@ -19,6 +20,13 @@ struct FailedRun {
     std::optional<sim::Instant> until{};
 };
 
+// "orders-0", or empty if the violation concerns no topic.
+std::string partition_name(check::Violation const& violation, Names const& names);
+
+// False for a served run without its recorded inputs.
+bool is_repeatable(Scenario const& scenario);
+
+// `invariants` can include final states, which an incident of a group can prevent.
 // Costs one replay, and one rerun for each suspect that is tried.
 std::vector<Attribution> attribute_violations(FailedRun const& run,
                                               std::vector<std::string> const& invariants,

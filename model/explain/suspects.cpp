@@ -95,8 +95,8 @@ constexpr BugDetails bug_details[] = {
      .summary = "The throttle time ignores other clients that share the quota, so together they "
                 "exceed it."},
     {.name = "late-commit-is-fenced",
-     .summary = "A commit that arrives after the transaction timed out gets INVALID_TXN_STATE "
-                "instead of PRODUCER_FENCED."},
+     .summary = "A commit that arrives after the coordinator aborted the transaction, on a timeout "
+                "or for a new producer, gets INVALID_TXN_STATE instead of PRODUCER_FENCED."},
     {.name = "epoch-before-verification",
      .summary = "A batch from a fenced producer gets INVALID_TXN_STATE instead of "
                 "INVALID_PRODUCER_EPOCH."},
@@ -253,20 +253,20 @@ std::vector<Suspect> usage_suspects()
 {
     using Kind = Cause::Kind;
     return {
-        {{Kind::design, "goes-on-after-an-abort",
+        {{Kind::setting, "goes-on-after-an-abort",
           "Aborting a transaction does not rewind the consumer; the application must seek to the "
           "committed offsets.",
           "KAFKA-17582"},
          "lost-processing",
          rewind_after_abort,
          "a rewind after each abort"},
-        {{Kind::design, "work-handed-over-and-committed-by-the-clock",
+        {{Kind::setting, "work-handed-over-and-committed-by-the-clock",
           "Auto-commit covers all polled records, including those that other threads are still "
           "processing."},
          "lost-processing",
          process_between_polls,
          "processing in the polling thread"},
-        {{Kind::design, "batch-from-the-last-transaction",
+        {{Kind::setting, "batch-from-the-last-transaction",
           "Without partition verification, a delayed batch opens a transaction that no coordinator "
           "knows.",
           "KAFKA-14402"},

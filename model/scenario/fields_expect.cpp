@@ -1,9 +1,11 @@
 // `expect` of a scenario file: who judges, and what they may or must say.
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "model/catalog/cause_names.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
@@ -29,6 +31,12 @@ constexpr FieldType violation{[](Decoder& decoder, Node const& node, FieldRow co
                                                                      into);
                               },
                               name_node, "#violation"};
+
+constexpr FieldType allowed_cause{
+    [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
+        return read_word<known_causes>(decoder, node, "cause", into);
+    },
+    name_node, R"({"type": "string"})"};
 
 constexpr FieldType judge_to_skip{
     [](Decoder& decoder, Node const& node, FieldRow const&, void* into) {
@@ -121,9 +129,17 @@ constexpr FieldType invariants{read_invariants, write_invariants, R"({"oneOf": [
 // -- What may be said, and what must be
 
 constexpr std::array allow_fields{
-    field<&Allow::violation>("violation", "Name of the violation to allow, such as \"lost-write\".")
+    field<&Allow::cause>("cause", "Cause to accept, as a failed run prints it, such as \"acks-1\". "
+                                  "\"known-kafka-bugs\" accepts all known bugs of the simulated "
+                                  "Kafka version. Default: any cause.")
+        .as(allowed_cause)
+        .quiet()
+        .varies(),
+    field<&Allow::violation>("violation", "Name of the violation to allow, such as \"lost-write\". "
+                                          "Default: every violation that has the given cause.")
         .as(violation)
-        .needed("for example, \"lost-write\""),
+        .quiet()
+        .varies(),
     field<&Allow::because>("because",
                            "Reason why the violation is acceptable. It is shown in reports.")
         .needed("give a reason, which is shown in reports"),
@@ -138,10 +154,41 @@ bool check_allow(Decoder& decoder, Fields& fields, Allow& allow)
 {
     if (fields.is_sound("because") && allow.because.empty())
         decoder.error(*fields.get("because"), "\"because\" must not be empty");
-    return fields.is_sound("violation") && fields.is_sound("onlyIf");
+    if (fields.get("cause") == nullptr &&
+        fields.need("violation", R"(for example, "lost-write"; or name a "cause" instead)") ==
+            nullptr)
+        return false;
+    if (!allow.cause.empty() && find_word(known_notices(), allow.violation) != nullptr)
+        decoder.error(*fields.get("violation"),
+                      fmt::format("\"{}\" is a notice, which has no cause", allow.violation),
+                      "remove \"cause\" to allow the notice");
+    if (allow.cause.empty() && allow.because.find('-') != std::string::npos &&
+        find_word(known_causes(), allow.because) != nullptr)
+        decoder.warning(
+            *fields.get("because"),
+            fmt::format("this entry allows {} whatever its cause", allow.violation),
+            fmt::format(R"(add "cause": "{}" to accept only that cause)", allow.because));
+    return fields.is_sound("cause") && fields.is_sound("violation") && fields.is_sound("onlyIf");
 }
 
-constexpr Shape allow_shape = shape<Allow, check_allow>("an allowed violation", allow_fields);
+constexpr Shape allow_shape =
+    shape<Allow, check_allow>("an allowed violation", allow_fields)
+        .schema(R"({"anyOf": [ {"required": ["cause"]}, {"required": ["violation"]} ]})");
+
+// The file has one list. Entries with a cause are kept apart, so that no code can mistake one for
+// an entry that allows a violation unconditionally.
+bool separate_allowed_causes(Decoder&, Fields&, Expect& expect)
+{
+    for (Allow& entry : std::exchange(expect.allow, {}))
+        (entry.cause.empty() ? expect.allow : expect.allow_causes).push_back(std::move(entry));
+    return true;
+}
+
+void write_allowed_causes(Expect const& expect, Node& written)
+{
+    for (Allow const& entry : expect.allow_causes)
+        member_named(written, "allow").items.push_back(write(allow_shape, &entry));
+}
 
 constexpr std::array require_fields{
     field<&Require::violation>("violation",
@@ -337,7 +384,8 @@ constexpr std::array expect_fields{
 
 }  // namespace
 
-Shape const expect_shape = shape<Expect>("expect", expect_fields);
+Shape const expect_shape = shape<Expect, separate_allowed_causes>("expect", expect_fields)
+                               .tidied<Expect, write_allowed_causes>();
 
 std::vector<Word> const& known_violations()
 {

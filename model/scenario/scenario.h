@@ -451,6 +451,7 @@ struct Allow {
     std::optional<std::int64_t> max;
     std::string topic;  // Empty: any.
     std::string because;
+    std::string cause{};  // Only in Expect::allow_causes, where `violation` may be empty.
 
     bool operator==(Allow const&) const = default;
 };
@@ -501,7 +502,8 @@ struct Expect {
     bool all_invariants{true};
     std::vector<std::string> invariants;  // If not all.
     std::vector<std::string> skip;
-    std::vector<Allow> allow;
+    std::vector<Allow> allow;         // These entries apply to a violation of any cause.
+    std::vector<Allow> allow_causes;  // The others; see model/explain/acceptance.h.
     std::vector<Require> require;
     std::vector<Sometimes> sometimes;
     std::vector<MetricBound> metrics;

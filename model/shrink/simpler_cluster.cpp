@@ -211,7 +211,8 @@ void drop_reassigned(Scenario& scenario, IsGone const& is_gone)
 Scenario without_topic(Scenario scenario, std::string const& name)
 {
     std::erase_if(scenario.topics, [&](Topic const& topic) { return topic.name == name; });
-    std::erase_if(scenario.expect.allow, [&](Allow const& one) { return one.topic == name; });
+    for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
+        std::erase_if(*entries, [&](Allow const& one) { return one.topic == name; });
     for (Workload& workload : scenario.workloads)
         change_topics(
             workload,

@@ -4,8 +4,10 @@ inputs:
   scenarios:
     description: Scenario files, folders or built-in examples, one per line.
   seeds:
-    description: The seeds to run, as a count, a range A..B or a list.
-    default: "100"
+    description: >-
+      The seeds to run, as a count, a range A..B or a list. `auto` means 100, unless `arguments`
+      has --seeds or --strategy guided.
+    default: auto
   arguments:
     description: More arguments for `odradek sweep`. Quote any argument that contains spaces.
   install-only:

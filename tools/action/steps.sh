@@ -58,6 +58,14 @@ step_sweep() {
   words=$(xargs -r printf '%s\n' <<<"$ARGUMENTS") || fail 'arguments has an unmatched quote'
   mapfile -t arguments < <(printf %s "$words")
   mapfile -t scenarios < <(sed -E 's/^\s+|\s+$//g; /^$/d' <<<"$SCENARIOS")
+  if grep -qE '^--seeds(=|$)' <<<"$words"; then
+    [[ $SEEDS =~ ^(auto)?$ ]] || fail 'both seeds and arguments choose the seeds; remove one'
+    SEEDS=
+  elif [ "$SEEDS" = auto ]; then
+    SEEDS=100
+    # Each guided seed is a search of hundreds of runs, so the program's own default applies.
+    if [[ " ${arguments[*]} " =~ \ --strategy[\ =]guided\  ]]; then SEEDS=; fi
+  fi
   exec odradek sweep "${scenarios[@]}" ${SEEDS:+--seeds "$SEEDS"} "${arguments[@]}"
 }
 

@@ -257,8 +257,12 @@ void explain_programs(NamedRun const& run, bool full, ExplainReport& report)
 void explain_complaint(ExplainedRun& start, ExplainWishes const& options, ExplainReport& report,
                        RerunBudget& budget)
 {
-    if (Complaint const& chosen = report.complaints[report.chosen];
-        !chosen.asked_for && !start.flaw)
+    if (start.known && !start.flaw)
+        name_causes(*start.known, {start.run.scenario, start.run.seed, start.run.until});
+    if (start.known && start.known->causes && !start.flaw)
+        report.causes = *start.known->causes;
+    else if (Complaint const& chosen = report.complaints[report.chosen];
+             !chosen.asked_for && !start.flaw)
         report.causes =
             causes_of({start.run.scenario, start.run.seed, start.run.until}, {chosen.name});
     if (report.served)

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "model/cluster/cluster.h"
+#include "model/explain/acceptance.h"
 #include "model/scenario/reader.h"
 #include "sim/trace/story.h"
 #include "tools/reference/gallery.h"
@@ -39,8 +40,16 @@ Verdict verdict_of(kafka::RunResult const& result)
     return Verdict::inconclusive;
 }
 
-Run told(kafka::Cluster const& cluster, kafka::RunResult const& result)
+Run told(kafka::Cluster const& cluster, kafka::explain::FailedRun const& which,
+         kafka::RunResult result)
 {
+    std::vector<std::string> partitions;
+    for (kafka::check::Violation const& violation : result.violations)
+        partitions.push_back(kafka::explain::partition_name(violation, cluster.names()));
+    std::vector<kafka::explain::Attribution> causes;
+    if (kafka::explain::needs_causes(which.scenario->expect, result))
+        causes =
+            kafka::explain::find_and_accept_causes(which, partitions, result, [] { return false; });
     Run run;
     run.scenario = result.scenario;
     run.variant = result.variant;
@@ -48,12 +57,15 @@ Run told(kafka::Cluster const& cluster, kafka::RunResult const& result)
     run.verdict = verdict_of(result);
     for (std::size_t i = 0; i < result.violations.size(); ++i) {
         kafka::check::Violation const& violation = result.violations[i];
-        bool const of_topic = violation.partition.topic != kafka::metadata_topic;
-        run.violations.push_back(
-            {violation.name, of_topic ? cluster.names().partition(violation.partition) : "",
-             violation.count, violation.unit, violation.what, violation.because,
-             std::chrono::nanoseconds(violation.time.ns), result.expected[i]});
+        run.violations.push_back({violation.name, partitions[i], violation.count, violation.unit,
+                                  violation.what, violation.because,
+                                  std::chrono::nanoseconds(violation.time.ns), result.expected[i]});
     }
+    for (kafka::explain::Attribution const& found : causes)
+        if (found.violation) {
+            run.violations[*found.violation].cause = found.cause.name;
+            run.violations[*found.violation].cause_category = category_name(found.cause);
+        }
     for (kafka::ExpectationResult const& expectation : result.expectations)
         if (!expectation.held)
             run.unmet.push_back(fmt::format("{}: {}", expectation.name, expectation.detail));
@@ -90,6 +102,8 @@ std::string Run::text() const
         text += fmt::format("  {}: {}\n", violation.law, violation.what);
         for (std::string const& fact : violation.because)
             text += fmt::format("    {}\n", fact);
+        if (!violation.cause.empty())
+            text += fmt::format("    cause: {} ({})\n", violation.cause, violation.cause_category);
     }
     for (Notice const& notice : notices)
         if (notice.untried && !notice.expected)
@@ -147,7 +161,7 @@ Run Scenario::run(std::uint64_t seed, Story const& story) const
             if (std::string const lines = sim::story_lines(event); !lines.empty())
                 story(lines);
         });
-    Run run = told(cluster, cluster.run());
+    Run run = told(cluster, {scenario, seed}, cluster.run());
     run.repeat =
         fmt::format("odradek run {}{}{} --seed {}", content_->file, content_->settings,
                     run.variant.empty() ? "" : " --variant " + cli::shell_word(run.variant), seed);

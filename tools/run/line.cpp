@@ -13,6 +13,7 @@
 #include "tools/run/counts.h"
 #include "tools/run/record_numbers.h"
 #include "tools/run/result_json.h"
+#include "tools/run/violation_causes.h"
 #include "tools/sweep/guided/search_details.h"
 #include "tools/sweep/test_details.h"
 
@@ -42,6 +43,20 @@ Kind kind_named(std::string_view name)
     throw std::runtime_error(fmt::format("unknown expectation kind \"{}\"", name));
 }
 
+// Reads the cause of the violation or expectation that was added last.
+void read_failure_cause(Json const& failure, RunRecord& record)
+{
+    if (!failure.contains("cause"))
+        return;
+    kafka::explain::Attribution found = read_cause(failure["cause"]);
+    found.invariant = failure.at("name");
+    if (failure.contains("partition")) {
+        found.partition = failure["partition"];
+        found.violation = record.result.violations.size() - 1;
+    }
+    add_cause(record, &found);
+}
+
 // ---- Expectations: of `sometimes` the names that were missed; of the others those that say more
 // than that they held.
 
@@ -55,11 +70,14 @@ void write_expectations(Json& json, RunRecord const& record)
                 unreached = Json::array();
             if (!each.held)
                 unreached->push_back(each.name);
-        } else if (!each.held || each.kind == Kind::require) {
+        } else if (!each.held || each.kind == Kind::require ||
+                   find_cause(record, each) != nullptr) {
             others.push_back({{"kind", kind_name(each.kind)},
                               {"name", each.name},
                               {"held", each.held},
                               {"detail", each.detail}});
+            if (auto const* const found = find_cause(record, each))
+                others.back()["cause"] = cause_json(*found);
         }
     }
     if (unreached)
@@ -82,6 +100,7 @@ void read_expectations(Json const& json, kafka::Scenario const& scenario, RunRec
         record.result.expectations.push_back(
             {kind_named(each.at("kind").get<std::string>()), each.at("name").get<std::string>(),
              each.at("held").get<bool>(), each.at("detail").get<std::string>(), false});
+        read_failure_cause(each, record);
     }
 }
 
@@ -223,6 +242,7 @@ void read_violations(Json const& json, RunRecord& record)
         record.result.violations.push_back(std::move(violation));
         record.result.expected.push_back(each.at("expected"));
         record.violation_partitions.push_back(each.at("partition"));
+        read_failure_cause(each, record);
     }
 }
 

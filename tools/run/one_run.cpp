@@ -6,12 +6,14 @@
 #include <fmt/format.h>
 
 #include "model/check/history/operations.h"
+#include "model/cluster/actions/sequencer.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
 #include "sim/trace/story.h"
 #include "tools/run/cpu_time.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/user_error.h"
 
 namespace odradek::cli {
@@ -61,17 +63,16 @@ void judge_as_stopped(RunResult& result)
         all_expected(result) ? RunResult::Verdict::inconclusive : RunResult::Verdict::violated;
 }
 
-Outcome outcome_of(RunResult const& result)
+// The cluster's scenario, with the steps that were added during the run.
+std::shared_ptr<kafka::Scenario const> scenario_as_run(kafka::Cluster const& cluster)
 {
-    switch (result.verdict) {
-    case RunResult::Verdict::held:
-        return result.violations.empty() ? Outcome::held : Outcome::expected;
-    case RunResult::Verdict::violated:
-        return Outcome::violated;
-    case RunResult::Verdict::inconclusive:
-        return Outcome::inconclusive;
-    }
-    return Outcome::broken;
+    auto scenario = std::make_shared<kafka::Scenario>(cluster.scenario());
+    if (scenario->external)  // Its recording has these steps.
+        return scenario;
+    scenario->timeline.clear();
+    cluster.timeline().script.for_each_step(
+        [&](std::uint32_t, kafka::Step const& step) { scenario->timeline.push_back(step); });
+    return scenario;
 }
 
 void name_violations(kafka::Scenario const& scenario, kafka::Names const& names, RunRecord& record)
@@ -79,9 +80,7 @@ void name_violations(kafka::Scenario const& scenario, kafka::Names const& names,
     auto const& require = scenario.expect.require;
     record.required_found.assign(require.size(), 0);
     for (kafka::check::Violation const& violation : record.result.violations) {
-        bool const of_topic = violation.partition.topic != kafka::metadata_topic;
-        record.violation_partitions.push_back(of_topic ? names.partition(violation.partition)
-                                                       : std::string{});
+        record.violation_partitions.push_back(kafka::explain::partition_name(violation, names));
         for (std::size_t i = 0; i < require.size(); ++i)
             if (violation.name == require[i].violation &&
                 (require[i].topic.empty() ||
@@ -96,6 +95,19 @@ void name_violations(kafka::Scenario const& scenario, kafka::Names const& names,
 }
 
 }  // namespace
+
+Outcome outcome_of(RunResult const& result)
+{
+    switch (result.verdict) {
+    case RunResult::Verdict::held:
+        return result.violations.empty() ? Outcome::held : Outcome::expected;
+    case RunResult::Verdict::violated:
+        return Outcome::violated;
+    case RunResult::Verdict::inconclusive:
+        return Outcome::inconclusive;
+    }
+    return Outcome::broken;
+}
 
 std::string_view to_string(Outcome outcome)
 {
@@ -141,7 +153,8 @@ void run_into(RunRecord& record, RunRequest const& request, Watch& watch)
 
 bool has_violated_any(kafka::Cluster const& cluster, std::vector<std::string> const& laws)
 {
-    return !laws.empty() &&
+    // An accepted violation must not end the run, because a later one can have another cause.
+    return !laws.empty() && cluster.scenario().expect.allow_causes.empty() &&
            std::any_of(cluster.violations().begin(), cluster.violations().end(),
                        [&](kafka::check::Violation const& violation) {
                            return std::find(laws.begin(), laws.end(), violation.name) != laws.end();
@@ -215,6 +228,9 @@ void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& r
     if (stopped)
         judge_as_stopped(record.result);
     name_outcome(cluster.scenario(), cluster.names(), record);
+    if (!cluster.scenario().expect.allow_causes.empty())
+        name_causes(record, {scenario_as_run(cluster), record.result.seed,
+                             stopped ? std::optional{cluster.now()} : std::nullopt});
 }
 
 void keep_failure(RunRecord& record, std::function<void()> const& run)

@@ -50,6 +50,7 @@ enum class Outcome : std::uint8_t {
 };
 
 std::string_view to_string(Outcome outcome);
+Outcome outcome_of(kafka::RunResult const& result);
 
 // Of all consumer groups of a run.
 struct GroupTotals {
@@ -121,6 +122,7 @@ std::optional<GroupTotals> group_totals(RunRecord const& run);
 void name_outcome(kafka::Scenario const& scenario, kafka::Names const& names, RunRecord& record);
 
 // What a run has come to that is over, or else is ended here, by what is named.
+// Applies the entries of `expect.allow` that name a cause, if the run can be repeated.
 void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& record);
 
 // Calls `run`; what breaks it is kept in the record. A UserError is not: nothing is broken.

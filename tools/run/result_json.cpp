@@ -316,6 +316,7 @@ Json run_json(RunRecord const& run, std::string const& command)
         json["eventsUnreckoned"] = run.unreckoned->events;
     }
     json["endNs"] = result.end.ns;
+    json["settleExtensionNs"] = result.settle_extension.ns;
     json["violations"] = violations_json(run);
     json["expectations"] = Json::array();
     for (ExpectationResult const& expectation : result.expectations) {
@@ -326,6 +327,8 @@ Json run_json(RunRecord const& run, std::string const& command)
                                         {"detail", expectation.detail}});
         if (expectation.measured)  // Times are in ns.
             json["expectations"].back()["measured"] = expectation.measured->value;
+        if (auto const* const found = find_cause(run, expectation))
+            json["expectations"].back()["cause"] = cause_json(*found);
     }
     json["laws"] = Json::array();
     for (sim::Property const& property : result.properties)

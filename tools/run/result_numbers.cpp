@@ -78,18 +78,26 @@ std::string clients_text(std::vector<RunRecord const*> const& runs)
     return text;
 }
 
-// Kafka's own words: `kafka-producer-perf-test` prints a line each 5 s, and a last one over all.
-std::string perf_text(std::vector<RunRecord const*> const& runs, bool verbose)
+// The last line of `kafka-producer-perf-test`, which covers the whole run. JSON has the others.
+std::string perf_text(std::vector<RunRecord const*> const& runs)
 {
     std::string text;
-    if (runs.size() != 1)
-        return text;
-    for (ClientResult const& client : runs.front()->result.clients) {
-        std::size_t const lines = client.perf_lines.size();
-        for (std::size_t i = verbose || lines == 0 ? 0 : lines - 1; i < lines; ++i)
-            text += fmt::format("    {}: {}\n", client.name, client.perf_lines[i]);
-    }
+    if (runs.size() == 1)
+        for (ClientResult const& client : runs.front()->result.clients)
+            if (!client.perf_lines.empty())
+                text += fmt::format("    {}: {}\n", client.name, client.perf_lines.back());
     return text;
+}
+
+std::string brief_clients_text(std::vector<RunRecord const*> const& runs)
+{
+    ClientSum sum;
+    for (RunRecord const* run : runs)
+        for (ClientResult const& client : run->result.clients)
+            sum.add(client);
+    return sum.acknowledged == 0 ? ""
+                                 : fmt::format("    highest produce latency: p99 {}, max {}\n",
+                                               latency(sum.p99_us), latency(sum.max_us));
 }
 
 // What was to be seen sometimes, and in how many runs it was.
@@ -194,8 +202,9 @@ std::string outcome_digest_text(std::vector<RunRecord const*> const& runs)
 }
 
 std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const& variant,
-                         bool verbose)
+                         MetricsDetail detail)
 {
+    bool const verbose = detail == MetricsDetail::verbose;
     std::vector<RunRecord const*> runs;
     for (RunRecord const* run : all)
         if (run->outcome != Outcome::broken)
@@ -218,6 +227,10 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
         sum(&RunResult::elections), sum(&RunResult::unclean_elections),
         sum(&RunResult::isr_shrinks), sum(&RunResult::isr_expansions),
         sum(&RunResult::truncations));
+    if (sum(&RunResult::unclean_elections) != 0 &&
+        variant.scenario->run.kafka >= kafka::KafkaVersion{4, 0})
+        text += "      Kafka also counts electing the last known leader as unclean; that needs no "
+                "setting (KIP-966)\n";
     text +=
         fmt::format("    crashes {}, power losses {}, faults {}", sum(&RunResult::process_crashes),
                     sum(&RunResult::power_losses), sum(&RunResult::faults));
@@ -227,7 +240,10 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
         text += fmt::format("; {} random faults skipped to stay within the chaos budget",
                             sum(&RunResult::faults_skipped));
     text += "\n";
-    return text + records_line(runs) + clients_text(runs) + perf_text(runs, verbose) +
+    if (detail == MetricsDetail::brief)
+        return text + records_line(runs) + brief_clients_text(runs) + sometimes_text(runs) +
+               vacuous_text(runs, false) + digest_text(runs) + "\n";
+    return text + records_line(runs) + clients_text(runs) + perf_text(runs) +
            groups_text(runs, verbose) + sometimes_text(runs) + vacuous_text(runs, verbose) +
            digest_text(runs) + outcome_digest_text(runs) + "\n";
 }

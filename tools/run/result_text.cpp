@@ -8,6 +8,7 @@
 #include "sim/time.h"
 #include "sim/trace/one_line.h"
 #include "tools/report/headline.h"
+#include "tools/run/cause_counts.h"
 #include "tools/run/group_numbers.h"
 #include "tools/run/machines_table.h"
 #include "tools/run/modes_table.h"
@@ -171,8 +172,11 @@ std::string report_text(Report const& report, bool verbose, Paint const& paint)
     std::size_t longest = 0;
     for (Variant const& variant : report.sweep->variants)
         longest = std::max(longest, variant_text(variant).size());
-    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v)
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v) {
         text += variant_line(report, v, longest, paint);
+        for (std::string const& line : accepted_cause_lines(report.of_variant(v)))
+            text += "    " + line + "\n";
+    }
     if (report.runs.size() == 1)
         text += headline(report.runs.front());
     text += "\n";
@@ -190,7 +194,8 @@ std::string report_text(Report const& report, bool verbose, Paint const& paint)
                         finding.violates ? paint.bad(finding.name) : paint.warning(finding.name),
                         finding.detail);
     for (std::size_t v = 0; v < report.sweep->variants.size(); ++v)
-        text += numbers_text(report.of_variant(v), report.sweep->variants[v], verbose);
+        text += numbers_text(report.of_variant(v), report.sweep->variants[v],
+                             verbose ? MetricsDetail::verbose : MetricsDetail::normal);
     if (report.runs.size() == 1)
         text += sections_text(report.runs.front().result.sections);
     return text + groups_table(report) + modes_table(report) + machines_table(report) +

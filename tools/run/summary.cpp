@@ -7,6 +7,7 @@
 
 #include "tools/explain/complaint.h"
 #include "tools/report/headline.h"
+#include "tools/run/cause_counts.h"
 #include "tools/run/failure_kinds.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/result_numbers.h"
@@ -153,7 +154,7 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
 bool is_essential_notice(NoticeKind const& kind)
 {
     static constexpr std::string_view essential[] = {
-        "protocol-differs", "client-errors", "step-unfinished", "server-halted",
+        "protocol-differs", "model-differs", "client-errors", "step-unfinished", "server-halted",
         "server-shutdown-failed", "reconciliation-failed", "lost-work", "nothing-uploaded",
         "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached",
         // For external clients:
@@ -190,6 +191,8 @@ void show_notices(ScreenSection& section, Report const& report)
 ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Paint const& paint)
 {
     ScreenSection section{"notice", {{verdict_lines(report, runs, paint), true}}};
+    for (std::string const& line : accepted_cause_lines(runs))
+        section.entries.push_back({screen_lines(2, line), true});
     show_notices(section, report);
     auto const add_names = [&](char const* title, std::vector<std::string> const& names) {
         if (!names.empty())
@@ -203,20 +206,6 @@ ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Pai
     if (std::string const checked = outcome_digest_text(runs); !checked.empty())
         section.entries.push_back({checked.substr(2), true});
     return section;
-}
-
-// The entries of `expect.allow` for all unexpected violations that this bug caused in the run.
-std::string allow_lines(RunRecord const& run, std::string const& bug)
-{
-    std::string entries;
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
-        auto const* const found = find_cause(run, i);
-        if (found == nullptr || found->cause.name != bug || run.result.expected[i])
-            continue;
-        if (std::string const entry = allow_text(*found); entries.find(entry) == std::string::npos)
-            entries += (entries.empty() ? "      " : ",\n      ") + entry;
-    }
-    return "    to allow it, add to expect.allow:\n" + entries + "\n";
 }
 
 std::string missing_record_lines(kafka::check::Violation const& violation)
@@ -252,10 +241,14 @@ std::string violation_lines(Report const& report, RunRecord const& run, std::siz
     text += screen_lines(4, "cause: " + cause_title(*found));
     if (in_detail)
         text += screen_lines(4, found->cause.summary);
-    return is_known_bug(*found) ? text + allow_lines(run, found->cause.name) : text;
+    if (std::string const others = other_causes_text(*found); !others.empty())
+        text += screen_lines(4, others);
+    if (!violation.expected && !found->cause.allowed)
+        text += "    to allow it, add to expect.allow:\n      " + allow_text(*found) + "\n";
+    return text;
 }
 
-// The featured violation, and one violation for every other known Kafka bug.
+// The featured violation, and one violation for every other cause.
 void show_violations(ScreenSection& section, Report const& report, RunRecord const& featured)
 {
     std::set<std::string> causes;
@@ -273,9 +266,10 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
             continue;
         for (std::size_t i = 0; i < run.result.violations.size(); ++i)
             if (auto const* const found = find_cause(run, i);
-                found != nullptr && is_known_bug(*found) && !run.result.expected[i] &&
+                found != nullptr && !run.result.expected[i] &&
                 causes.insert(found->cause.name).second)
-                section.entries.push_back({violation_lines(report, run, i, false), true});
+                section.entries.push_back({violation_lines(report, run, i, false),
+                                           is_known_bug(*found), found->cause.name});
     }
     if (std::size_t const shown = section.entries.size(); total > shown)
         section.entries.push_back(
@@ -286,7 +280,7 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
 
 ScreenSection cause_section(Report const& report, Paint const& paint)
 {
-    ScreenSection section{"unmet expectation"};
+    ScreenSection section{"failure"};
     bool first = true;
     auto const add_unmet = [&](std::string const& text) {
         section.entries.push_back({screen_lines(2, text), first});
@@ -296,8 +290,11 @@ ScreenSection cause_section(Report const& report, Paint const& paint)
         show_violations(section, report, *run);
         std::string const prefix = run_prefix(report, run->variant, run->seed);
         for (kafka::ExpectationResult const& each : run->result.expectations)
-            if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
+            if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
                 add_unmet(prefix + each.name + unmet_text(each.kind) + ": " + each.detail);
+                if (auto const* const found = find_cause(*run, each))
+                    section.entries.back().text += screen_lines(4, "cause: " + cause_title(*found));
+            }
         section.entries.push_back({internal_failure_text(*run, prefix, paint), true});
     }
     for (Finding const& finding : report.findings)

@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/explain/acceptance.h"
 #include "sim/trace/one_line.h"
+#include "tools/run/cause_counts.h"
 #include "tools/terminal/signals.h"
 #include "tools/text/paragraph.h"
 
@@ -16,10 +18,23 @@ using kafka::explain::Attribution;
 namespace {
 
 // An entry for `expect.allow`.
-nlohmann::ordered_json allow_entry(Attribution const& found)
+nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
 {
-    return {{"violation", found.invariant},
-            {"because", found.cause.ticket.empty() ? found.cause.name : found.cause.ticket}};
+    return {{"cause", cause.name},
+            {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
+}
+
+bool is_cause_search_interrupted() { return interrupted_flag().load(); }
+
+Attributions warn_if_search_fails(std::uint64_t seed, std::function<Attributions()> const& search)
+{
+    Attributions found;
+    RunRecord reruns;
+    keep_failure(reruns, [&] { found = search(); });
+    if (reruns.outcome == Outcome::broken)
+        fmt::print(stderr, "warning: the search for causes failed for seed {}: {}\n", seed,
+                   reruns.error);
+    return found;
 }
 
 }  // namespace
@@ -29,18 +44,13 @@ bool is_known_bug(Attribution const& found)
     return found.cause.kind == kafka::explain::Cause::Kind::known_bug;
 }
 
-std::string_view category_name(kafka::explain::Cause const& cause)
-{
-    using Kind = kafka::explain::Cause::Kind;
-    if (cause.kind == Kind::known_bug)
-        return "known-bug";
-    return cause.kind == Kind::setting ? "setting" : "design";
-}
+std::string cause_title(Attribution const& found) { return cause_title(found.cause); }
 
-std::string cause_title(Attribution const& found)
+std::string cause_title(kafka::explain::Cause const& cause)
 {
-    auto const& cause = found.cause;
-    if (!is_known_bug(found))
+    if (cause.kind == kafka::explain::Cause::Kind::setting)
+        return fmt::format("{}, a result of your settings", cause.name);
+    if (cause.kind == kafka::explain::Cause::Kind::design)
         return fmt::format("{}, by Kafka's design", cause.name);
     return fmt::format("known Kafka bug {} ({}; {})", cause.name,
                        cause.ticket.empty() ? "no ticket found" : cause.ticket,
@@ -50,32 +60,50 @@ std::string cause_title(Attribution const& found)
                                  cause.fixed_in);
 }
 
-std::string allow_text(Attribution const& found) { return allow_entry(found).dump(); }
+std::string allow_text(Attribution const& found) { return allow_text(found.cause); }
+std::string allow_text(kafka::explain::Cause const& cause) { return allow_entry(cause).dump(); }
+
+std::string other_causes_text(Attribution const& found)
+{
+    std::string text;
+    for (kafka::explain::Cause const& cause : found.other_causes)
+        text += "; " + cause_title(cause) + (cause.allowed ? " (accepted)" : "");
+    if (found.partly_unexplained)
+        text += "; an unknown cause, which cannot be accepted";
+    return text.empty() ? text : "other causes:" + text.substr(1);
+}
+
+std::string failing_causes_text(RunRecord const& record)
+{
+    std::string text;
+    for (CauseCount const& each : count_causes({&record}))
+        if (each.cause && !each.accepted)
+            text += (text.empty() ? "cause: " : "; cause: ") + cause_title(*each.cause);
+    return text;
+}
 
 Attributions causes_of(kafka::explain::FailedRun const& run,
                        std::vector<std::string> const& invariants)
 {
-    Attributions found;
-    RunRecord reruns;
-    keep_failure(reruns, [&] {
-        found = kafka::explain::attribute_violations(run, invariants,
-                                                     [] { return interrupted_flag().load(); });
+    return warn_if_search_fails(run.seed, [&] {
+        return kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
     });
-    if (reruns.outcome == Outcome::broken)
-        fmt::print(stderr, "warning: the search for causes failed for seed {}: {}\n", run.seed,
-                   reruns.error);
-    return found;
 }
 
 void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
 {
-    std::vector<bool> const& expected = record.result.expected;
-    if (record.causes || std::find(expected.begin(), expected.end(), false) == expected.end())
+    if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
+        !kafka::explain::needs_causes(run.scenario->expect, record.result))
         return;
-    std::vector<std::string> invariants;
-    for (kafka::check::Violation const& violation : record.result.violations)
-        invariants.push_back(violation.name);
-    record.causes = causes_of(run, invariants);
+    record.causes = warn_if_search_fails(run.seed, [&] {
+        return kafka::explain::find_and_accept_causes(run, record.violation_partitions,
+                                                      record.result, is_cause_search_interrupted);
+    });
+    if (!run.scenario->expect.allow_causes.empty() && record.outcome != Outcome::broken &&
+        record.outcome != Outcome::interrupted)
+        record.outcome = outcome_of(record.result);
+    if (record.outcome == Outcome::held)  // Only a final state failed, and it was accepted.
+        record.outcome = Outcome::expected;
 }
 
 Attribution const* find_cause(Attributions const& all, std::string const& invariant,
@@ -89,10 +117,28 @@ Attribution const* find_cause(Attributions const& all, std::string const& invari
 
 Attribution const* find_cause(RunRecord const& record, std::size_t violation)
 {
-    if (!record.causes || violation >= record.violation_partitions.size())
-        return nullptr;
-    return find_cause(*record.causes, record.result.violations[violation].name,
-                      record.violation_partitions[violation]);
+    if (record.causes)
+        for (Attribution const& found : *record.causes)
+            if (found.violation == violation)
+                return &found;
+    return nullptr;
+}
+
+Attribution const* find_cause(RunRecord const& record, kafka::ExpectationResult const& final_state)
+{
+    bool const may_have_one =
+        record.causes && final_state.kind == kafka::ExpectationResult::Kind::final_state;
+    return may_have_one ? find_cause(*record.causes, final_state.name, {}) : nullptr;
+}
+
+void add_cause(RunRecord& record, Attribution const* found)
+{
+    if (found == nullptr)
+        return;
+    Attribution& copy =
+        (record.causes ? *record.causes : record.causes.emplace()).emplace_back(*found);
+    if (copy.violation)
+        copy.violation = record.result.violations.size() - 1;
 }
 
 std::string cause_lines(Attribution const& found, bool expected, bool repeated)
@@ -102,7 +148,9 @@ std::string cause_lines(Attribution const& found, bool expected, bool repeated)
                  : paragraph("    cause:", 6, cause_title(found)) +
                        paragraph("      ", 6, found.cause.summary) +
                        paragraph("      evidence:", 8, sim::one_line(found.cause.evidence));
-    if (!expected)
+    if (std::string const others = other_causes_text(found); !others.empty())
+        text += paragraph("      ", 8, others);
+    if (!expected && !repeated && !found.cause.allowed)
         text +=
             fmt::format("      to allow it, add to expect.allow:\n        {}\n", allow_text(found));
     return text;
@@ -110,24 +158,65 @@ std::string cause_lines(Attribution const& found, bool expected, bool repeated)
 
 std::string cause_sentences(Attribution const& found, bool expected)
 {
-    return fmt::format("Cause: {}. {} Evidence: {}.{}", cause_title(found), found.cause.summary,
-                       found.cause.evidence,
-                       expected ? "" : " To allow it, add to expect.allow: " + allow_text(found));
+    std::string text = fmt::format("Cause: {}. {} Evidence: {}.", cause_title(found),
+                                   found.cause.summary, found.cause.evidence);
+    if (std::string const others = other_causes_text(found); !others.empty())
+        text += " It has " + others + ".";
+    if (!expected && !found.cause.allowed)
+        text += " To allow it, add to expect.allow: " + allow_text(found);
+    return text;
 }
 
-nlohmann::ordered_json cause_json(Attribution const& found)
+nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
 {
     auto const or_null = [](std::string const& text) {
         return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
     };
-    return {{"kind", is_known_bug(found) ? "known-bug" : "design"},
-            {"category", category_name(found.cause)},
-            {"name", found.cause.name},
-            {"summary", found.cause.summary},
-            {"ticket", or_null(found.cause.ticket)},
-            {"fixedIn", or_null(found.cause.fixed_in)},
-            {"evidence", found.cause.evidence},
-            {"allow", allow_entry(found)}};
+    return {{"kind", cause.kind == kafka::explain::Cause::Kind::known_bug ? "known-bug" : "design"},
+            {"category", category_name(cause)},
+            {"name", cause.name},
+            {"summary", cause.summary},
+            {"ticket", or_null(cause.ticket)},
+            {"fixedIn", or_null(cause.fixed_in)},
+            {"evidence", cause.evidence},
+            {"allow", allow_entry(cause)},
+            {"accepted", cause.allowed}};
+}
+
+nlohmann::ordered_json cause_json(Attribution const& found)
+{
+    nlohmann::ordered_json json = cause_json(found.cause);
+    for (kafka::explain::Cause const& other : found.other_causes)
+        json["otherCauses"].push_back(cause_json(other));
+    if (found.partly_unexplained)
+        json["partlyUnexplained"] = true;
+    return json;
+}
+
+static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& json)
+{
+    using Kind = kafka::explain::Cause::Kind;
+    auto const text = [&](char const* key) {
+        return json.at(key).is_null() ? std::string{} : json.at(key).get<std::string>();
+    };
+    Kind const unless_setting = text("kind") == "known-bug" ? Kind::known_bug : Kind::design;
+    return {.kind = json.value("category", "") == "setting" ? Kind::setting : unless_setting,
+            .name = text("name"),
+            .summary = text("summary"),
+            .ticket = text("ticket"),
+            .fixed_in = text("fixedIn"),
+            .evidence = text("evidence"),
+            .allowed = json.value("accepted", false)};
+}
+
+Attribution read_cause(nlohmann::ordered_json const& json)
+{
+    Attribution found{{}, {}, read_single_cause(json)};
+    for (auto const& other : json.value("otherCauses", nlohmann::ordered_json::array()))
+        found.other_causes.push_back(read_single_cause(other));
+    found.partly_unexplained = json.value("partlyUnexplained", false);
+    found.accepted = found.cause.allowed && !found.partly_unexplained;
+    return found;
 }
 
 }  // namespace odradek::cli

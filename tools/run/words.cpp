@@ -153,10 +153,17 @@ std::string explanation(RunRecord const& run, std::string const& whose, Paint co
                 cause_lines(*found, expected,
                             !described.insert(found->cause.name + found->cause.evidence).second);
     }
-    for (ExpectationResult const& expectation : run.result.expectations)
+    for (ExpectationResult const& expectation : run.result.expectations) {
+        auto const* const found = find_cause(run, expectation);
         if (!expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)
             text += fmt::format("  {}{}{}: {}\n", whose, paint.bad(sim::one_line(expectation.name)),
                                 unmet_text(expectation.kind), sim::one_line(expectation.detail));
+        if (found != nullptr && found->accepted)
+            text += fmt::format("  {}{}: {}\n", whose, expectation.name,
+                                sim::one_line(expectation.detail));
+        else if (found != nullptr)
+            text += fmt::format("    cause: {}\n", cause_title(*found));
+    }
     text += internal_failure_text(run, whose, paint);
     return text.empty() ? text : text + "\n";
 }

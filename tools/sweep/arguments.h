@@ -16,6 +16,7 @@ struct SweepArguments : ScenarioArguments {
     bool keep_going{false};
     std::string time_budget;
     std::string run_limit;
+    std::string max_inconclusive;
     std::string strategy;
     std::string runs_per_search;
     std::string shard;                           // "3/8"

@@ -6,15 +6,19 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/scenario/json.h"
 #include "sim/trace/one_line.h"
 #include "tools/run/failure_kinds.h"
 #include "tools/run/notice_text.h"
+#include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
+#include "tools/sweep/cause_summary.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/guided/search_output.h"
 #include "tools/sweep/test_text.h"
+#include "tools/text/counted.h"
 
 namespace odradek::cli {
 
@@ -105,6 +109,23 @@ void add_laws(Suite& suite, CampaignResult const& result, std::size_t part)
     }
 }
 
+void add_cause_cases(Suite& suite, CampaignResult const& result, std::size_t part)
+{
+    for (CauseCount const& each : count_causes(result.of_part(part))) {
+        if (!each.cause)
+            continue;
+        Case& added = suite.cases.emplace_back();
+        added.is = each.accepted ? Case::Is::expected_failure : Case::Is::failed;
+        added.name = (each.accepted ? "accepted cause " : "cause ") + each.name();
+        added.why =
+            fmt::format("{}: {} in {}, first with seed {}", cause_title(*each.cause),
+                        fmt::join(each.failures, ", "), counted(each.runs, "run"), each.first_seed);
+        if (!each.accepted)
+            added.detail = cause_lines({{}, {}, *each.cause}, false);
+        added.repeat = cause_command(result, part, each);
+    }
+}
+
 void add_sometimes(Suite& suite, CampaignResult const& result, std::size_t part)
 {
     std::vector<RunRecord const*> const runs = result.of_part(part);
@@ -126,9 +147,7 @@ void add_failed_runs(Suite& suite, CampaignResult const& result, std::size_t par
     for (RunRecord const* run : result.of_part(part))
         if (has_failed(*run))
             suite.cases.push_back({Case::Is::failed, fmt::format("seed {}", run->seed),
-                                   run->test                 ? test_headline(*run)
-                                   : run->divergence.empty() ? remark(*run)
-                                                             : "not deterministic",
+                                   failed_run_headline(*run),
                                    explanation(*run, "", Paint{}) + test_log_lines(*run),
                                    repeat_command(campaign, part, *run), run->result.end.ns});
 }
@@ -144,6 +163,7 @@ std::vector<Suite> suites_of(CampaignResult const& result)
                            search_counts_text(result.of_part(part));
         add_runs(suite, result, part);
         add_untried(suite, result, part);
+        add_cause_cases(suite, result, part);
         add_failed_runs(suite, result, part);
         add_sometimes(suite, result, part);
         add_laws(suite, result, part);

@@ -2,14 +2,17 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "model/versions/version.h"
 #include "tools/build_version.h"
+#include "tools/run/cause_counts.h"
 #include "tools/run/client_sum.h"
 #include "tools/run/counts.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/result_json.h"
+#include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/guided/search_output.h"
@@ -60,6 +63,7 @@ Json variant_json(CampaignResult const& result, std::size_t part)
     json["seeds"] = variant.seeds;
     json["runs"] = complete_count(runs);
     json["outcomes"] = outcomes_json(runs);
+    json["causes"] = cause_counts_json(count_causes(runs));
     json["notices"] = Json::array();
     for (NoticeKind const& kind : notice_kinds(runs))
         json["notices"].push_back({{"name", kind.first.name},
@@ -92,8 +96,11 @@ Json failure_json(Campaign const& campaign, std::size_t part, RunRecord const& r
     json["violations"] = violations_json(run);
     json["expectations"] = Json::array();
     for (kafka::ExpectationResult const& each : run.result.expectations)
-        if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
+        if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
             json["expectations"].push_back({{"name", each.name}, {"detail", each.detail}});
+            if (auto const* const found = find_cause(run, each))
+                json["expectations"].back()["cause"] = cause_json(*found);
+        }
     json["repeat"] = repeat_command(campaign, part, run);
     return json;
 }
@@ -116,6 +123,22 @@ constexpr char const* client_columns =
     "latencyP99Us,latencyMaxUs";
 
 }  // namespace
+
+std::string cause_cells(RunRecord const& run)
+{
+    std::vector<std::string> failing;
+    std::vector<std::string_view> categories;
+    std::vector<std::string> accepted;
+    for (CauseCount const& each : count_causes({&run})) {
+        if (!each.cause)
+            continue;
+        (each.accepted ? accepted : failing).push_back(each.name());
+        if (!each.accepted)
+            categories.push_back(category_name(*each.cause));
+    }
+    return fmt::format(",{},{},{}\n", fmt::join(failing, " "), fmt::join(categories, " "),
+                       fmt::join(accepted, " "));
+}
 
 std::string campaign_json(CampaignResult const& result)
 {
@@ -181,7 +204,8 @@ std::string campaign_csv(CampaignResult const& result)
     each(first_run_counts, run_counts.size(), name);
     text += ",recordsUnsettled,notices,recordsLost";
     bool const is_test = campaign.has_programs();
-    text += is_test ? ",repeat,folder\n" : "\n";
+    text += is_test ? ",repeat,folder" : "";
+    text += cause_columns;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Campaign::Part const& which = campaign.parts()[part];
         kafka::Scenario const& scenario = *campaign.variant_of(which).scenario;
@@ -206,7 +230,7 @@ std::string campaign_csv(CampaignResult const& result)
             if (is_test)
                 text += fmt::format(",{},{}", repeat_name(test_details(*run).repeat),
                                     csv_cell(test_details(*run).folder));
-            text += '\n';
+            text += cause_cells(*run);
         }
     }
     return text;

@@ -30,6 +30,9 @@ std::string campaign_json(CampaignResult const& result);
 
 // A row for each run; that for each variant is table_csv().
 std::string campaign_csv(CampaignResult const& result);
+// The end of the header and of a row, with the line break.
+inline constexpr char const* cause_columns = ",causes,causeCategories,acceptedCauses\n";
+std::string cause_cells(RunRecord const& run);
 
 // A test case for each variant, each thing that it must show and each law, and one for each run
 // that failed.

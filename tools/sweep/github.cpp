@@ -3,15 +3,15 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <set>
 #include <string>
 #include <string_view>
 #include <system_error>
 
 #include <fmt/format.h>
 
-#include "tools/run/words.h"
+#include "tools/sweep/cause_summary.h"
 #include "tools/sweep/formats.h"
-#include "tools/sweep/test_text.h"
 
 namespace odradek::cli {
 
@@ -59,15 +59,20 @@ void tell_github(CampaignResult const& result)
         return;
     Campaign const& campaign = *result.campaign;
     std::size_t told = 0;
-    for (std::size_t part = 0; part < campaign.parts().size(); ++part)
-        for (RunRecord const* run : result.of_part(part)) {
-            if (!has_failed(*run) || told++ >= annotations)
-                continue;
-            std::size_t const number = campaign.run_of(part, run->seed);
-            annotate("error", campaign.sweep_of(campaign.parts()[part]).file,
-                     campaign.title(number),
-                     fmt::format("{}\nrepeat: {}", run->test ? test_headline(*run) : remark(*run),
-                                 repeat_command(campaign, part, *run)));
+    // The first run of each cause comes first, so that a frequent cause cannot hide a rare one.
+    for (bool const firsts : {true, false})
+        for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
+            std::set<std::uint64_t> first_seeds;
+            for (CauseCount const& each : count_causes(result.of_part(part)))
+                if (!each.accepted)
+                    first_seeds.insert(each.first_seed);
+            for (RunRecord const* run : result.of_part(part))
+                if (has_failed(*run) && first_seeds.contains(run->seed) == firsts &&
+                    told++ < annotations)
+                    annotate("error", campaign.sweep_of(campaign.parts()[part]).file,
+                             campaign.title(campaign.run_of(part, run->seed)),
+                             fmt::format("{}\nrepeat: {}", failed_run_headline(*run),
+                                         repeat_command(campaign, part, *run)));
         }
     for (NeverReached const& each : never_reached(result))
         if (each.counts && told++ < annotations)

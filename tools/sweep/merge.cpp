@@ -200,7 +200,8 @@ static ExitCode merge(SweepArguments const& arguments)
             copy_run_folders(shards, arguments.out);
     }
     save_findings(campaign, shards.done, arguments.out);
-    CampaignResult result = sum_up(campaign, Shard{}, std::move(shards.done), false);
+    CampaignResult result =
+        sum_up(campaign, Shard{}, std::move(shards.done), false, read_max_inconclusive(arguments));
     if (!complete && result.code == ExitCode::held)
         result.code = ExitCode::inconclusive;
     if (folder)

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "tools/report/reports_of_runs.h"
+#include "tools/run/determinism.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/github.h"
 #include "tools/sweep/guided/search_output.h"
@@ -47,13 +48,28 @@ void add_result(Options& options, SweepArguments& a)
     options.flag("-v,--verbose", a.verbose,
                  "Print every failure, all metrics, and the invariants that did not apply.");
     options.color(a);
+    options.value("--max-inconclusive", a.max_inconclusive, "SHARE",
+                  "Pass if at most this fraction of each variant's runs, such as 1%, is "
+                  "inconclusive and no run fails (default: none).");
     options.exit_code_style(a);
+}
+
+sim::Ratio read_max_inconclusive(SweepArguments const& arguments)
+{
+    std::string const& text = arguments.max_inconclusive;
+    if (text.empty() || text == "0" || text == "0%")
+        return {0, 1};
+    if (!is_share(text))
+        throw usage_error(fmt::format("--max-inconclusive: \"{}\" is not a valid fraction", text),
+                          "use a value such as 1% or 0.01");
+    return read_share("--max-inconclusive", text);
 }
 
 std::vector<ReportFile> read_output_options(SweepArguments const& arguments)
 {
     check_sweep_format("--format", arguments.format);
     choose("--color", arguments.color, {"auto", "always", "never"});
+    read_max_inconclusive(arguments);
     read_exit_code_style(arguments.exit_code_style);
     return read_reports(arguments.reports, {"text", "json", "csv", "junit", "tap", "markdown"});
 }

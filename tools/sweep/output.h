@@ -21,4 +21,6 @@ bool reports_show_runs(SweepArguments const& arguments);
 
 void put_out(CampaignResult const& result, SweepArguments const& arguments);
 
+sim::Ratio read_max_inconclusive(SweepArguments const& arguments);
+
 }  // namespace odradek::cli

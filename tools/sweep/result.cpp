@@ -129,7 +129,25 @@ std::string finding_command(Campaign const& campaign, std::size_t run, SearchFin
            campaign.sweep_of(campaign.parts()[campaign.part_of(run)]).options;
 }
 
-CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted)
+bool has_few_inconclusive_runs(CampaignResult const& result, sim::Ratio share)
+{
+    for (std::size_t part = 0; part < result.planned.size(); ++part) {
+        std::vector<RunRecord const*> const runs = result.of_part(part);
+        auto const count = static_cast<std::uint64_t>(
+            std::ranges::count(runs, Outcome::inconclusive, &RunRecord::outcome));
+        if (count * share.denominator > runs.size() * share.numerator ||
+            (count != 0 && count == runs.size()))
+            return false;
+    }
+    return result.run_count() == result.planned_count() &&
+           std::ranges::all_of(result.reports, [](Report const& report) {
+               return report.findings.empty() &&
+                      (report.code == ExitCode::held || report.count(Outcome::inconclusive) != 0);
+           });
+}
+
+CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted,
+                      sim::Ratio max_inconclusive)
 {
     CampaignResult result;
     result.campaign = &campaign;
@@ -150,6 +168,9 @@ CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool
             judge_searches(campaign, report);
     }
     result.code = worst_of(result.reports);
+    if (result.code == ExitCode::inconclusive &&
+        has_few_inconclusive_runs(result, max_inconclusive))
+        result.code = ExitCode::held;
     // What was not tried has not passed.
     if (result.code == ExitCode::held && result.run_count() < result.planned_count())
         result.code = ExitCode::inconclusive;

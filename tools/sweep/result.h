@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/random/ratio.h"
 #include "tools/run/tested_laws.h"
 #include "tools/sweep/campaign.h"
 #include "tools/sweep/guided/search_details.h"
@@ -51,6 +52,11 @@ std::string repeat_command(Campaign const& campaign, std::size_t part, RunRecord
 std::string finding_command(Campaign const& campaign, std::size_t run,
                             SearchFinding const* finding);
 
-CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted);
+// True if all planned runs are done, all `sometimes` conditions are reached, and each variant has
+// conclusive runs and at most this share of inconclusive ones.
+bool has_few_inconclusive_runs(CampaignResult const& result, sim::Ratio share);
+
+CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted,
+                      sim::Ratio max_inconclusive = {0, 1});
 
 }  // namespace odradek::cli

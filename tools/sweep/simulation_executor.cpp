@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 #include <sys/resource.h>
 
+#include "tools/run/cpu_time.h"
 #include "tools/run/determinism.h"
 #include "tools/run/folder.h"
 #include "tools/run/result_json.h"
+#include "tools/run/violation_causes.h"
 #include "tools/sweep/folder.h"
 #include "tools/terminal/signals.h"
 
@@ -35,13 +37,33 @@ WorkerCpuLimit::~WorkerCpuLimit()
         exchange_cpu_limit(*previous_);
 }
 
-RunRecord SimulationExecutor::execute(std::size_t run) const
+RunRecord run_with_causes(RunRequest request, std::optional<std::int64_t> limit_s)
 {
-    std::optional<WorkerCpuLimit> limit(std::in_place, options_.run_limit_s);
-    RunRequest const request = campaign_.request_of(run);
+    // The reruns that find causes must not count against the limit of the run itself.
+    constexpr std::int64_t max_reruns = 50;
+    kafka::explain::FailedRun const run{request.scenario, request.seed};
+    if (!run.scenario->expect.allow_causes.empty()) {
+        auto undecided = std::make_shared<kafka::Scenario>(*run.scenario);
+        undecided->expect.allow_causes.clear();
+        request.scenario = std::move(undecided);
+    }
+    std::optional<WorkerCpuLimit> limit(std::in_place, limit_s);
     Watch watch{interrupted_flag()};
     RunRecord record = run_one(request, watch);
+    if (limit_s)
+        limit.emplace(max_reruns * *limit_s);
+    std::int64_t const begun = thread_cpu_us();
+    name_causes(record, run);
+    record.cpu_us += thread_cpu_us() - begun;
+    return record;
+}
+
+RunRecord SimulationExecutor::execute(std::size_t run) const
+{
+    RunRequest const request = campaign_.request_of(run);
+    RunRecord record = run_with_causes(request, options_.run_limit_s);
     if (options_.run_twice && is_in_share(run, *options_.run_twice)) {
+        std::optional<WorkerCpuLimit> limit;
         // Two more runs, which are compared event by event.
         if (options_.run_limit_s)
             limit.emplace(4 * *options_.run_limit_s);
@@ -52,12 +74,10 @@ RunRecord SimulationExecutor::execute(std::size_t run) const
 
 RunRecord SimulationExecutor::rerun(std::size_t run) const
 {
-    WorkerCpuLimit const limit(options_.run_limit_s);
     Campaign::Part const& part = campaign_.parts()[campaign_.part_of(run)];
     RunRequest const request = campaign_.request_of(run);
     RunFolder folder(out_, *request.scenario, request.seed);
-    Watch watch{interrupted_flag()};
-    RunRecord record = run_one(with_trace(request, folder), watch);
+    RunRecord record = run_with_causes(with_trace(request, folder), options_.run_limit_s);
     record.variant = part.variant;
     folder.finish(one_run_json(campaign_.sweep_of(part), record), record);
     return record;

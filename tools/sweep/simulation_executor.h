@@ -42,4 +42,7 @@ private:
 // The request, changed to write its trace and client history to the folder.
 RunRequest with_trace(RunRequest request, RunFolder& folder);
 
+// Runs in a worker, within a CPU limit, and finds the causes of the violations.
+RunRecord run_with_causes(RunRequest request, std::optional<std::int64_t> limit_s);
+
 }  // namespace odradek::cli

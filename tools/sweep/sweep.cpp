@@ -171,7 +171,8 @@ ExitCode run_campaign(Campaign const& campaign, SweepArguments const& arguments,
     RunsDone done = conductor.perform();
     executor.finish(done);
     save_findings(campaign, done, arguments.out);
-    CampaignResult result = sum_up(campaign, options.shard, std::move(done), interrupted_flag());
+    CampaignResult result = sum_up(campaign, options.shard, std::move(done), interrupted_flag(),
+                                   read_max_inconclusive(arguments));
     std::string not_written = conductor.folder_failure();
     if (folder && not_written.empty() && !interrupted_flag())
         not_written = failure_to_finish(*folder, result);

@@ -1,5 +1,7 @@
 #include "tools/sweep/test_details.h"
 
+#include "tools/run/violation_causes.h"
+
 #include <array>
 #include <utility>
 
@@ -90,10 +92,13 @@ Json test_result_json(kafka::Scenario const& scenario, RunRecord const& record)
     auto const or_null = [](std::string const& text) { return text.empty() ? Json() : Json(text); };
     TestDetails const& details = test_details(record);
     Json violations = Json::array();
-    for (std::size_t i = 0; i < record.result.violations.size(); ++i)
+    for (std::size_t i = 0; i < record.result.violations.size(); ++i) {
         violations.push_back({{"name", record.result.violations[i].name},
                               {"message", record.result.violations[i].what},
                               {"expected", bool{record.result.expected[i]}}});
+        if (auto const* const found = find_cause(record, i))
+            violations.back()["cause"] = cause_json(*found);
+    }
     return {{"scenario", scenario.name},
             {"variant", scenario.variant},
             {"seed", std::to_string(record.seed)},

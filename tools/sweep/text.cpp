@@ -3,12 +3,11 @@
 #include <fmt/format.h>
 
 #include "sim/trace/one_line.h"
-#include "tools/run/failure_kinds.h"
 #include "tools/run/notice_text.h"
 #include "tools/run/result_numbers.h"
 #include "tools/run/variants_table.h"
-#include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
+#include "tools/sweep/cause_summary.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/guided/search_output.h"
 #include "tools/sweep/test_table.h"
@@ -20,8 +19,9 @@ namespace odradek::cli {
 
 namespace {
 
-// Names of what went wrong; `-v` tells every run.
-constexpr std::size_t kinds_in_full = 10;
+// In lines. Rows of variants, the first failures and reasons for a verdict are never omitted.
+constexpr std::size_t sweep_screen_height = 36;
+constexpr std::size_t step_summary_height = 200;
 
 std::string header(CampaignResult const& result, Paint const& paint)
 {
@@ -36,6 +36,33 @@ std::string header(CampaignResult const& result, Paint const& paint)
         text += fmt::format("  shard {} of {}: {}", result.shard.number, result.shard.of,
                             result.campaign->count_text(result.planned_count()));
     return text + "\n\n";
+}
+
+// Omits the least important columns until the table fits the page in one block.
+std::string narrow_table_text(Table table)
+{
+    std::string note;
+    for (char const* const key : {"withoutOwner", "leaderless", "latencyMax", "runs", "rebalances",
+                                  "latencyP50", "repeated", "acknowledged", "failed"}) {
+        std::string const text = table_text(table);
+        auto const column = std::ranges::find(table.columns, key, &TableColumn::key);
+        if (text.find("\n\n") == text.size() - 2 || column == table.columns.end())
+            break;
+        for (TableRow& row : table.rows)
+            row.cells.erase(row.cells.begin() + (column - table.columns.begin()));
+        table.columns.erase(column);
+        note = "  Add -v for more columns.\n";
+    }
+    std::string text = table_text(table);
+    return text.insert(text.size() - 1, note);
+}
+
+std::string accepted_lines(CampaignResult const& result)
+{
+    std::string text;
+    for (std::string const& line : accepted_cause_lines(result.records()))
+        text += "  " + line + "\n";
+    return text;
 }
 
 std::string rows(CampaignResult const& result, Paint const& paint)
@@ -54,7 +81,7 @@ std::string rows(CampaignResult const& result, Paint const& paint)
                             seeds_text(variant), seeds_width,
                             outcomes_text(result.of_part(part), result.planned[part], paint));
     }
-    return text;
+    return text + accepted_lines(result);
 }
 
 // An explanation, and behind it a line more.
@@ -81,32 +108,6 @@ std::string every_failure(CampaignResult const& result, Paint const& paint)
     return text;
 }
 
-// Of each variant what went wrong, by name: in how many runs, and the first of them.
-std::string failures(CampaignResult const& result, Paint const& paint)
-{
-    Campaign const& campaign = *result.campaign;
-    std::string text;
-    std::size_t told = 0;
-    for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
-        std::vector<RunRecord const*> const runs = result.of_part(part);
-        for (FailureKind const& kind : failure_kinds(runs)) {
-            if (kind.expected || told++ >= kinds_in_full)
-                continue;
-            std::size_t const number = campaign.run_of(part, kind.first->seed);
-            RunRecord first = only_of(kind);
-            name_causes(first, {campaign.variant_of(campaign.parts()[part]).scenario, first.seed});
-            text += explained(first, campaign.title(number),
-                              fmt::format("in {} of {}; repeat: {}", kind.runs,
-                                          counted(runs.size(), "run"), campaign.command(number)),
-                              paint);
-        }
-    }
-    if (told > kinds_in_full)
-        text += fmt::format("  {} not shown (-v lists every run)\n\n",
-                            counted(told - kinds_in_full, "more failure"));
-    return text;
-}
-
 // Of a single variant all that there is to notice, of many what has left them inconclusive.
 std::string notices(CampaignResult const& result, Paint const& paint)
 {
@@ -119,12 +120,21 @@ std::string notices(CampaignResult const& result, Paint const& paint)
     return text;
 }
 
-std::string failures_and_notices(CampaignResult const& result, bool verbose, Paint const& paint)
+std::string all_failures_and_notices(CampaignResult const& result, Paint const& paint)
 {
     if (result.campaign->is_guided())
-        return search_failures(result, verbose, paint);
-    return (verbose ? every_failure(result, paint) : failures(result, paint)) +
-           notices(result, paint);
+        return every_search_failure(result, paint) +
+               fit_on_screen({sweep_notice_section(result)}, 0);
+    return every_failure(result, paint) + notices(result, paint);
+}
+
+std::string failures_and_notices(CampaignResult const& result, std::size_t height,
+                                 Paint const& paint)
+{
+    return fit_on_screen({result.campaign->is_guided() ? search_failure_section(result, paint)
+                                                       : sweep_failure_section(result, paint),
+                          sweep_notice_section(result)},
+                         height);
 }
 
 std::string findings(CampaignResult const& result, Paint const& paint)
@@ -148,16 +158,18 @@ std::string findings(CampaignResult const& result, Paint const& paint)
                             result.campaign->count_text(result.planned_count()),
                             result.campaign->is_guided() ? "finish" : "run",
                             result.campaign->has_programs() ? "test" : "sweep");
+    if (result.code == ExitCode::inconclusive && has_few_inconclusive_runs(result, {1, 100}))
+        text += "  at most 1% of the runs are inconclusive; --max-inconclusive 1% accepts that\n";
     return text.empty() ? text : text + "\n";
 }
 
-std::string numbers(CampaignResult const& result)
+std::string numbers(CampaignResult const& result, MetricsDetail detail)
 {
     Campaign const& campaign = *result.campaign;
     std::string text;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         std::string const about =
-            numbers_text(result.of_part(part), campaign.variant_of(campaign.parts()[part]), false);
+            numbers_text(result.of_part(part), campaign.variant_of(campaign.parts()[part]), detail);
         if (campaign.parts().size() > 1 && !about.empty())
             text += fmt::format("  {}\n", title_of(campaign.variant_of(campaign.parts()[part])));
         text += about;
@@ -251,22 +263,29 @@ Table campaign_table(CampaignResult const& result)
 std::string campaign_text(CampaignResult const& result, bool verbose, Paint const& paint)
 {
     bool const is_test = result.campaign->has_programs();
-    std::string const overview = header(result, paint) + table_text(campaign_table(result));
-    std::string text;
-    if (is_test)
-        text = test_failures(result, verbose, paint) +
-               (verbose                   ? overview
-                : result.shard != Shard{} ? header(result, paint)
-                                          : "") +
-               rows(result, paint) + test_coverage(result, verbose) + "\n";
-    else
-        text = overview + rows(result, paint) + "\n" + failures_and_notices(result, verbose, paint);
-    text += findings(result, paint);
+    Table const table = campaign_table(result);
+    std::string text = header(result, paint);
+    if (table.rows.size() > 1 && !verbose && !is_test)
+        text += narrow_table_text(table);
+    else if (verbose || result.campaign->is_guided())
+        text += table_text(table);
+    std::string end = findings(result, paint);
     if (!result.campaign->is_guided() &&
         (verbose || (!is_test && result.campaign->parts().size() == 1)))
-        text += numbers(result);
-    if (verbose)
-        text += untested_names(result);
+        end += numbers(result, verbose ? MetricsDetail::normal : MetricsDetail::brief);
+    if (is_test) {
+        text = test_failures(result, verbose, paint) +
+               (verbose || result.shard != Shard{} ? text : "") + rows(result, paint) +
+               test_coverage(result, verbose) + "\n";
+    } else {
+        text += rows(result, paint) + "\n";
+        auto const used = static_cast<std::size_t>(std::ranges::count(text + end, '\n')) + 1;
+        text += verbose
+                    ? all_failures_and_notices(result, paint)
+                    : failures_and_notices(
+                          result, sweep_screen_height - std::min(used, sweep_screen_height), paint);
+    }
+    text += end + (verbose ? untested_names(result) : "");
     std::string const verdict = verdict_word(result.code);
     text += result.code == ExitCode::held           ? paint.good(verdict)
             : result.code == ExitCode::inconclusive ? paint.warning(verdict)
@@ -304,8 +323,8 @@ std::string campaign_markdown(CampaignResult const& result)
     std::string const more =
         (campaign.has_programs()
              ? test_failures(result, false, Paint{}) + test_coverage(result, false)
-             : failures_and_notices(result, false, Paint{})) +
-        findings(result, Paint{});
+             : failures_and_notices(result, step_summary_height, Paint{})) +
+        accepted_lines(result) + findings(result, Paint{});
     std::string const fence = longer_than_any_in(more, 3);
     if (!more.empty())
         text +=

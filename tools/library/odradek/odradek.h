@@ -49,6 +49,8 @@ struct Violation {
     std::vector<std::string> because;  // The facts that prove it, in order.
     std::chrono::nanoseconds at{};     // Of virtual time, when it was noticed.
     bool expected{false};              // The scenario allows or requires it.
+    std::string cause{};               // "acks-1"; empty if it is unknown or was not needed.
+    std::string cause_category{};      // "setting", "design" or "known-bug"
 };
 
 // What a client of the cluster did.

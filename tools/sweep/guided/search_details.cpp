@@ -4,6 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "tools/run/violation_causes.h"
+
 namespace odradek::cli {
 
 SearchDetails const& search_details(RunRecord const& record)
@@ -37,13 +39,17 @@ nlohmann::ordered_json search_details_json(SearchDetails const& details)
     nlohmann::ordered_json json = search_counts_json(details.counts);
     json["cutShort"] = details.cut_short;
     json["findings"] = nlohmann::ordered_json::array();
-    for (SearchFinding const& finding : details.findings)
+    for (SearchFinding const& finding : details.findings) {
         json["findings"].push_back({{"name", finding.name},
                                     {"error", finding.error},
                                     {"run", finding.run},
                                     {"steps", finding.steps},
                                     {"digest", finding.digest},
                                     {"scenario", finding.scenario}});
+        if (finding.cause)
+            json["findings"].back()["cause"] = cause_json(*finding.cause);
+    }
+    json["causes"] = cause_counts_json(details.causes);
     return json;
 }
 
@@ -53,9 +59,14 @@ SearchDetails read_search_details(nlohmann::ordered_json const& json)
     details.counts = {json.at("runs"), json.at("failedRuns"), json.at("inconclusiveRuns"),
                       json.at("states")};
     details.cut_short = json.at("cutShort");
-    for (auto const& each : json.at("findings"))
+    for (auto const& each : json.at("findings")) {
         details.findings.push_back({each.at("name"), each.at("error"), each.at("run"),
                                     each.at("steps"), each.at("digest"), each.at("scenario")});
+        if (each.contains("cause"))
+            details.findings.back().cause = read_cause(each["cause"]).cause;
+    }
+    if (json.contains("causes"))
+        details.causes = read_cause_counts(json["causes"]);
     return details;
 }
 

@@ -7,7 +7,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "tools/run/one_run.h"
+#include "tools/run/cause_counts.h"
 
 namespace odradek::cli {
 
@@ -20,6 +20,9 @@ struct SearchFinding {
     std::string digest;
     std::string scenario;  // The contents of the file.
     std::string file{};    // Empty until it is saved. Not stored, because folders can move.
+    std::optional<kafka::explain::Cause> cause{};
+
+    std::string cause_name() const { return cause ? cause->name : ""; }
 };
 
 struct SearchCounts {
@@ -33,6 +36,7 @@ struct SearchDetails {
     SearchCounts counts;
     bool cut_short{false};  // By the time budget or an interrupt.
     std::vector<SearchFinding> findings;
+    std::vector<CauseCount> causes{};  // Of all its runs.
 };
 
 // Empty if the record has none, as when a worker died in its first run.

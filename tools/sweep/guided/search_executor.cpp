@@ -9,10 +9,12 @@
 
 #include <fmt/format.h>
 
+#include "model/explain/acceptance.h"
 #include "model/scenario/concise.h"
 #include "tools/run/determinism.h"
 #include "tools/run/failure_kinds.h"
 #include "tools/run/notice_text.h"
+#include "tools/run/violation_causes.h"
 #include "tools/sweep/conductor.h"
 #include "tools/sweep/guided/finding_files.h"
 #include "tools/sweep/guided/search_totals.h"
@@ -26,14 +28,14 @@ namespace {
 // Measured in events, so that the last report before a worker dies is reproducible.
 constexpr std::uint64_t events_between_reports = 100'000;
 
-// The unexpected failures of a run, by finding_key().
-std::map<std::string, FailureKind> keyed_failures(RunRecord const& run)
+// The finding_key() of each failure that is unexpected, or accepted only because of its cause.
+std::set<std::string> failure_keys(RunRecord const& run)
 {
-    std::map<std::string, FailureKind> kinds;
-    for (FailureKind const& kind : failure_kinds({&run}))
-        if (!kind.expected)
-            kinds.emplace(finding_key(kind.name, run.error), kind);
-    return kinds;
+    std::set<std::string> keys;
+    for (CauseCount const& count : count_causes({&run}))
+        for (std::string const& name : count.failures)
+            keys.insert(finding_key(name, run.error));
+    return keys;
 }
 
 void append_failure(RunRecord& record, RunRecord const& failure)
@@ -45,6 +47,8 @@ void append_failure(RunRecord& record, RunRecord const& failure)
     append(record.result.expected, failure.result.expected);
     append(record.violation_partitions, failure.violation_partitions);
     append(record.result.expectations, failure.result.expectations);
+    for (auto const& found : failure.causes.value_or(Attributions{}))
+        add_cause(record, &found);
     if (record.error.empty())
         record.error = failure.error;
 }
@@ -82,10 +86,11 @@ private:
             twin.emplace(scenario_, seed_);
         std::uint64_t next_report = 0;
         while (totals_.counts().runs < planned_runs_) {
-            kafka::guided::Trial const trial = next_trial(search);
+            kafka::guided::Trial const original = next_trial(search);
+            kafka::guided::Trial trial = original;
+            bool const is_new = needs_confirmation(trial) && confirm(trial);
             totals_.add(trial, search.state_count());
-            bool const is_new = !trial.failures.empty() && add_failure(trial);
-            if (twin && !repeats(trial, next_trial(*twin)))
+            if (twin && !repeats(original, next_trial(*twin)))
                 return;
             if (!trial.failures.empty() && !options_.keep_going)
                 break;
@@ -114,52 +119,69 @@ private:
         return false;
     }
 
-    bool improves(std::string const& key, std::size_t steps) const
+    bool needs_confirmation(kafka::guided::Trial const& trial) const
     {
-        auto const known = confirmed_.find(key);
-        return known == confirmed_.end() || steps < known->second.finding.steps;
+        return !trial.failures.empty() ||
+               kafka::explain::needs_causes(scenario_.expect, trial.result);
     }
 
-    // Returns false if all of its failures are already known, with at most as many steps.
-    bool add_failure(kafka::guided::Trial const& trial)
+    // Runs the scenario exactly as it would be saved, and gives the trial the verdict of that run,
+    // which can accept causes. Returns false if there is no new or shorter finding.
+    bool confirm(kafka::guided::Trial& trial)
+    {
+        std::uint64_t const run = totals_.counts().runs + 1;
+        kafka::Scenario scenario = kafka::guided::scenario_of(scenario_, seed_, trial.steps);
+        scenario.name = finding_name(scenario_, seed_, run);
+        std::string const text = kafka::concise_json(scenario);
+        RunRecord const fresh =
+            run_with_causes({read_finding(text), seed_, {}, {}}, options_.run_limit_s);
+        add_cause_counts(causes_, count_causes({&fresh}));
+        if (check_repeated(trial, fresh, run)) {
+            trial.failures.clear();
+            for (FailureKind const& kind : failure_kinds_by_cause(fresh))
+                trial.failures.push_back(kind.name);
+            if (trial.failures.empty())
+                trial.result = fresh.result;
+        }
+        return keep_findings(fresh,
+                             {"", fresh.error, run, trial.steps.size(), fresh.result.digest, text});
+    }
+
+    bool check_repeated(kafka::guided::Trial const& trial, RunRecord const& fresh,
+                        std::uint64_t run)
     {
         RunRecord found;
         found.result = trial.result;
         found.error = trial.error;
         found.outcome = trial.error.empty() ? Outcome::violated : Outcome::broken;
-        auto const kinds = keyed_failures(found);
-        if (std::none_of(kinds.begin(), kinds.end(), [&](auto const& kind) {
-                return improves(kind.first, trial.steps.size());
-            }))
-            return false;
-        RunRecord const fresh = confirm(trial.steps);
-        auto const repeated = keyed_failures(fresh);
-        for (auto const& [key, kind] : kinds) {
-            if (repeated.contains(key) || !not_repeated_.insert(key).second)
-                continue;
-            unconfirmed_.divergence +=
-                fmt::format("run {} failed with {}, but a fresh run of its scenario did not\n",
-                            totals_.counts().runs, found.error.empty() ? kind.name : found.error);
-        }
-        return true;
+        std::set<std::string> missing = failure_keys(found);
+        for (std::string const& key : failure_keys(fresh))
+            missing.erase(key);
+        for (std::string const& key : missing)
+            if (not_repeated_.insert(key).second)
+                unconfirmed_.divergence +=
+                    fmt::format("run {} failed with {}, but a fresh run of its scenario did not\n",
+                                run, found.error.empty() ? key : found.error);
+        return missing.empty();
     }
 
-    // Runs the scenario exactly as it will be saved, and keeps the failures of that run.
-    RunRecord confirm(std::vector<kafka::Step> const& steps)
+    bool keep_findings(RunRecord const& fresh, SearchFinding const& common)
     {
-        std::uint64_t const run = totals_.counts().runs;
-        kafka::Scenario scenario = kafka::guided::scenario_of(scenario_, seed_, steps);
-        scenario.name = finding_name(scenario_, seed_, run);
-        std::string const text = kafka::concise_json(scenario);
-        WorkerCpuLimit const limit(options_.run_limit_s);
-        Watch watch{interrupted_flag()};
-        RunRecord fresh = run_one({read_finding(text), seed_, {}, {}}, watch);
-        for (auto const& [key, kind] : keyed_failures(fresh))
-            if (improves(key, steps.size()))
-                confirmed_[key] = {
-                    {kind.name, fresh.error, run, steps.size(), fresh.result.digest, text},
-                    only_of(kind)};
-        return fresh;
+        bool improved = false;
+        for (FailureKind const& kind : failure_kinds_by_cause(fresh)) {
+            auto const [known, is_new] =
+                confirmed_.try_emplace({finding_key(kind.name, fresh.error), *kind.cause});
+            Confirmed& kept = known->second;
+            if (!is_new && kept.finding.steps <= common.steps)
+                continue;
+            improved = true;
+            kept = {common, only_of(kind)};
+            kept.finding.name = kind.name;
+            for (CauseCount const& count : count_causes({&kept.failure}))
+                if (count.name() == kind.cause)
+                    kept.finding.cause = count.cause;
+        }
+        return improved;
     }
 
     RunRecord summary() const
@@ -169,7 +191,7 @@ private:
         record.divergence = unconfirmed_.divergence;
         record.run_twice = runs_twice_;
         record.cpu_us = (std::clock() - started_) / (CLOCKS_PER_SEC / 1000) * 1000;
-        SearchDetails details{totals_.counts(), false, {}};
+        SearchDetails details{totals_.counts(), false, {}, causes_};
         for (auto const& [key, each] : confirmed_) {
             append_failure(record, each.failure);
             details.findings.push_back(each.finding);
@@ -178,7 +200,7 @@ private:
                          [](auto const& a, auto const& b) { return a.steps < b.steps; });
         if (unconfirmed_.outcome == Outcome::broken || !record.error.empty())
             record.outcome = Outcome::broken;
-        else if (details.counts.failed_runs != 0 || !keyed_failures(record).empty())
+        else if (details.counts.failed_runs != 0 || !failure_kinds_by_cause(record).empty())
             record.outcome = Outcome::violated;
         else if (!deciding_notices(record.result).empty())
             record.outcome = Outcome::inconclusive;
@@ -196,7 +218,9 @@ private:
     bool runs_twice_;
     std::clock_t started_{std::clock()};
     SearchTotals totals_;
-    std::map<std::string, Confirmed> confirmed_;  // By finding_key().
+    // By finding_key() and cause.
+    std::map<std::pair<std::string, std::string>, Confirmed> confirmed_;
+    std::vector<CauseCount> causes_;
     std::set<std::string> not_repeated_;
     RunRecord unconfirmed_;  // An error or nondeterminism that no scenario reproduces.
 };

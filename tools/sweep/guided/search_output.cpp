@@ -8,12 +8,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/trace/one_line.h"
 #include "tools/report/written_reports.h"
 #include "tools/run/failure_kinds.h"
 #include "tools/run/notice_text.h"
-#include "tools/run/violation_causes.h"
 #include "tools/run/words.h"
+#include "tools/sweep/cause_summary.h"
 #include "tools/sweep/formats.h"
 #include "tools/sweep/guided/finding_files.h"
 #include "tools/text/counted.h"
@@ -41,26 +40,28 @@ SearchCounts combined_counts(std::vector<RunRecord const*> const& searches)
 }
 
 struct SearchFailure {
-    RunRecord const* search;
-    std::string name;
+    FailureKind kind;              // `first` is the search.
     SearchFinding const* finding;  // Null if only the whole search reproduces it.
 
     std::size_t steps() const { return finding != nullptr ? finding->steps : 0; }
 };
 
-// The occurrences of each kind of failure, with the fewest steps first.
+// The occurrences of each cause, and of each failure without one, with the fewest steps first.
 std::map<std::string, std::vector<SearchFailure>>
 group_search_failures(std::vector<RunRecord const*> const& searches)
 {
     std::map<std::string, std::vector<SearchFailure>> groups;
     for (RunRecord const* search : searches) {
         std::map<std::string, SearchFailure> failures;
-        for (FailureKind const& kind : failure_kinds({search}))
-            if (!kind.expected)
-                failures[finding_key(kind.name, only_of(kind).error)] = {search, kind.name,
-                                                                         nullptr};
-        for (SearchFinding const& finding : search_details(*search).findings)
-            failures[finding_key(finding.name, finding.error)] = {search, finding.name, &finding};
+        for (FailureKind const& kind : failures_by_harm(*search)) {
+            auto const key = [&](std::string const& error) {
+                return kind.cause->empty() ? finding_key(kind.name, error) : *kind.cause;
+            };
+            for (SearchFinding const& finding : search_details(*search).findings)
+                if (finding.name == kind.name && finding.cause_name() == kind.cause)
+                    failures.emplace(key(finding.error), SearchFailure{kind, &finding});
+            failures.emplace(key(only_of(kind).error), SearchFailure{kind, nullptr});
+        }
         for (auto const& [key, failure] : failures)
             groups[key].push_back(failure);
     }
@@ -70,21 +71,23 @@ group_search_failures(std::vector<RunRecord const*> const& searches)
     return groups;
 }
 
-std::string search_failure_text(Campaign const& campaign, std::size_t part,
-                                SearchFailure const& failure, std::string const& frequency,
-                                Paint const& paint)
+RunRecord search_failure_record(SearchFailure const& failure)
 {
-    std::size_t const number = campaign.run_of(part, failure.search->seed);
+    RunRecord record = only_of(failure.kind);
+    if (failure.finding != nullptr)
+        record.error = failure.finding->error;
+    return record;
+}
+
+// The frequency of a failure, and the commands that repeat and analyze it.
+std::string search_failure_footer(CampaignResult const& result, std::size_t part,
+                                  SearchFailure const& failure, std::size_t searches)
+{
+    Campaign const& campaign = *result.campaign;
+    std::size_t const number = campaign.run_of(part, failure.kind.first->seed);
     SearchFinding const* const finding = failure.finding;
-    RunRecord record = only_of({failure.name, 1, failure.search, false});
-    if (finding != nullptr) {
-        record.error = finding->error;
-        name_causes(record, {read_finding(finding->scenario), record.seed});
-    }
-    std::string text = explanation(record, campaign.title(number) + ": ", paint);
-    if (!text.empty())
-        text.pop_back();  // The empty line.
-    text += "    " + frequency;
+    std::string text =
+        fmt::format("    in {} of {}", searches, campaign.count_text(result.of_part(part).size()));
     if (finding != nullptr)
         text += fmt::format("; run {} of this search added {}", finding->run,
                             counted(finding->steps, "step"));
@@ -93,20 +96,7 @@ std::string search_failure_text(Campaign const& campaign, std::size_t part,
         for (char const* verb : {"explain", "shrink"})
             text += fmt::format("    {0}: odradek {0} {1} --violation {2}\n", verb,
                                 shell_word(finding->file), shell_word(finding->name));
-    return text + "\n";
-}
-
-std::string search_notices(CampaignResult const& result, std::size_t part, Paint const& paint)
-{
-    Campaign const& campaign = *result.campaign;
-    std::string text;
-    for (NoticeKind const& kind : notice_kinds(result.of_part(part))) {
-        std::string const line = sim::one_line(kind.first.what);
-        if (kind.decides() || kind.first.name == "protocol-differs")
-            text += fmt::format("  {}: {}\n", campaign.title(campaign.run_of(part, kind.seed)),
-                                kind.decides() ? paint.warning(line) : line);
-    }
-    return text.empty() ? text : text + "\n";
+    return text;
 }
 
 std::vector<report::RunToRecord> findings_to_record(CampaignResult const& result)
@@ -119,7 +109,7 @@ std::vector<report::RunToRecord> findings_to_record(CampaignResult const& result
                 finding != nullptr && runs.size() < findings_in_report &&
                 shown.insert(finding->scenario).second)
                 runs.push_back({.scenario = read_finding(finding->scenario),
-                                .seed = group.front().search->seed});
+                                .seed = group.front().kind.first->seed});
     return runs;
 }
 
@@ -156,20 +146,34 @@ Table search_table(std::vector<VariantRuns> const& variants)
     return table;
 }
 
-std::string search_failures(CampaignResult const& result, bool verbose, Paint const& paint)
+ScreenSection search_failure_section(CampaignResult const& result, Paint const& paint)
+{
+    Campaign const& campaign = *result.campaign;
+    ScreenSection section{"failure"};
+    for (std::size_t part = 0; part < campaign.parts().size(); ++part)
+        for (auto const& [key, group] : group_search_failures(result.of_part(part))) {
+            SearchFailure const& best = group.front();
+            add_failure_entry(section, search_failure_record(best), *best.kind.cause,
+                              campaign.title(campaign.run_of(part, best.kind.first->seed)),
+                              search_failure_footer(result, part, best, group.size()), paint);
+        }
+    return section;
+}
+
+std::string every_search_failure(CampaignResult const& result, Paint const& paint)
 {
     Campaign const& campaign = *result.campaign;
     std::string text;
-    for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
-        std::vector<RunRecord const*> const searches = result.of_part(part);
-        for (auto const& [key, group] : group_search_failures(searches)) {
-            std::string const frequency =
-                fmt::format("in {} of {}", group.size(), campaign.count_text(searches.size()));
-            for (std::size_t i = 0; i < (verbose ? group.size() : 1); ++i)
-                text += search_failure_text(campaign, part, group[i], frequency, paint);
-        }
-        text += search_notices(result, part, paint);
-    }
+    for (std::size_t part = 0; part < campaign.parts().size(); ++part)
+        for (auto const& [key, group] : group_search_failures(result.of_part(part)))
+            for (SearchFailure const& failure : group) {
+                std::string const title =
+                    campaign.title(campaign.run_of(part, failure.kind.first->seed));
+                std::string const lines =
+                    explanation(search_failure_record(failure), title + ": ", paint);
+                text += lines.substr(0, lines.size() - 1) +
+                        search_failure_footer(result, part, failure, group.size()) + "\n";
+            }
     return text;
 }
 
@@ -203,7 +207,8 @@ std::string searches_csv(CampaignResult const& result)
 {
     Campaign const& campaign = *result.campaign;
     std::string text = "file,scenario,variant,seed,outcome,violations,endNs,digest,events,notices,"
-                       "runs,failedRuns,inconclusiveRuns,states,cutShort,repeat\n";
+                       "runs,failedRuns,inconclusiveRuns,states,cutShort,repeat";
+    text += cause_columns;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Campaign::Part const& which = campaign.parts()[part];
         kafka::Scenario const& scenario = *campaign.variant_of(which).scenario;
@@ -214,10 +219,11 @@ std::string searches_csv(CampaignResult const& result)
                                 to_string(search->outcome), csv_cell(violations_text({search})));
             text += fmt::format("{},{},{},{},", search->result.end.ns, search->result.digest,
                                 search->result.events, csv_cell(deciding_notices(search->result)));
-            text += fmt::format("{},{},{},{},{},{}\n", counts.runs, counts.failed_runs,
+            text += fmt::format("{},{},{},{},{},{}", counts.runs, counts.failed_runs,
                                 counts.inconclusive_runs, counts.states,
                                 search_details(*search).cut_short,
                                 csv_cell(repeat_command(campaign, part, *search)));
+            text += cause_cells(*search);
         }
     }
     return text;

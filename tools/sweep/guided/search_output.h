@@ -7,6 +7,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "tools/report/report_files.h"
+#include "tools/run/screen.h"
 #include "tools/run/variants_table.h"
 #include "tools/sweep/result.h"
 #include "tools/terminal/terminal.h"
@@ -17,9 +18,9 @@ namespace odradek::cli {
 std::string search_counts_text(std::vector<RunRecord const*> const& searches);
 Table search_table(std::vector<VariantRuns> const& variants);
 
-// Each kind of failure of each variant, from the search that needed the fewest steps, or from every
-// search if `verbose`. The notices follow.
-std::string search_failures(CampaignResult const& result, bool verbose, Paint const& paint);
+// Each cause in each variant, from the search that needed the fewest steps.
+ScreenSection search_failure_section(CampaignResult const& result, Paint const& paint);
+std::string every_search_failure(CampaignResult const& result, Paint const& paint);
 
 void add_searches_json(nlohmann::ordered_json& json, CampaignResult const& result);
 std::string searches_csv(CampaignResult const& result);
