@@ -58,7 +58,8 @@ bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cau
 // A cause that fails the run comes first.
 void set_causes(Attribution& found, std::vector<Cause> causes)
 {
-    std::ranges::stable_partition(causes, [](Cause const& cause) { return !cause.allowed; });
+    std::stable_partition(causes.begin(), causes.end(),
+                          [](Cause const& cause) { return !cause.allowed; });
     found.cause = causes.front();
     found.other_causes.clear();
     for (Cause const& cause : causes)

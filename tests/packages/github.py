@@ -72,6 +72,14 @@ class Action(unittest.TestCase):
         self.assertEqual(sum("quiet" in row for row in rows), 2)
         self.assertEqual(sum("leader-crash" in row for row in rows), 2)
 
+    def test_the_default_seeds_give_way_to_the_arguments(self):
+        inputs = {"archive": package("*.tar.gz"), "scenarios": "leader-crash"}
+        for arguments, planned in [("", " 100 runs"), ("--seeds 3", " 3 runs"),
+                                   ("--seeds=3", " 3 runs"), ("--strategy guided", " 4 searches"),
+                                   ("--strategy=guided", " 4 searches")]:
+            self.assertIn(planned, self.run_job({**inputs, "arguments": "--plan " + arguments}, 0))
+        self.run_job({**inputs, "seeds": "2", "arguments": "--seeds 3"}, status=64)
+
     def test_violation_fails_the_job_and_the_build_is_cached_until_a_source_changes(self):
         self.checkout = self.folder / "source"
         copy_checkout(self.checkout)

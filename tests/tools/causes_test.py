@@ -13,6 +13,7 @@ import cli_test
 from cli_test import Case
 
 DELETED_TOPIC: dict = {
+    "cluster/config/auto.create.topics.enable": False,
     "topics": {"u": {"replicationFactor": 3}},
     "workloads": {"g": {"type": "consumer-group", "group": "g", "topics": ["u"]}},
     "timeline": [
@@ -73,11 +74,11 @@ class Causes(Case):
         wiped = scenario({"timeline": [{"at": "10s", "do": "disk-wipe", "target": "controllers"}]})
         self.assertIn(None, self.names(*wiped))
 
-    def test_the_allow_entry_makes_the_run_pass_and_a_passing_run_is_not_searched(self):
+    def test_the_allow_entry_makes_the_run_pass(self):
         cause = self.violations(*scenario(DELETED_TOPIC))[0]["cause"]
         self.assertEqual((cause["ticket"], cause["fixedIn"]), ("KAFKA-16235", None))
         allowed = scenario({**DELETED_TOPIC, "expect": {"allow": [cause["allow"]]}})
-        self.assertNotIn("cause", self.violations(*allowed, code=0)[0])
+        self.assertTrue(self.violations(*allowed, code=0)[0]["cause"]["accepted"])
 
     def test_run_explain_sweep_and_the_report_print_the_cause(self):
         with tempfile.TemporaryDirectory() as folder:
@@ -86,7 +87,7 @@ class Causes(Case):
                 (1, "sweep", "--seeds", "1..2"),
             ):
                 text = self.exits(code, verb, "first-failure", *options, cwd=folder).stdout
-                self.assertIn('{"violation":"lost-write","because":"unclean-election"}', text)
+                self.assertIn('{"cause":"unclean-election",', text)
             with open(os.path.join(folder, "report.html"), encoding="utf-8") as report:
                 self.assertTrue("Cause: unclean-election" in report.read())
 
