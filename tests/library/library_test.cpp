@@ -36,6 +36,17 @@ TEST_CASE("a scenario runs from a test, and tells what its clients did")
     CHECK(run.repeat == "odradek run scenario.json --seed 3");
 }
 
+TEST_CASE("a violation has a cause, and only an entry for that cause accepts it")
+{
+    for (std::string const cause : {"known-kafka-bugs", "unclean-election"}) {
+        std::string const entry = R"({"because": "test", "cause": ")" + cause + "\"}";
+        odradek::Run const run =
+            odradek::Scenario::from_file("first-failure", {"/expect/allow=[" + entry + "]"}).run();
+        CHECK(run.violations.at(0).cause_category == "setting");
+        CHECK(run.held() == (run.violations.at(0).cause == cause));
+    }
+}
+
 TEST_CASE("runs of many seeds are the same whatever the jobs, and listening changes nothing")
 {
     auto const scenario = odradek::Scenario::from_text(scenario_text);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/catalog/vocabulary.h"
 #include "model/explain/acceptance.h"
 #include "sim/trace/one_line.h"
 #include "tools/run/cause_counts.h"
@@ -186,6 +187,8 @@ nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
 nlohmann::ordered_json cause_json(Attribution const& found)
 {
     nlohmann::ordered_json json = cause_json(found.cause);
+    if (kafka::find_word(kafka::known_final_states(), found.invariant) == nullptr)
+        json["allow"]["violation"] = found.invariant;
     for (kafka::explain::Cause const& other : found.other_causes)
         json["otherCauses"].push_back(cause_json(other));
     if (found.partly_unexplained)
