@@ -99,6 +99,14 @@ class Acceptance(unittest.TestCase):
                            "--set", f"/protocol/{name}=off", "--set", f"/expect/allow={entries}")
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
 
+    def test_a_replay_has_the_causes_and_verdict_of_the_saved_run(self):
+        for causes in [], ["acks-1"]:
+            with tempfile.TemporaryDirectory() as folder:
+                code, saved = run(allowing(WEAK_ACKS, *causes), "--out", folder)
+                done = odradek("replay", folder, "--format", "json")
+            replayed = json.loads(done.stdout)["variants"][0]["runs"][0]
+            self.assertEqual((done.returncode, replayed["violations"]), (code, saved["violations"]))
+
     def test_invalid_entries_are_rejected_with_a_remedy(self):
         for entry, remedy in [({"cause": "known-kafka-bug"}, BUGS), ({}, '"cause"'),
                               ({"cause": BUGS, "violation": "step-refused"}, "notice")]:

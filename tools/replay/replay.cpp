@@ -114,7 +114,9 @@ bool run_as_saved(Cluster& cluster, SavedRun const& saved)
 void conclude_run(Cluster& cluster, bool finished, Moment const& moment, RunRecord& record)
 {
     if (finished) {
+        bool const stopped = !cluster.over();
         conclude(cluster, moment.given() ? moment.option : "the end of the saved run", record);
+        name_cluster_causes(cluster, stopped, record);
         return;
     }
     record.result = cluster.stop("interrupted");

@@ -229,8 +229,13 @@ void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& r
         judge_as_stopped(record.result);
     name_outcome(cluster.scenario(), cluster.names(), record);
     if (!cluster.scenario().expect.allow_causes.empty())
-        name_causes(record, {scenario_as_run(cluster), record.result.seed,
-                             stopped ? std::optional{cluster.now()} : std::nullopt});
+        name_cluster_causes(cluster, stopped, record);
+}
+
+void name_cluster_causes(kafka::Cluster const& cluster, bool stopped, RunRecord& record)
+{
+    name_causes(record, {scenario_as_run(cluster), record.result.seed,
+                         stopped ? std::optional{cluster.now()} : std::nullopt});
 }
 
 void keep_failure(RunRecord& record, std::function<void()> const& run)

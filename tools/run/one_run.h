@@ -125,6 +125,9 @@ void name_outcome(kafka::Scenario const& scenario, kafka::Names const& names, Ru
 // Applies the entries of `expect.allow` that name a cause, if the run can be repeated.
 void conclude(kafka::Cluster& cluster, std::string_view stopped_by, RunRecord& record);
 
+// name_causes() for a cluster that has been concluded.
+void name_cluster_causes(kafka::Cluster const& cluster, bool stopped, RunRecord& record);
+
 // Calls `run`; what breaks it is kept in the record. A UserError is not: nothing is broken.
 void keep_failure(RunRecord& record, std::function<void()> const& run);
 
