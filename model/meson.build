@@ -574,6 +574,7 @@ model_sources = [
   'scenario/json_text.cpp',
   'scenario/leave_out.cpp',
   'scenario/other_format.cpp',
+  'scenario/passwords.cpp',
   'scenario/reader.cpp',
   'scenario/scenario.cpp',
   'scenario/schema.cpp',

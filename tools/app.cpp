@@ -9,6 +9,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include "model/scenario/passwords.h"
 #include "model/text/spelling.h"
 #include "tools/terminal/done_elsewhere.h"
 #include "tools/text/user_error.h"
@@ -165,6 +166,17 @@ void end_value_lists(CLI::App const& verb, std::vector<char const*>& words)
     }
 }
 
+// These options are printed in repeat commands and saved with runs.
+void mask_setting_arguments(std::vector<std::string>& words)
+{
+    for (std::size_t i = 1; i < words.size() && words[i] != "--"; ++i)
+        for (std::string const option : {"--set", "--set-left", "--set-right", "--try", "--then"})
+            if (words[i - 1] == option)
+                words[i] = kafka::mask_setting(words[i]);
+            else if (words[i].starts_with(option + "="))
+                words[i] = option + "=" + kafka::mask_setting(words[i].substr(option.size() + 1));
+}
+
 }  // namespace
 
 Command parse_command(int argc, char const* const* given, std::vector<Verb> const& verbs)
@@ -185,6 +197,7 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
     for (Verb const& verb : verbs)
         if (named != words.end() && *named == verb.name)
             require_component(verb.component);
+    mask_setting_arguments(words);
     std::vector<char const*> pointers;
     for (std::string const& word : words)
         pointers.push_back(word.c_str());
@@ -193,7 +206,7 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
 
     std::string behind;
     for (int i = 2; i < argc; ++i)
-        behind += (i == 2 ? "" : " ") + std::string{argv[i]};
+        behind += (i == 2 ? "" : " ") + kafka::mask_passwords(argv[i]);
     Line line(verbs, behind);
     if (auto* const program = named == words.end() ? nullptr : line.program_commands[*named]) {
         auto const separator = std::find(named, words.end(), "--");

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "model/scenario/passwords.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::kafka {
@@ -114,6 +115,8 @@ void show_source(Diagnostic& diagnostic, std::string_view line, std::size_t byte
 
 int Diagnostics::add_text(std::string name, std::string_view content)
 {
+    std::string const masked = mask_passwords(content);
+    content = masked;
     Text text{.name = std::move(name), .lines = {}, .line_starts = {}};
     std::size_t start = 0;
     while (true) {

@@ -11,6 +11,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/scenario/passwords.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -234,6 +236,9 @@ private:
         } else if (!after_comma && wants_comma() &&
                    std::string_view{"\"{[-0123456789tfn"}.find(found) != std::string_view::npos) {
             diagnostics_.error(at(next), {}, "missing comma before this token");
+        } else if (mask_passwords(content_)[next] != found) {
+            diagnostics_.error(at(next), {}, "the password is not a valid JSON string",
+                               "enclose it in double quotes, and write a quote inside it as \\\"");
         } else if (found == '\'') {
             diagnostics_.error(at(next), {}, "JSON does not allow single-quoted strings",
                                "enclose JSON strings in straight double quotes (\")");

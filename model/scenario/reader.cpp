@@ -10,6 +10,7 @@
 #include "model/scenario/json.h"
 #include "model/scenario/leave_out.h"
 #include "model/scenario/other_format.h"
+#include "model/scenario/passwords.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
 #include "model/text/spelling.h"
@@ -291,6 +292,7 @@ ReadResult read_scenario(std::string_view text, std::string_view file_name,
     if (root) {
         for (std::string const& argument : options.set)
             apply_set(*root, argument, diagnostics);
+        hide_passwords(*root);
         if (options.served)
             add_serve_defaults(*root);
         assign_pointers(*root, "");

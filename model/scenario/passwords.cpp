@@ -1,0 +1,169 @@
+#include "model/scenario/passwords.h"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "model/config/keys.h"
+#include "model/scenario/json.h"
+#include "model/text/spelling.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+constexpr char const* hidden_password = "********";
+
+std::vector<std::string_view> const& password_keys()
+{
+    static std::vector<std::string_view> const names = [] {
+        std::vector<std::string_view> found;
+        for (ConfigKey const& key : all_keys())
+            if (key.is_password())
+                found.push_back(key.name);
+        return found;
+    }();
+    return names;
+}
+
+// The key can follow a listener's prefix, or end a JSON pointer.
+bool names_password(std::string_view name)
+{
+    return std::ranges::any_of(password_keys(),
+                               [&](std::string_view key) { return name.ends_with(key); });
+}
+
+bool resembles_password(std::string name)
+{
+    for (char& c : name)
+        if (c >= 'A' && c <= 'Z')
+            c = static_cast<char>(c - 'A' + 'a');
+        else if (c == '_' || c == '-')
+            c = '.';
+    if (name.find('.') == std::string::npos)
+        return false;
+    if (names_password(name) || name.ends_with(".password") || name.ends_with(".secret"))
+        return true;
+    return std::ranges::any_of(password_keys(), [&](std::string_view key) {
+        return name.size() <= key.size() + 2 && key.size() <= name.size() + 2 &&
+               name.front() == key.front() && edit_distance(name, key) <= 2;
+    });
+}
+
+bool is_program_input(std::string_view pointer)
+{
+    std::vector<std::string> const steps =
+        pointer_steps(pointer).value_or(std::vector<std::string>{});
+    return steps.size() > 2 && steps[0] == "workloads" &&
+           (steps[2] == "env" || steps[2] == "command");
+}
+
+bool hide_passwords_below(Node& node, std::string const& pointer)
+{
+    if (node.kind == Node::Kind::string || node.kind == Node::Kind::number) {
+        if (!names_password(pointer) || is_program_input(pointer))
+            return false;
+        node.kind = Node::Kind::string;
+        node.text = hidden_password;
+        return true;
+    }
+    bool changed = false;
+    for (Node& item : node.items)
+        changed = hide_passwords_below(item, pointer) || changed;
+    for (Member& member : node.members)  // The keys of `sweep` are pointers.
+        changed =
+            hide_passwords_below(member.value,
+                                 pointer == "/sweep" ? member.name : pointer + "/" + member.name) ||
+            changed;
+    return changed;
+}
+
+// The index of the closing quote. JAAS entries often contain quotes that were not escaped.
+std::size_t end_of_password_string(std::string_view text, std::size_t open)
+{
+    for (std::size_t i = open + 1; i < text.size(); ++i) {
+        if (text[i] == '\n')
+            return i;
+        if (text[i] == '\\') {
+            ++i;
+        } else if (text[i] == text[open]) {
+            std::size_t const next = text.find_first_not_of(" \t\r", i + 1);
+            if (next == std::string_view::npos ||
+                std::string_view{",}]\n"}.find(text[next]) != std::string_view::npos)
+                return i;
+        }
+    }
+    return text.size();
+}
+
+// Masks the JSON value at `at`, and returns its end.
+std::size_t mask_password_value(std::string& text, std::size_t at)
+{
+    bool const is_list = text[at] == '[';
+    for (at += is_list ? 1 : 0; at < text.size(); ++at) {
+        char const c = text[at];
+        bool const separates = c == ',' || c == '\n' || c == '\r';
+        if (c == '{' || c == '}' || c == ']' || (separates && !is_list))
+            break;
+        if (c == '"' || c == '\'') {
+            for (std::size_t const end = end_of_password_string(text, at); ++at < end;)
+                text[at] = text[at] == '\n' ? '\n' : '*';
+            if (!is_list)
+                break;
+        } else if (!separates && c != ' ') {
+            text[at] = '*';
+        }
+    }
+    return at;
+}
+
+}  // namespace
+
+void hide_passwords(Node& node) { hide_passwords_below(node, ""); }
+
+std::string mask_passwords(std::string_view text)
+{
+    constexpr std::string_view key_characters =
+        "abcdefghijklmnopqrstuvwxyz.ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
+    std::string masked{text};
+    for (std::size_t at = text.find_first_of(key_characters); at < text.size();
+         at = text.find_first_of(key_characters, at)) {
+        std::size_t const begin = at;
+        at = text.find_first_not_of(key_characters, at);
+        if (at >= text.size() || !resembles_password(std::string{text.substr(begin, at - begin)}))
+            continue;
+        bool const is_quoted = text[at] == '"' || text[at] == '\'';
+        at = text.find_first_not_of(" \t\r\n", at + (is_quoted ? 1 : 0));
+        if (at >= text.size())
+            break;
+        if (text[at] == '=') {
+            while (++at < text.size() && (text[at] != '\n' || text.front() == '/'))
+                masked[at] = text[at] == '\n' ? '\n' : '*';
+        } else if (is_quoted || text[at] == ':') {
+            at = text.find_first_not_of(": \t\r\n", at);
+            if (at < text.size())
+                at = mask_password_value(masked, at);
+        }
+    }
+    return masked;
+}
+
+std::string mask_setting(std::string const& setting)
+{
+    // A whole step has no key, and neither has a text without an equals sign.
+    std::size_t const start = setting.starts_with('{') ? 0 : setting.find('=') + 1;
+    std::string const key = setting.substr(0, start == 0 ? 0 : start - 1);
+    std::string const value = setting.substr(start);
+    if (is_program_input(key) || value == "null" || mask_passwords(setting) == setting)
+        return setting;
+    if (names_password(key))
+        return key + "=" + hidden_password;
+    Diagnostics quiet;
+    std::optional<Node> json = parse_json(value, quiet.add_text("", value), quiet);
+    if (!json || quiet.has_errors())
+        return mask_passwords(setting);
+    return hide_passwords_below(*json, key) ? setting.substr(0, start) + to_json_text(*json)
+                                            : setting;
+}
+
+}  // namespace odradek::kafka
