@@ -1,6 +1,7 @@
 #include "tools/shrink/report.h"
 
 #include <memory>
+#include <set>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -22,7 +23,23 @@ namespace {
 
 using kafka::Scenario;
 
-// Why it fails, as `explain` tells it. Every step that is left is needed.
+// The steps without which a rerun does not have the failure.
+kafka::explain::Tried necessary_steps(kafka::explain::Prospect const& run)
+{
+    std::set<std::uint32_t> all;
+    for (std::uint32_t i = 0; i < run.scenario->timeline.size(); ++i)
+        all.insert(i);
+    kafka::explain::Tried needed;
+    for (std::uint32_t const step : all) {
+        std::set<std::uint32_t> others = all;
+        others.erase(step);
+        if (!kafka::explain::comes_with(run, others))
+            needed[step] = true;
+    }
+    return needed;
+}
+
+// Why it fails, as `explain` tells it.
 std::string why(Shrunk const& shrunk, Paint const& paint)
 {
     auto const scenario = std::make_shared<Scenario const>(shrunk.after);
@@ -33,10 +50,11 @@ std::string why(Shrunk const& shrunk, Paint const& paint)
     kafka::Cluster cluster(run.scenario, run.seed);
     report.chronicle =
         std::make_unique<kafka::explain::Chronicle>(cluster, question_about(shrunk.breach, run));
-    kafka::explain::Tried needed;
-    for (std::uint32_t i = 0; i < scenario->timeline.size(); ++i)
-        needed[i] = true;
+    auto const needed = shrunk.stopped_early ? kafka::explain::Tried{} : necessary_steps(run);
     report.steps = kafka::explain::explain(*report.chronicle, needed);
+    for (kafka::explain::ToldStep& told : report.steps)
+        if (auto const step = report.chronicle->steps()[told.step].timeline_step)
+            told.inevitable = told.inevitable && needed.contains(*step);
     if (cluster.over())
         report.waits = kafka::explain::waits_in(cluster);
     return explain_text(report, false, paint);

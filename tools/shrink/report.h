@@ -19,6 +19,7 @@ struct Shrunk {
     Breach breach;          // Of `after`.
     std::uint64_t runs{0};  // That it took.
     std::string file;       // Where `after` was written; empty: nowhere.
+    bool stopped_early{false};  // By the budget or an interrupt.
 
     struct Programs {
         std::shared_ptr<kafka::Scenario const> recorded;  // Replays `after`.

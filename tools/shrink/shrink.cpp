@@ -271,6 +271,7 @@ static ExitCode shrink(ShrinkArguments const& arguments)
     shrunk.after = smallest.scenario;
     shrunk.breach = smallest.breach;
     shrunk.runs = shrinking.runs();
+    shrunk.stopped_early = shrinking.out_of_time() || interrupted_flag();
     shrunk.file = arguments.output;
     drop_unused_ids(shrunk.after);
     run_to_the_end(shrunk.after, shrunk.breach);
