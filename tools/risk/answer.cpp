@@ -1,7 +1,6 @@
 #include "tools/risk/answer.h"
 
 #include <algorithm>
-#include <span>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -10,6 +9,7 @@
 #include "model/versions/version.h"
 #include "model/words/name.h"
 #include "sim/trace/one_line.h"
+#include "tools/risk/failed_sends.h"
 #include "tools/risk/interval.h"
 #include "tools/risk/ties.h"
 #include "tools/text/csv_line.h"
@@ -32,25 +32,29 @@ struct Harm {
     char const* sentence;  // "2 % of runs ..."
     Hits RiskRow::*hits;
 };
-constexpr std::array<Harm, 4> harms{{
+constexpr std::array<Harm, 5> harms{{
     {"loss", "data loss", "lost acknowledged records", &RiskRow::loss},
     {"duplicates", "duplicates", "had duplicate records", &RiskRow::duplicates},
     {"outage", "not writable for", "had a partition that was unavailable for writes for",
      &RiskRow::outage},
     {"skipped", "skipped records", "had a share group that skipped records", &RiskRow::skipped},
+    {"failedSends", "failed sends", "had sends that failed", &RiskRow::failed_sends},
 }};
 
 constexpr std::string_view skip_invariant = "share-record-skipped";
 
 // Skipped records are counted only if a share group is checked for them.
-std::span<Harm const> harms_of(Risks const& risks)
+std::vector<Harm> harms_of(Risks const& risks)
 {
     kafka::Expect const& expect = risks.scenario->expect;
     bool const checked =
         kafka::uses_share_groups(*risks.scenario) &&
         std::ranges::count(expect.skip, skip_invariant) == 0 &&
         (expect.all_invariants || std::ranges::count(expect.invariants, skip_invariant) != 0);
-    return {harms.data(), harms.size() - (checked ? 0 : 1)};
+    std::vector<Harm> shown{harms.begin(), harms.end()};
+    std::erase_if(shown,
+                  [&](Harm const& harm) { return !checked && harm.hits == &RiskRow::skipped; });
+    return shown;
 }
 
 std::string with_bound(Harm const& harm, char const* words, sim::Duration bound)
@@ -150,6 +154,7 @@ void RiskRow::add(RunRecord const& run, sim::Duration bound, RiskRow const& firs
     skipped.add(std::ranges::count(run.result.violations, skip_invariant,
                                    &kafka::check::Violation::name) != 0,
                 run.seed);
+    failed_sends.add(!failed_sends_of(run.result).empty(), run.seed);
     latest_seed = run.seed;
     if (this == &first || first.latest_seed != run.seed)
         return;

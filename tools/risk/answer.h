@@ -40,6 +40,7 @@ struct RiskRow {
     Hits duplicates;              // Records are in the log twice.
     Hits outage;                  // A partition took no write for longer than the bound.
     Hits skipped;                 // A share group passed records without finishing them.
+    Hits failed_sends;            // A producer reported an error to its application.
     std::uint64_t unfinished{0};  // Runs without a record account; not among the others.
     std::uint64_t broken{0};  // Runs that a bug of ours has ended; they are not among the others.
 

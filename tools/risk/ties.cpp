@@ -23,6 +23,18 @@ std::string tie_caveat(FaultSummary const& faults, std::uint64_t seeds)
             : "More seeds only repeat the same timeline with different jitter.");
 }
 
+// Failed sends tell two settings apart, unless they are the price of refusing unsafe writes.
+bool differs_in_delivery(RiskRow const& row, RiskRow const& first, Grid const& grid)
+{
+    for (std::size_t i = 0; i < grid.keys.size(); ++i)
+        if (row.trial.values[i] != first.trial.values[i] && !grid.keys[i].ends_with("retries") &&
+            !grid.keys[i].ends_with("delivery.timeout.ms") &&
+            !grid.keys[i].ends_with("max.block.ms") &&
+            !grid.keys[i].ends_with("retry.backoff.ms") && !grid.keys[i].ends_with("buffer.memory"))
+            return false;
+    return row.failed_sends.differing != 0;
+}
+
 }  // namespace
 
 std::uint64_t seeds_before_warning(FaultSummary const& faults)
@@ -39,10 +51,11 @@ TieWarning tie_warning(Risks const& risks, QuoteText quote)
     std::uint64_t seeds = std::numeric_limits<std::uint64_t>::max();
     for (RiskRow const& row : risks.rows) {
         // A tie in loss alone counts too: with fewer outages, an unsafe setting even looks better.
-        if (row.compared == 0 || row.loss.differing != 0)
+        if (row.compared == 0 || row.loss.differing != 0 ||
+            differs_in_delivery(row, risks.rows.front(), risks.grid))
             continue;
         bool const differs = row.duplicates.differing != 0 || row.outage.differing != 0 ||
-                             row.skipped.differing != 0;
+                             row.skipped.differing != 0 || row.failed_sends.differing != 0;
         (differs ? equal_loss : equal).push_back(risks.name(row));
         seeds = std::min(seeds, row.compared);
         if (example == nullptr)

@@ -1,0 +1,22 @@
+// Counts the sends whose callback reported an error.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "model/cluster/result.h"
+
+namespace odradek::cli {
+
+// By error. Records that the application discarded by aborting their transaction do not count.
+inline std::map<std::string, std::uint64_t> failed_sends_of(kafka::RunResult const& result)
+{
+    std::map<std::string, std::uint64_t> counts;
+    for (kafka::ClientErrorResult const& each : result.client_errors)
+        if (each.call == "send" && each.error != "TransactionAbortedException")
+            counts[each.error] += each.count;
+    return counts;
+}
+
+}  // namespace odradek::cli
