@@ -112,6 +112,8 @@ tools_sources = [
   'explore/output/text.cpp',
   'explore/search/class_search.cpp',
   'explore/search/exploration.cpp',
+  'explore/search/internal_topics.cpp',
+  'explore/search/own_timeline.cpp',
   'explore/search/portable.cpp',
   'explore/search/remedies.cpp',
   'explore/search/symptoms.cpp',

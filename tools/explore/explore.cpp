@@ -35,6 +35,7 @@ struct ExploreArguments : ScenarioArguments {
     std::string out{"odradek-findings"};
     std::vector<std::string> reports;
     bool keep_going{false};
+    bool no_failed_sends{false};
     bool no_pruning{false};
     std::string line;
 };
@@ -108,7 +109,8 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     context.outage_margin = detection.session * 3 / 8;
     context.jobs = read_jobs(arguments.jobs);
     context.budget_ms = duration("--budget", arguments.budget, 10_min).ms();
-    context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty()};
+    context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty(),
+                      arguments.no_failed_sends};
     // Faults outlast every outage limit, or a partition that never fails over would pass.
     sim::Duration const limit = std::max(context.outage.longest, longest_outage_bound(scenario));
     FaultSpace& space = context.space;
@@ -192,6 +194,9 @@ void explore_options(Options& options, ExploreArguments& a)
     options.value("--outage", a.outage, "TIME",
                   "Fail if a partition is unavailable for writes for longer than this. By default, "
                   "outages that outlast a failover are reported, but do not fail.");
+    options.flag("--no-failed-sends", a.no_failed_sends,
+                 "Fail if a producer gives up on a record. By default, failed sends are reported, "
+                 "but do not fail.");
     options.value("--budget", a.budget, "TIME",
                   "Stop after this much wall-clock time (default: 10m). An incomplete search "
                   "without a failure is inconclusive.");

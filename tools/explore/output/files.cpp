@@ -24,6 +24,8 @@ std::string finding_file_text(kafka::Scenario const& scenario, Finding const& fi
     constexpr std::size_t max_concise_bytes = 30'000;
     if (std::string text = kafka::resolved_json(scenario); text.size() > max_concise_bytes)
         return text;
+    if (!finding.is_searched())
+        return kafka::concise_json(scenario);
     std::vector<std::string> notes;
     for (Fault const& fault : finding.faults)
         notes.push_back(fault_text(fault));
@@ -51,7 +53,7 @@ void save_findings(Exploration& all, std::string const& folder)
         };
         if (finding.confirmed)
             finding.file = save(finding.full.scenario, "", "found by odradek explore");
-        if (!finding.faults.empty())
+        if (finding.is_searched())
             finding.reduced_file = save(finding.reduced, "-reduced", "reduced to one partition");
         if (finding.remedy)
             finding.remedy->file =
@@ -78,15 +80,16 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
             table.columns.push_back({column, column, TableColumn::Is::text});
         return table;
     };
-    Table findings = text_table("Findings", {"finding", "faults", "prevented by", "result"});
+    Table findings =
+        text_table("Findings", {"finding", "faults", "prevented by", "result", "cause"});
     std::vector<report::RunToRecord> runs;
     for (Finding const& finding : all.findings) {
         std::vector<std::string> faults;
         for (Fault const& fault : finding.faults)
             faults.push_back(fmt::format("{} {}", name_of(fault.kind), fault.target_text));
-        findings.rows.push_back(
-            {{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
-              finding.remedy ? finding.remedy->change : "", finding.symptom.detail}});
+        findings.rows.push_back({{finding_title(finding), fmt::to_string(fmt::join(faults, "; ")),
+                                  finding.remedy ? finding.remedy->change : "",
+                                  finding.symptom.detail, finding.symptom.cause_name()}});
         if (finding.remedy)
             data.summary.push_back(finding_title(finding) + ": " + remedy_sentence(finding));
         if (!finding.confirmed || runs.size() == max_runs)
@@ -99,8 +102,10 @@ void write_finding_reports(Exploration const& all, std::vector<ReportFile> const
     if (!findings.rows.empty())
         data.tables.push_back(std::move(findings));
     Table& coverage = data.tables.emplace_back(text_table("Coverage", {"status", "scope"}));
-    for (auto const& [status, items] :
-         {std::pair{"gap", all.gaps}, {"covered", covered(all)}, {"not covered", not_covered(all)}})
+    for (auto const& [status, items] : {std::pair{"gap", all.gaps},
+                                        {"accepted", accepted_lines(all)},
+                                        {"covered", covered(all)},
+                                        {"not covered", not_covered(all)}})
         for (std::string const& item : items)
             coverage.rows.push_back({{std::string{status}, item}});
     report::write_reports(files, std::move(data), std::move(runs));

@@ -3,6 +3,7 @@
 
 #include "tools/explore/output/formats.h"
 #include "tools/explore/output/text.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/json_text.h"
 
 namespace odradek::cli::explore {
@@ -45,6 +46,8 @@ ordered_json explored_finding_json(Finding const& finding, Exploration const& al
                       {"remedy", nullptr}};
     for (Fault const& fault : finding.confirmed ? finding.faults : finding.reduced_faults)
         json["faults"].push_back(explored_fault_json(fault, all.context.space));
+    if (finding.symptom.cause)
+        json["cause"] = cause_json(*finding.symptom.cause);
     constexpr std::array others{"not-searched", "none-found", "found"};
     if (auto const& remedy = finding.remedy)
         json["remedy"] = {{"change", remedy->change},
@@ -69,14 +72,23 @@ std::string exploration_json(Exploration const& all)
                       {"maxFaults", all.context.max_faults},
                       {"faultsCovered", all.faults_covered()},
                       {"findings", ordered_json::array()},
+                      {"causes", ordered_json::object()},
+                      {"accepted", ordered_json::array()},
                       {"classes", ordered_json::array()},
                       {"covered", covered(all)},
                       {"notCovered", not_covered(all)},
                       {"gaps", all.gaps}};
     for (Finding const& finding : all.findings)
         json["findings"].push_back(explored_finding_json(finding, all));
+    for (auto const& [name, findings] : all.findings_by_cause())
+        json["causes"][name] = findings;
+    for (auto const& [name, failure] : all.accepted) {
+        json["accepted"].push_back({{"violations", failure.violations}, {"runs", failure.runs}});
+        if (failure.cause)
+            json["accepted"].back()["cause"] = cause_json(*failure.cause);
+    }
     for (std::size_t i = 0; i < all.classes.size(); ++i)
-        json["classes"].push_back({{"settings", all.classes[i].settings},
+        json["classes"].push_back({{"settings", all.classes[i].description()},
                                    {"topics", all.classes[i].topics},
                                    {"partitions", all.classes[i].partitions},
                                    {"replicas", all.classes[i].full.replicas},

@@ -7,6 +7,7 @@
 #include "tools/explore/output/formats.h"
 #include "tools/explore/output/text.h"
 #include "tools/report/page.h"
+#include "tools/run/violation_causes.h"
 
 namespace odradek::cli::explore {
 
@@ -40,7 +41,11 @@ std::vector<GateCase> gate_cases(Exploration const& all)
         for (Finding const& finding : all.findings)
             if (finding.symptom.category == name.category) {
                 cases.back().detail += finding_title(finding) + "\n" + finding_text(all, finding);
-                if (finding.confirmed && finding.symptom.fails)
+                if (auto const& cause = finding.symptom.cause;
+                    cause && finding.is_failure() &&
+                    cases.back().message.find(cause_title(*cause)) == std::string::npos)
+                    cases.back().message += "; cause: " + cause_title(*cause);
+                if (finding.is_failure())
                     cases.back().status = "failure";
             }
     }

@@ -9,6 +9,7 @@
 #include "model/scenario/extensions.h"
 #include "sim/trace/one_line.h"
 #include "tools/explore/space/features.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
 #include "tools/text/values.h"
@@ -65,8 +66,10 @@ std::vector<std::string> unfinished_topics(Exploration const& all)
 std::string advice_without_remedy(Finding const& finding)
 {
     Category const category = finding.symptom.category;
-    if (category == Category::invariant)
+    if (category == Category::invariant && !finding.symptom.cause)
         return fmt::format("; to accept it, add {} to expect.allow", finding.symptom.name);
+    if (finding.reduced.cluster.brokers.count == 1 && category != Category::invariant)
+        return "; replication needs more than one broker";
     if ((category == Category::unavailability || category == Category::bound) &&
         std::ranges::any_of(finding.faults, is_partial_cut, &Fault::kind))
         return "; a partial cut blocks writes in any cluster. To exclude partial cuts, use --kinds "
@@ -74,16 +77,30 @@ std::string advice_without_remedy(Finding const& finding)
     return {};
 }
 
+std::vector<std::string> finding_cause_lines(Exploration const& all)
+{
+    std::vector<std::string> lines;
+    for (auto const& [name, findings] : all.findings_by_cause()) {
+        std::set<std::string> titles;
+        for (std::size_t const i : findings)
+            titles.insert(finding_title(all.findings[i]));
+        if (auto const& cause = all.findings[findings.front()].symptom.cause)
+            lines.push_back(fmt::format("{}: {}", cause_title(*cause), fmt::join(titles, "; ")));
+    }
+    return lines;
+}
+
 std::vector<std::string> class_lines(Exploration const& all)
 {
     std::vector<std::string> lines;
     for (std::size_t i = 0; i < all.classes.size(); ++i) {
         PartitionClass const& group = all.classes[i];
-        lines.push_back(fmt::format(
-            "{} of {} ({}), represented by {}-{} on brokers {}: {}, complete up to {}",
-            counted(group.partitions, "partition"), abridged_topics(group.topics), group.settings,
-            group.full.topic, group.full.partition, fmt::join(group.full.replicas, ", "),
-            counted(all.coverage[i].runs, "run"), counted(all.coverage[i].faults, "fault")));
+        lines.push_back(
+            fmt::format("{} of {} ({}), represented by {}-{} on brokers {}: {}, complete up to {}",
+                        counted(group.partitions, "partition"), abridged_topics(group.topics),
+                        group.description(), group.full.topic, group.full.partition,
+                        fmt::join(group.full.replicas, ", "), counted(all.coverage[i].runs, "run"),
+                        counted(all.coverage[i].faults, "fault")));
     }
     return lines;
 }
@@ -108,6 +125,11 @@ std::string category_summary(Exploration const& all, Category category)
     }
     if (!unconfirmed.empty())
         return unconfirmed;
+    for (auto const& [name, failure] : all.accepted)
+        for (std::string const& violation : failure.violations)
+            if (violation != "duplicate" &&
+                category == (is_loss_invariant(violation) ? Category::loss : Category::invariant))
+                return "only accepted ones found";
     if (all.faults_covered() == 0)
         return "not found, but the search is incomplete";
     return "not found with up to " + counted(all.faults_covered(), "fault") + scope +
@@ -116,13 +138,17 @@ std::string category_summary(Exploration const& all, Category category)
 
 std::string finding_title(Finding const& finding)
 {
+    char const* note = " (allowed by the scenario)";
+    if (!finding.confirmed)
+        note = " (not confirmed)";
+    else if (finding.symptom.fails)
+        note = "";
+    else if (finding.symptom.category == Category::unavailability)
+        note = " (a failure only with --outage)";
+    else if (finding.symptom.category == Category::failed_sends)
+        note = " (a failure only with --no-failed-sends)";
     return fmt::format("{} with {}{}", name_of(finding.symptom.category).title,
-                       counted(finding.faults.size(), "fault"),
-                       !finding.confirmed      ? " (not confirmed)"
-                       : finding.symptom.fails ? ""
-                       : finding.symptom.category == Category::unavailability
-                           ? " (a failure only with --outage)"
-                           : " (allowed by the scenario)");
+                       counted(finding.faults.size(), "fault"), note);
 }
 
 std::string remedy_sentence(Finding const& finding)
@@ -161,12 +187,18 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                                   ? " (full scenario)"
                                   : fmt::format(" (reduced scenario only; {} on the full one)",
                                                 counted(finding.attempts, "attempt"))));
-    if (finding.faults.empty())
+    if (auto const& cause = finding.symptom.cause) {
+        text += wrapped_item("  cause:    ", cause_title(*cause) + ". " + cause->cause.summary);
+        if (finding.symptom.fails)
+            text += "  allow:    " + allow_text(*cause) + "\n";
+    }
+    if (!finding.is_searched())
         return text + command("  repeat:   ", finding.file);
     PartitionClass const& origin = all.classes[finding.origin];
     text += wrapped_item("  aimed at: ", fmt::format("{}-{} ({})", origin.full.topic,
-                                                     origin.full.partition, origin.settings));
-    bool const is_complete = all.faults_covered() >= finding.faults.size() ||
+                                                     origin.full.partition, origin.description()));
+    bool const is_complete = !finding.symptom.internal_topic.empty() ||
+                             all.faults_covered() >= finding.faults.size() ||
                              finding.classes.size() == all.classes.size();
     text += wrapped_item("  at risk:  ", (is_complete ? "" : "at least ") +
                                              counted(all.partitions_of(finding), "partition") +
@@ -175,6 +207,15 @@ std::string finding_text(Exploration const& all, Finding const& finding)
     if (finding.confirmed)
         text += wrapped_item("  remedy:   ", remedy_sentence(finding));
     return finding.remedy ? text + command("            ", finding.remedy->file) : text;
+}
+
+std::vector<std::string> accepted_lines(Exploration const& all)
+{
+    std::vector<std::string> lines;
+    for (auto const& [name, failure] : all.accepted)
+        lines.push_back(fmt::format("{}: {}", failure.cause ? cause_title(*failure.cause) : name,
+                                    counted(failure.runs, "run")));
+    return lines;
 }
 
 std::vector<std::string> covered(Exploration const& all)
@@ -202,6 +243,9 @@ std::vector<std::string> covered(Exploration const& all)
                     to_string(space.duration), fmt::join(kinds, ", ")),
         "faults that begin together, or just after an acknowledgement, ISR change or election",
         "write outages longer than " + to_string(all.context.outage.longest)};
+    if (space.duration > brief_fault && std::ranges::any_of(space.kinds, destroys_data))
+        items.push_back(
+            fmt::format("brokers that restart {} after losing data", to_string(brief_fault)));
     bool const targets_coordinators = std::ranges::any_of(space.kinds, [](FaultKind kind) {
         return !is_partial_cut(kind) && !hits_consumer(kind) && kind != FaultKind::store_outage &&
                kind != FaultKind::failed_directory;
@@ -225,10 +269,12 @@ std::vector<std::string> not_covered(Exploration const& all)
     kafka::Scenario const& scenario = all.baseline.scenario;
     bool const has_roles =
         kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario);
-    items.push_back(fmt::format("other seeds, timings and loads; faults of {}clients; "
-                                "faults aimed at {}coordinators and internal topics",
-                                kafka::uses_share_groups(scenario) ? "other " : "",
-                                has_roles ? "other " : ""));
+    items.push_back(
+        fmt::format("other seeds, timings and loads; faults of {}clients; "
+                    "faults aimed at {}coordinators and well-replicated internal topics",
+                    kafka::uses_share_groups(scenario) ? "other " : "", has_roles ? "other " : ""));
+    if (all.context.max_faults > 1 && all.context.space.prune)
+        items.emplace_back("combinations that begin while clients start, or at a segment roll");
     for (std::string const& item : features_not_covered(scenario))
         items.push_back(item);
     if (ignores_partial_cut_outages(all.context))
@@ -256,7 +302,8 @@ std::vector<std::string> not_covered(Exploration const& all)
 
 std::string coverage_text(Exploration const& all, Paint const& paint)
 {
-    return bullet_section(paint.strong("Covered"), covered(all)) +
+    return bullet_section(paint.strong("Accepted by expect.allow"), accepted_lines(all)) +
+           bullet_section(paint.strong("Covered"), covered(all)) +
            bullet_section(paint.strong("Not covered"), not_covered(all)) +
            bullet_section(paint.warning("Gaps that rule out a pass"), all.gaps);
 }
@@ -265,18 +312,23 @@ std::string verdict_line(Exploration const& all, Paint const& paint)
 {
     std::size_t fewest = SIZE_MAX;
     for (Finding const& finding : all.findings)
-        if (finding.confirmed && finding.symptom.fails)
+        if (finding.is_failure())
             fewest = std::min(fewest, finding.faults.size());
     if (fewest != SIZE_MAX)
         return paint.bad("FAIL") + "  the smallest failure found has " + counted(fewest, "fault");
     if (all.exit_code() != ExitCode::held)
         return paint.warning("INCONCLUSIVE") + "  no confirmed failure, but the search has gaps";
+    bool const sends_fail = std::ranges::any_of(all.findings, [](Finding const& finding) {
+        return finding.confirmed && finding.symptom.category == Category::failed_sends;
+    });
     bool const spares_quorum =
         all.context.max_faults > 1 &&
         std::ranges::count(all.context.space.kinds, FaultKind::lost_disk) != 0;
-    return fmt::format("{}  no failure found with up to {}{}; this is not a proof",
-                       paint.good("PASS"), counted(all.faults_covered(), "fault"),
-                       spares_quorum ? " that leave a majority of the metadata disks" : "");
+    return fmt::format("{}  no {}failure found with up to {}{}{}; this is not a proof",
+                       paint.good("PASS"), all.accepted.empty() ? "" : "unaccepted ",
+                       counted(all.faults_covered(), "fault"),
+                       spares_quorum ? " that leave a majority of the metadata disks" : "",
+                       sends_fail ? ", but sends fail" : "");
 }
 
 std::string exploration_text(Exploration const& all, bool verbose, Paint const& paint)
@@ -295,6 +347,7 @@ std::string exploration_text(Exploration const& all, bool verbose, Paint const& 
                                                all.context.keep_going
                                                    ? ""
                                                    : " --keep-going continues after a data loss."));
+    text += bullet_section(paint.strong("Causes"), finding_cause_lines(all));
     for (Finding const& finding : all.findings)
         text += "\n" + paint.strong(finding_title(finding)) + "\n" + finding_text(all, finding);
     if (verbose)

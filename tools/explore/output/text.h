@@ -13,6 +13,7 @@ std::string category_summary(Exploration const& all, Category category);
 std::string finding_title(Finding const& finding);
 std::string remedy_sentence(Finding const& finding);
 std::string finding_text(Exploration const& all, Finding const& finding);
+std::vector<std::string> accepted_lines(Exploration const& all);
 std::vector<std::string> covered(Exploration const& all);
 std::vector<std::string> not_covered(Exploration const& all);
 std::string coverage_text(Exploration const& all, Paint const& paint);

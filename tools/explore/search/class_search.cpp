@@ -69,24 +69,37 @@ ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverag
       coverage_(coverage),
       idempotent_(durability_of(reduced).idempotent)
 {
-    Trial trial{subject_, subject_.scenario, context_};
-    trial.advance_to(subject_.start);
-    for (Moment::Kind const kind : {Moment::Kind::acknowledgement, Moment::Kind::replication})
-        if (std::optional<State> const state = trial.await({kind}))
+    using enum Moment::Kind;
+    auto const add = [&](Moment moment) {
+        std::optional<State> const state =
+            Trial{subject_, subject_.scenario, context_}.await_first(moment);
+        if (state)
             frontier_.push_back({{}, *state});
-        else if (kind == Moment::Kind::acknowledgement)
-            coverage_.gap = "no record is acknowledged, even without faults";
-    if (frontier_.empty())
+        return state.has_value();
+    };
+    if (!add({acknowledgement}))
+        coverage_.gap = "no record is acknowledged, even without faults";
+    add({replication});
+    if (frontier_.empty() || !subject_.client_topic.empty())
         return;
     FeatureState const features = frontier_.front().state.features;
     if (!features.has_remote_records && expects_remote_records(subject_))
         coverage_.gap = "no local segment was uploaded and deleted before the first fault";
-    if (features.share_workloads.empty())
-        return;
-    if (std::optional<State> const state = trial.await({Moment::Kind::delivery}))
-        frontier_.push_back({{}, *state});
-    else
+    if (!features.share_workloads.empty() &&
+        !(add({delivery}) && add({.kind = delivery, .startup = true})))
         coverage_.gap = "no share consumer receives a record, even without faults";
+    // Until a group has stored its first offset, a failover can move its starting point.
+    ClientStarts const starts = client_starts(subject_);
+    if (starts.consumer)
+        add({.kind = acknowledgement, .startup = true});
+    if (starts.consumer_lead() >= 1_s)
+        add({.kind = idle, .startup = true});
+    if (!loses_writes_at_random(subject_.scenario) || subject_.replicas.size() == 1 ||
+        std::ranges::count(context_.space.kinds, FaultKind::power_loss) == 0)
+        return;
+    for (unsigned sample = 0; sample < roll_samples; ++sample)
+        if (!add({.kind = roll, .sample = sample}))
+            coverage_.gap = "no segment rolls before a power loss; declare the topic in `topics`";
 }
 
 std::vector<ClassSearch::Branch> ClassSearch::plan(BranchPoint const& point)
@@ -124,6 +137,11 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
         RunRecord const result = trial.finish();
         branch.symptoms =
             symptoms_of(result, {subject_.topic}, outage_limit_for(branch.faults, context_.outage));
+        if (!subject_.client_topic.empty())  // The class of the clients' topic reports the rest.
+            std::erase_if(branch.symptoms, [](Symptom const& symptom) {
+                return symptom.category != Category::invariant;
+            });
+        branch.accepted = accepted_in(result);
         branch.gap = reduced_run_gap(result, subject_.scenario.expect);
         if (branch.gap.empty())
             branch.gap = narrow_margin_gap(result, subject_, context_);
@@ -134,6 +152,7 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
 void ClassSearch::record(BranchPoint const& point, Branch const& branch)
 {
     ++coverage_.runs;
+    add_accepted(coverage_.accepted, branch.accepted);
     for (Symptom const& symptom : branch.symptoms)
         coverage_.seen.insert(symptom.category);
     if (!branch.gap.empty() && coverage_.gap.empty()) {
@@ -142,10 +161,12 @@ void ClassSearch::record(BranchPoint const& point, Branch const& branch)
             coverage_.gap += "; " + fault_text(fault);
     }
     // A fault between replication and acknowledgement causes a retry. With idempotence, that is
-    // tried only as a single fault.
+    // tried only as a single fault, as are faults at startup and after a roll.
     auto const is_combined = [&](State const& state) {
-        return state.moment.kind != Moment::Kind::replication || !idempotent_ ||
-               !context_.space.prune;
+        Moment const moment = state.moment;
+        return !context_.space.prune ||
+               !(moment.startup || moment.kind == Moment::Kind::roll ||
+                 (moment.kind == Moment::Kind::replication && idempotent_));
     };
     if (branch.faults.size() == context_.max_faults || !is_combined(point.state))
         return;

@@ -12,11 +12,15 @@
 
 namespace odradek::cli::explore {
 
+// A power loss after a segment roll has a random effect, so it is tried at this many rolls.
+inline constexpr unsigned roll_samples = 8;
+
 struct Coverage {
     unsigned faults{0};  // All combinations of up to this many were run or pruned.
     std::uint64_t runs{0};
     std::uint64_t pruned{0};
     std::set<Category> seen;
+    AcceptedFailures accepted;
     std::string gap;  // The first reason why a part of the search proves nothing.
 };
 
@@ -41,6 +45,7 @@ private:
         std::vector<Symptom> symptoms{};
         std::vector<State> moments{};
         std::string gap{};
+        AcceptedFailures accepted{};
     };
 
     std::vector<Branch> plan(BranchPoint const& point);

@@ -3,14 +3,20 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <numeric>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
 #include "model/config/server_config.h"
 #include "model/observations/any.h"
+#include "tools/explore/search/internal_topics.h"
+#include "tools/explore/search/own_timeline.h"
 #include "tools/explore/search/portable.h"
 #include "tools/explore/search/remedies.h"
+#include "tools/run/violation_causes.h"
 #include "tools/terminal/signals.h"
 #include "tools/text/counted.h"
 
@@ -20,22 +26,7 @@ namespace {
 
 constexpr unsigned max_confirmation_attempts = 8;
 
-// No fault is aimed at an internal topic, so a weak one must not pass.
-void check_internal_topic(Exploration& all, std::string const& topic, Replicas const& replicas)
-{
-    kafka::Scenario const& scenario = all.baseline.scenario;
-    auto const config = kafka::resolve_broker_config(
-        scenario.run.kafka, scenario.cluster.config_of_broker(replicas.front()));
-    bool const combines = all.context.max_faults > 1;
-    if (replicas.size() == 1 || (combines && replicas.size() == 2))
-        all.gaps.push_back(fmt::format("{} has only {}, and is not searched; give it three", topic,
-                                       counted(replicas.size(), "replica")));
-    else if (combines && topic == "__transaction_state" && config.transaction_state_log_min_isr < 2)
-        all.gaps.push_back(topic +
-                           " is not searched, and is weak; set transaction.state.log.min.isr=2");
-}
-
-// Nor must a quorum that a single fault destroys.
+// A quorum that a single fault destroys must not pass.
 void check_quorum_placement(Exploration& all)
 {
     FaultSpace const& space = all.context.space;
@@ -47,8 +38,8 @@ void check_quorum_placement(Exploration& all)
         if (server.voter && ++voters[place] == space.quorum_majority())
             all.gaps.push_back(fmt::format(
                 "one fault that is not searched can lose data: {} has a majority of the metadata "
-                "quorum's disks; spread the quorum, or omit lost-disk from --kinds",
-                place));
+                "quorum's disks; {}, or omit lost-disk from --kinds",
+                place, space.quorum_majority() == 1 ? "add voters" : "spread the quorum"));
     }
 }
 
@@ -76,14 +67,19 @@ RunRecord survey_cluster(Exploration& all)
     cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
         std::string const topic = cluster.names().topic(id.topic);
         observed[id].replicas = broker_numbers(partition.replicas);
-        if (topic != "__consumer_offsets" && topic != "__transaction_state" &&
-            topic != "__share_group_state" && topic != "__remote_log_metadata")
+        if (!is_kafka_topic(topic)) {
             all.placement.topics[topic].push_back(observed[id]);
-        else if (id.partition == 0)
-            check_internal_topic(all, topic, observed[id].replicas);
+            return;
+        }
+        Placement::InternalTopic& internal = all.placement.internal[topic];
+        internal.partitions.push_back(observed[id].replicas);
+        if (auto const* const replica = cluster.situation().replica(partition.replicas.front(), id))
+            internal.min_isr = replica->topic().min_insync_replicas;
     });
     all.placement.controller = active_controller(cluster);
     conclude(cluster, {}, record);
+    name_causes(record,
+                {std::make_shared<kafka::Scenario const>(all.baseline.scenario), record.seed});
     return record;
 }
 
@@ -93,17 +89,7 @@ void check_without_faults(Exploration& all, RunRecord const& run)
         all.gaps.push_back("the run without faults is inconclusive: " + reason);
     if (all.classes.empty())
         all.gaps.emplace_back("the cluster has no topic to search");
-    std::set<std::string> topics;
-    for (auto const& [topic, partitions] : all.placement.topics)
-        topics.insert(topic);
-    for (Symptom const& symptom : symptoms_of(run, topics, all.context.outage))
-        if (symptom.fails) {
-            Finding& finding = all.findings.emplace_back();
-            finding.symptom = symptom;
-            finding.full = {all.baseline.scenario, run};
-            finding.confirmed = true;
-            finding.attempts = 1;
-        }
+    all.add_failures({all.baseline.scenario, run}, {});
 }
 
 void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
@@ -115,14 +101,19 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
     finding.origin = origin;
     finding.faults = finding.reduced_faults = faults;
     finding.reduced = with_faults(group.reduced.scenario, faults, context.space);
-    finding.faults = retime(faults, group.full, context);
-    finding.full = reproduce(
-        group.full, with_faults(group.full.scenario, finding.faults, context.space), context);
-    ++finding.attempts;
-    if (auto const symptom =
-            find_symptom(finding.full.run, finding.symptom, group.topics, context.outage)) {
-        finding.symptom = *symptom;
-        finding.confirmed = true;
+    bool const is_random = faults.front().moment.kind == Moment::Kind::roll;
+    Faults sampled = faults;
+    for (unsigned i = 0; i < (is_random ? roll_samples : 1) && !finding.confirmed; ++i) {
+        sampled.front().moment.sample = i;
+        finding.faults = retime(sampled, group.full, context);
+        finding.full = reproduce(
+            group.full, with_faults(group.full.scenario, finding.faults, context.space), context);
+        ++finding.attempts;
+        if (auto const symptom =
+                find_symptom(finding.full.run, finding.symptom, group.topics, context.outage)) {
+            finding.symptom = *symptom;
+            finding.confirmed = true;
+        }
     }
 }
 
@@ -131,10 +122,12 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
                    Symptom const& symptom)
 {
     auto known = std::ranges::find_if(all.findings, [&](Finding const& finding) {
-        return finding.symptom.same_as(symptom) &&
-               (finding.faults.empty() || symptom.category >= Category::invariant ||
+        if (!finding.is_searched())
+            return finding.faults.empty() && finding.symptom.same_as(symptom);
+        return (finding.symptom.same_as(symptom) || finding.reduced_symptom.same_as(symptom)) &&
+               (symptom.category >= Category::invariant ||
                 all.classes[finding.origin].settings == all.classes[origin].settings) &&
-               (finding.faults.empty() || finding.faults.size() == faults.size() ||
+               (finding.faults.size() == faults.size() ||
                 (finding.confirmed && finding.classes.contains(origin)));
     });
     if (known != all.findings.end() && known->faults.size() < faults.size())
@@ -142,7 +135,7 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
     Finding& finding = known == all.findings.end() ? all.findings.emplace_back() : *known;
     bool const is_new_class = finding.classes.insert(origin).second;
     if (!finding.confirmed && (is_new_class || finding.attempts < max_confirmation_attempts)) {
-        finding.symptom = symptom;
+        finding.symptom = finding.reduced_symptom = symptom;
         confirm_finding(finding, origin, faults, all);
     }
     return finding.confirmed;
@@ -155,20 +148,61 @@ void search_classes(Exploration& all)
     std::vector<ClassSearch> searches;
     for (std::size_t i = 0; i < all.classes.size(); ++i)
         searches.emplace_back(all.classes[i].reduced, all.context, all.coverage[i]);
+    // Faults that are aimed at an internal topic confirm its failures most reliably.
+    std::vector<std::size_t> order(searches.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::stable_partition(order.begin(), order.end(),
+                          [&](std::size_t i) { return all.classes[i].is_internal(); });
     std::set<std::size_t> ended;
     for (unsigned count = 1; count <= all.context.max_faults && (count <= 2 || ended.empty());
          ++count)
-        for (std::size_t i = 0; i < searches.size(); ++i) {
+        for (std::size_t const i : order) {
             if (ended.contains(i))
                 continue;
             searches[i].deepen([&](Faults const& faults, std::vector<Symptom> const& symptoms) {
                 for (Symptom const& symptom : symptoms)
                     if (add_candidate(all, i, faults, symptom) &&
-                        symptom.category == Category::loss && !all.context.keep_going)
+                        (symptom.category == Category::loss ||
+                         symptom.internal_topic == all.classes[i].full.topic) &&
+                        !all.context.keep_going)
                         ended.insert(i);
                 return !ended.contains(i) || count == 1;
             });
         }
+}
+
+// Whether `other` is a confirmed failure that says as much, with no more faults.
+bool is_covered_by(Finding const& finding, Finding const& other, Exploration const& all)
+{
+    Symptom const& symptom = finding.symptom;
+    if (&other == &finding || !other.is_failure() || other.faults.size() > finding.faults.size())
+        return false;
+    bool const is_side_effect = symptom.cause &&
+                                symptom.cause_name() == other.symptom.cause_name() &&
+                                (!finding.confirmed || (symptom.category == Category::invariant &&
+                                                        other.symptom.category < symptom.category &&
+                                                        symptom.internal_topic.empty()));
+    if (!is_side_effect && !symptom.same_as(other.symptom))
+        return false;
+    std::set<std::string> topics = all.topics_of(finding);
+    std::erase_if(topics, is_kafka_topic);
+    // A finding of the search has a remedy, so the timeline's does not replace it.
+    if (finding.confirmed && finding.is_searched() && !is_side_effect &&
+        symptom.internal_topic.empty())
+        return other.is_searched() && std::ranges::includes(other.classes, finding.classes);
+    return std::ranges::includes(all.topics_of(other), topics);
+}
+
+void remove_repeated_findings(Exploration& all)
+{
+    std::ranges::stable_sort(all.findings, {}, [](Finding const& finding) {
+        return std::tuple{finding.symptom.category, finding.faults.size(), !finding.is_searched()};
+    });
+    for (std::size_t i = all.findings.size(); i-- > 0;)
+        if (std::ranges::any_of(all.findings, [&](Finding const& other) {
+                return is_covered_by(all.findings[i], other, all);
+            }))
+            all.findings.erase(all.findings.begin() + static_cast<std::ptrdiff_t>(i));
 }
 
 void collect_gaps(Exploration& all)
@@ -179,8 +213,10 @@ void collect_gaps(Exploration& all)
         if (!coverage.gap.empty())
             all.gaps.push_back(fmt::format("the search of {}-{} is incomplete: {}", full.topic,
                                            full.partition, coverage.gap));
+        std::string const acks = durability_of(full).acks;
         if (coverage.faults != 0 && !coverage.seen.contains(Category::loss) &&
-            full.replicas.size() > 1 && durability_of(full).acks != "all")
+            full.replicas.size() > 1 && acks != "all" &&
+            !coverage.accepted.contains("acks-" + acks))
             all.gaps.push_back(full.topic + " lost nothing with little traffic, but any failover "
                                             "can lose its records under load; use acks=all");
     }
@@ -208,6 +244,32 @@ bool within_budget(std::function<void()> const& work)
 
 }  // namespace
 
+void Exploration::add_failures(Reproduction const& full, Faults const& faults)
+{
+    add_accepted(accepted, accepted_in(full.run));
+    std::set<std::string> topics;
+    for (auto const& [topic, partitions] : placement.topics)
+        topics.insert(topic);
+    for (Symptom const& symptom : symptoms_of(full.run, topics, context.outage))
+        if (symptom.fails) {
+            Finding& finding = findings.emplace_back();
+            finding.symptom = symptom;
+            finding.faults = faults;
+            finding.full = full;
+            finding.confirmed = true;
+            finding.attempts = 1;
+        }
+}
+
+std::map<std::string, std::vector<std::size_t>> Exploration::findings_by_cause() const
+{
+    std::map<std::string, std::vector<std::size_t>> groups;
+    for (std::size_t i = 0; i < findings.size(); ++i)
+        if (findings[i].symptom.fails && findings[i].symptom.cause)
+            groups[findings[i].symptom.cause_name()].push_back(i);
+    return groups;
+}
+
 unsigned Exploration::faults_covered() const
 {
     return coverage.empty() ? 0 : std::ranges::min_element(coverage, {}, &Coverage::faults)->faults;
@@ -215,7 +277,12 @@ unsigned Exploration::faults_covered() const
 
 std::set<std::string> Exploration::topics_of(Finding const& finding) const
 {
+    if (!finding.symptom.internal_topic.empty())
+        return {finding.symptom.internal_topic};
     std::set<std::string> topics;
+    if (!finding.is_searched())
+        for (std::string const& partition : finding.symptom.partitions)
+            topics.insert(topic_of_partition(partition));
     for (std::size_t const i : finding.classes)
         topics.insert(classes[i].topics.begin(), classes[i].topics.end());
     return topics;
@@ -223,6 +290,11 @@ std::set<std::string> Exploration::topics_of(Finding const& finding) const
 
 std::size_t Exploration::partitions_of(Finding const& finding) const
 {
+    if (auto const topic = placement.internal.find(finding.symptom.internal_topic);
+        topic != placement.internal.end())
+        return topic->second.partitions.size();
+    if (!finding.is_searched())
+        return finding.symptom.partitions.size();
     std::size_t count = 0;
     for (std::size_t const i : finding.classes)
         count += classes[i].partitions;
@@ -234,7 +306,7 @@ ExitCode Exploration::exit_code() const
     if (interrupted_flag())
         return ExitCode::interrupted;
     for (Finding const& finding : findings)
-        if (finding.confirmed && finding.symptom.fails)
+        if (finding.is_failure())
             return ExitCode::violated;
     return gaps.empty() && faults_covered() == context.max_faults ? ExitCode::held
                                                                   : ExitCode::inconclusive;
@@ -246,21 +318,24 @@ void run_exploration(Exploration& all)
     bool const finished = within_budget([&] {
         RunRecord const run = survey_cluster(all);
         all.classes = classify(all.baseline, all.placement, all.context.space);
+        add_internal_topics(all);
         all.coverage.resize(all.classes.size());
         check_without_faults(all, run);
         check_quorum_placement(all);
+        run_own_timeline(all);
         search_classes(all);
     });
     if (!finished)
         all.gaps.emplace_back(interrupted_flag()
                                   ? "the search was interrupted"
                                   : "the budget ended first; raise --budget or lower --faults");
+    for (Coverage const& coverage : all.coverage)
+        add_accepted(all.accepted, coverage.accepted);
+    remove_repeated_findings(all);
     collect_gaps(all);
-    std::ranges::stable_sort(all.findings, {},
-                             [](Finding const& finding) { return finding.symptom.category; });
     within_budget([&] {
         for (Finding& finding : all.findings)
-            if (finding.confirmed && !finding.faults.empty()) {
+            if (finding.confirmed && finding.is_searched()) {
                 make_portable(finding, all);
                 find_remedy(finding, all);
             }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,6 +27,7 @@ struct Remedy {
 
 struct Finding {
     Symptom symptom;
+    Symptom reduced_symptom;
     std::size_t origin{0};          // The class that the faults are aimed at.
     std::set<std::size_t> classes;  // Those with its settings that break with as many faults.
     Faults faults;                  // Timed for the full scenario.
@@ -38,6 +40,10 @@ struct Finding {
     std::optional<Remedy> remedy;
     std::string file;
     std::string reduced_file;
+
+    bool is_failure() const { return confirmed && symptom.fails; }
+    // False for the run without faults, and for the timeline of the file.
+    bool is_searched() const { return !reduced_faults.empty(); }
 };
 
 struct Exploration {
@@ -47,9 +53,14 @@ struct Exploration {
     std::vector<PartitionClass> classes;
     std::vector<Coverage> coverage;  // By class.
     std::vector<Finding> findings;
+    AcceptedFailures accepted;
     std::vector<std::string> gaps;  // Each one rules out a pass.
     std::string run_options;        // Needed to run the saved scenarios.
 
+    // Records a run of the full scenario that was not aimed at a class.
+    void add_failures(Reproduction const& full, Faults const& faults);
+
+    std::map<std::string, std::vector<std::size_t>> findings_by_cause() const;
     unsigned faults_covered() const;  // In every class.
     std::set<std::string> topics_of(Finding const& finding) const;
     std::size_t partitions_of(Finding const& finding) const;

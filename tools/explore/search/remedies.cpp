@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/explore/space/features.h"
+
 namespace odradek::cli::explore {
 
 namespace {
@@ -20,9 +22,34 @@ struct SettingsChange {
     std::size_t replicas{0};  // Spread over the racks; 0 keeps the placement.
 };
 
+// Kafka creates an internal topic from the broker's settings, unless the scenario declares it.
+kafka::ConfigMap as_broker_settings(SettingsChange const& change, Subject const& full)
+{
+    if (full.client_topic.empty() ||
+        std::ranges::count(full.scenario.topics, full.topic, &kafka::Topic::name) != 0)
+        return {};
+    bool const is_offsets = full.topic == "__consumer_offsets";
+    kafka::ConfigMap settings;
+    if (change.replicas != 0)
+        settings[is_offsets ? "offsets.topic.replication.factor"
+                            : "transaction.state.log.replication.factor"] =
+            std::to_string(change.replicas);
+    for (auto const& [key, value] : change.topic)
+        if (key == "flush.messages")
+            settings["log.flush.interval.messages"] = value;
+        else
+            settings[key == "min.insync.replicas" && !is_offsets ? "transaction.state.log.min.isr"
+                                                                 : key] = value;
+    return settings;
+}
+
 std::string settings_change_text(SettingsChange const& change, Subject const& subject)
 {
     std::vector<std::string> parts;
+    for (auto const& [key, value] : as_broker_settings(change, subject))
+        parts.push_back(fmt::format("{}={}", key, value));
+    if (!parts.empty())
+        return fmt::format("{} on the brokers", fmt::join(parts, ", "));
     if (change.replicas != 0)
         parts.push_back(change.replicas == subject.replicas.size()
                             ? "replicas spread evenly over the racks"
@@ -57,6 +84,14 @@ std::vector<SettingsChange> candidate_changes(Finding const& finding, Subject co
     if ((category == Category::duplicates || finding.symptom.name == "nonmonotonic-send") &&
         !now.idempotent)
         return {{.producer = {{"acks", "all"}, {"enable.idempotence", "true"}}}};
+    if (category == Category::failed_sends) {
+        SettingsChange retries{.producer = {{"retries", "2147483647"}}};
+        if (!now.idempotent)  // Retries alone would add duplicates.
+            retries.producer.insert({{"acks", "all"}, {"enable.idempotence", "true"}});
+        SettingsChange const timeouts{
+            .producer = {{"delivery.timeout.ms", "120000"}, {"max.block.ms", "60000"}}};
+        return {retries, timeouts};
+    }
     Replicas const spread =
         spread_replicas(reduced.replicas, std::max<std::size_t>(reduced.replicas.size(), 3),
                         reduced.scenario.cluster);
@@ -82,10 +117,24 @@ std::vector<SettingsChange> candidate_changes(Finding const& finding, Subject co
     return changes;
 }
 
+std::vector<Replicas> placement_of(std::string const& topic, Placement const& placement)
+{
+    if (is_kafka_topic(topic))
+        return placement.internal.at(topic).partitions;
+    std::vector<Replicas> partitions;
+    for (Placement::Partition const& partition : placement.topics.at(topic))
+        partitions.push_back(partition.replicas);
+    return partitions;
+}
+
 Subject with_change(SettingsChange const& change, Finding const& finding, Exploration const& all)
 {
     Subject subject = all.classes[finding.origin].full;
     kafka::Scenario& scenario = subject.scenario;
+    for (auto const& [key, value] : as_broker_settings(change, subject))
+        set_on_all_brokers(scenario.cluster, key, value);
+    if (!subject.client_topic.empty() && change.replicas != 0)
+        subject.replicas = spread_replicas(subject.replicas, change.replicas, scenario.cluster);
     std::set<std::string> const affected = all.topics_of(finding);
     for (std::string const& topic : affected)
         for (kafka::Workload& workload : scenario.workloads)
@@ -102,10 +151,9 @@ Subject with_change(SettingsChange const& change, Finding const& finding, Explor
         topic.replication_factor =
             std::max(topic.replication_factor, static_cast<std::int32_t>(change.replicas));
         std::int32_t index = 0;
-        for (Placement::Partition const& partition : all.placement.topics.at(topic.name))
+        for (Replicas const& replicas : placement_of(topic.name, all.placement))
             topic.assignment[index++] = spread_replicas(
-                partition.replicas, static_cast<std::size_t>(topic.replication_factor),
-                scenario.cluster);
+                replicas, static_cast<std::size_t>(topic.replication_factor), scenario.cluster);
         if (topic.name == subject.topic)
             subject.replicas = topic.assignment.at(subject.partition);
     }
@@ -176,8 +224,11 @@ Remedy::Others search_other_combinations(Subject const& reduced, Finding const& 
     ClassSearch search{reduced, context, coverage};
     while (coverage.faults < context.max_faults)
         if (!search.deepen([&](Faults const&, std::vector<Symptom> const& symptoms) {
-                return std::ranges::none_of(
-                    symptoms, [&](Symptom const& one) { return one.same_as(finding.symptom); });
+                return std::ranges::none_of(symptoms, [&](Symptom const& one) {
+                    return one.same_as(finding.symptom) ||
+                           (one.category == Category::loss &&
+                            one.category == finding.symptom.category);
+                });
             }))
             return Remedy::Others::found;
     return coverage.gap.empty() ? Remedy::Others::none_found : Remedy::Others::not_searched;
@@ -189,7 +240,7 @@ void find_remedy(Finding& finding, Exploration const& all)
 {
     Subject const& original = all.classes[finding.origin].reduced;
     for (SettingsChange const& change : candidate_changes(finding, original)) {
-        std::string const text = settings_change_text(change, original);
+        std::string const text = settings_change_text(change, all.classes[finding.origin].full);
         all.context.progress("trying " + text);
         Subject const full = with_change(change, finding, all);
         std::optional<Remedy> fixed = run_if_prevented(full, finding, all);

@@ -3,10 +3,15 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <tuple>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "tools/explore/space/baseline.h"
+#include "tools/explore/space/reduction.h"
+#include "tools/risk/failed_sends.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"
 
 namespace odradek::cli::explore {
@@ -17,41 +22,111 @@ namespace {
 
 bool belongs_to_topics(std::string const& partition, std::set<std::string> const& topics)
 {
-    return topics.contains(partition.substr(0, partition.rfind('-')));
+    return topics.contains(topic_of_partition(partition));
 }
 
+// One symptom for each category and cause.
 std::vector<Symptom> violation_symptoms(RunRecord const& run, std::set<std::string> const& topics)
 {
     kafka::RunResult const& result = run.result;
-    std::uint64_t lost = 0;
-    std::map<bool, std::uint64_t> duplicated;  // By whether the scenario allows them.
-    std::optional<Symptom> other;
+    std::uint64_t const lost = result.records ? result.records->lost : 0;
+    std::map<std::tuple<Category, bool, std::string>, std::pair<Symptom, std::uint64_t>> groups;
     for (std::size_t i = 0; i < result.violations.size(); ++i) {
         kafka::check::Violation const& violation = result.violations[i];
-        bool const counts = belongs_to_topics(run.violation_partitions[i], topics);
-        if (counts && is_loss_invariant(violation.name) && result.records->lost != 0)
-            lost += violation.count;
-        else if (counts && violation.name == "duplicate")
-            duplicated[result.expected[i]] += violation.count;
-        else if (!result.expected[i] && (!other || violation.name < other->name))
-            other = {Category::invariant, true, violation.name,
-                     violation.name + ": " + violation.what};
+        std::string const& partition = run.violation_partitions[i];
+        Symptom found{Category::invariant, !result.expected[i]};
+        if (belongs_to_topics(partition, topics) && violation.name == "duplicate")
+            found.category = Category::duplicates;
+        else if (!found.fails)
+            continue;
+        else if (belongs_to_topics(partition, topics) && is_loss_invariant(violation.name) &&
+                 lost != 0)
+            found.category = Category::loss;
+        if (auto const* const cause = find_cause(run, i);
+            cause != nullptr && (found.fails || cause->accepted))
+            found.cause = *cause;
+        auto& [symptom, count] =
+            groups.try_emplace({found.category, found.fails, found.cause_name()}, found, 0)
+                .first->second;
+        count += violation.count;
+        if (!partition.empty())
+            symptom.partitions.insert(partition);
+        if (is_kafka_topic(topic_of_partition(partition)))
+            symptom.internal_topic = topic_of_partition(partition);
+        if (found.category == Category::loss) {
+            symptom.detail = counted(std::min(count, lost), "acknowledged record") + " lost";
+        } else if (found.category == Category::duplicates) {
+            symptom.detail = counted(count, "record") + " duplicated";
+        } else if (symptom.name.empty() || violation.name < symptom.name) {
+            symptom.name = violation.name;
+            symptom.detail = violation.name + ": " + violation.what;
+            symptom.cause = found.cause;
+        }
     }
     std::vector<Symptom> symptoms;
-    // A loss violates several other invariants, which are not findings of their own.
-    if (lost != 0)
-        symptoms.push_back(
-            {Category::loss, true, "",
-             counted(std::min(lost, result.records->lost), "acknowledged record") + " lost"});
-    else if (other)
-        symptoms.push_back(*other);
-    for (auto const& [allowed, count] : duplicated)
-        symptoms.push_back(
-            {Category::duplicates, !allowed, "", counted(count, "record") + " duplicated"});
+    for (auto const& [key, group] : groups) {
+        Symptom const& symptom = group.first;
+        // A loss violates several other invariants, which are not findings of their own.
+        bool const follows_loss =
+            symptom.cause ? groups.contains({Category::loss, true, symptom.cause_name()})
+                          : std::get<Category>(groups.begin()->first) == Category::loss;
+        if (symptom.category != Category::invariant || !follows_loss)
+            symptoms.push_back(symptom);
+    }
     return symptoms;
 }
 
+void add_failed_sends(std::vector<Symptom>& symptoms, kafka::RunResult const& result,
+                      OutageLimit limit)
+{
+    std::vector<std::string> parts;
+    for (auto const& [error, count] : failed_sends_of(result))
+        parts.push_back(fmt::format("{} failed with {}", counted(count, "send"), error));
+    if (!parts.empty())
+        symptoms.push_back({Category::failed_sends, limit.forbids_failed_sends, "",
+                            fmt::to_string(fmt::join(parts, ", "))});
+}
+
 }  // namespace
+
+std::string topic_of_partition(std::string const& partition)
+{
+    return partition.substr(0, partition.rfind('-'));
+}
+
+AcceptedFailures accepted_in(RunRecord const& run)
+{
+    AcceptedFailures accepted;
+    for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
+        if (!run.result.expected[i])
+            continue;
+        std::string const& name = run.result.violations[i].name;
+        auto const* const found = find_cause(run, i);
+        if (found == nullptr || !found->accepted) {
+            accepted[name] = {{}, {name}, 1};
+            continue;
+        }
+        std::vector<kafka::explain::Cause> causes = found->other_causes;
+        causes.push_back(found->cause);
+        for (kafka::explain::Cause const& cause : causes) {
+            kafka::explain::Attribution single = *found;
+            single.cause = cause;
+            single.other_causes.clear();
+            accepted.try_emplace(cause.name, AcceptedFailure{single, {}, 1})
+                .first->second.violations.insert(name);
+        }
+    }
+    return accepted;
+}
+
+void add_accepted(AcceptedFailures& total, AcceptedFailures const& more)
+{
+    for (auto const& [name, failure] : more)
+        if (auto const [known, is_new] = total.emplace(name, failure); !is_new) {
+            known->second.runs += failure.runs;
+            known->second.violations.insert(failure.violations.begin(), failure.violations.end());
+        }
+}
 
 std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> const& topics,
                                  OutageLimit limit)
@@ -78,24 +153,40 @@ std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> con
             symptoms.push_back({Category::bound, true, expectation.name,
                                 expectation.name + ": " + expectation.detail});
     }
+    if (run.causes)
+        for (Symptom& symptom : symptoms)
+            for (kafka::explain::Attribution const& cause : *run.causes)
+                if (!symptom.cause && symptom.category == Category::bound &&
+                    cause.invariant == symptom.name && !cause.accepted)
+                    symptom.cause = cause;
+    add_failed_sends(symptoms, run.result, limit);
     return symptoms;
 }
 
 std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
                                     std::set<std::string> const& topics, OutageLimit limit)
 {
-    for (Symptom const& symptom : symptoms_of(run, topics, limit))
+    std::vector<Symptom> const symptoms = symptoms_of(run, topics, limit);
+    for (Symptom const& symptom : symptoms)
         if (symptom.same_as(wanted))
             return symptom;
-    auto const with_detail = [&](std::string const& detail) {
-        return Symptom{wanted.category, true, wanted.name, wanted.name + ": " + detail};
-    };
+    // More traffic can change the cause.
+    for (Symptom const& symptom : symptoms)
+        if (symptom.fails == wanted.fails && symptom.category == wanted.category &&
+            symptom.name == wanted.name)
+            return symptom;
     for (std::size_t i = 0; i < run.result.violations.size(); ++i)
-        if (run.result.violations[i].name == wanted.name && !run.result.expected[i])
-            return with_detail(run.result.violations[i].what);
+        if (run.result.violations[i].name == wanted.name && !run.result.expected[i]) {
+            Symptom symptom{wanted.category, true, wanted.name,
+                            wanted.name + ": " + run.result.violations[i].what};
+            if (auto const* const cause = find_cause(run, i))
+                symptom.cause = *cause;
+            return symptom;
+        }
     for (kafka::ExpectationResult const& expectation : run.result.expectations)
         if (expectation.name == wanted.name && !expectation.held && !expectation.bound)
-            return with_detail(expectation.detail);
+            return Symptom{wanted.category, true, wanted.name,
+                           wanted.name + ": " + expectation.detail};
     return {};
 }
 

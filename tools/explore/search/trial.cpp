@@ -4,14 +4,18 @@
 #include <memory>
 #include <utility>
 
+#include "model/cluster/process.h"
 #include "model/cluster/situation.h"
 #include "model/observations/any.h"
 #include "model/scenario/reader.h"
 #include "tools/explore/space/classes.h"
 #include "tools/explore/space/features.h"
+#include "tools/run/violation_causes.h"
 #include "tools/terminal/signals.h"
 
 namespace odradek::cli::explore {
+
+using namespace sim::literals;
 
 void Context::check_budget() const
 {
@@ -58,6 +62,34 @@ std::optional<State> Trial::await(Moment moment)
     return find() == moments_.end() ? std::nullopt : std::optional{*find()};
 }
 
+std::optional<State> Trial::await_first(Moment moment)
+{
+    awaits_roll_ = moment.kind == Moment::Kind::roll;
+    if (moment.kind == Moment::Kind::idle) {
+        advance_to(sim::Instant{} + client_starts(subject_).producer.value_or(0_s) - 500_ms);
+        mark(Moment::Kind::idle);
+    } else if (!moment.startup) {
+        advance_to(subject_.start + (roll_interval + 500_ms) * moment.sample);
+    }
+    auto const find = [&] {
+        return std::ranges::find(moments_, moment.kind,
+                                 [](State const& state) { return state.moment.kind; });
+    };
+    run_while([&] { return find() == moments_.end() && cluster_.now() < cluster_.heal_time(); });
+    if (find() == moments_.end())
+        return {};
+    State state = *find();
+    state.moment = moment;
+    return state;
+}
+
+bool Trial::begins_segment(kafka::TopicPartition partition, kafka::Offset offset) const
+{
+    auto const* const leader =
+        cluster_.situation().replica(kafka::BrokerId{state_.leader}, partition);
+    return leader != nullptr && leader->log().segments().back().base() == offset;
+}
+
 RunRecord Trial::finish()
 {
     RunRecord record;
@@ -65,6 +97,8 @@ RunRecord Trial::finish()
     keep_failure(record, [&] {
         run_while([] { return true; });
         conclude(cluster_, {}, record);
+        name_causes(record,
+                    {std::make_shared<kafka::Scenario const>(cluster_.scenario()), record.seed});
     });
     return record;
 }
@@ -91,10 +125,18 @@ void Trial::observe(kafka::check::Fact const& fact)
             end->outcome == kafka::TransactionOutcome::committed)
             mark(Moment::Kind::acknowledgement);
     } else if (auto const* append = get_if<kafka::RecordsAppended>(&fact.is); is_subject(append)) {
+        if (awaits_roll_ && !append->as_leader &&
+            begins_segment(append->partition, append->batch->base_offset))
+            mark(Moment::Kind::roll);
         if (!append->as_leader)
             mark(Moment::Kind::replication);
         else if (!first_new_offset_)
             first_new_offset_ = append->batch->base_offset;
+    } else if (auto const* commit = get_if<kafka::HighWatermarkAdvanced>(&fact.is);
+               !subject_.client_topic.empty() && is_subject(commit)) {
+        // The delay lets the coordinator's response reach its client.
+        if (commit->as_leader && first_new_offset_ && commit->to > *first_new_offset_)
+            mark(Moment::Kind::acknowledgement, 10_ms);
     } else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is); is_subject(change)) {
         bool const is_election = state_.leader != change->leader.value;
         state_.leader = change->leader.value;
@@ -118,13 +160,13 @@ void Trial::observe(kafka::check::Fact const& fact)
 }
 
 // Records the first moment of each kind after each change of the partition.
-void Trial::mark(Moment::Kind kind)
+void Trial::mark(Moment::Kind kind, sim::Duration delay)
 {
     state_.moment.kind = kind;
     if (cluster_.now() >= cluster_.heal_time() ||
         std::ranges::count(moments_, state_.moment, &State::moment) != 0)
         return;
-    state_.at = sim::Instant{(cluster_.now().ns / 1000 + 1) * 1000};
+    state_.at = sim::Instant{(cluster_.now().ns / 1000 + 1) * 1000} + delay;
     state_.controller = active_controller(cluster_);
     state_.features = feature_state(subject_, cluster_.situation());
     state_.features.lock_holder = lock_holder_;
@@ -141,8 +183,9 @@ Faults retime(Faults const& faults, Subject const& subject, Context const& conte
         fault.at = i == 0 ? previous : previous + (faults[i].at - faults[i - 1].at);
         if (fault.moment.kind != Moment::Kind::together) {
             Trial trial{subject, with_faults(subject.scenario, moved, context.space), context};
-            trial.advance_to(previous);
-            state = trial.await(fault.moment);
+            if (i != 0)
+                trial.advance_to(previous);
+            state = i == 0 ? trial.await_first(fault.moment) : trial.await(fault.moment);
             if (state)
                 fault.at = state->at;
         }

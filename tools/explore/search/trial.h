@@ -42,20 +42,25 @@ public:
     // The scenario must differ only in additional steps.
     void extend(kafka::Scenario longer);
     std::optional<State> await(Moment moment);
+    // For the first fault, in a new trial without faults.
+    std::optional<State> await_first(Moment moment);
     RunRecord finish();
 
     std::vector<State> const& moments() const { return moments_; }
+    std::vector<kafka::Deed> const& deeds() const { return cluster_.deeds(); }
 
 private:
     void run_while(std::function<bool()> const& condition);
     void observe(kafka::check::Fact const& fact);
-    void mark(Moment::Kind kind);
+    bool begins_segment(kafka::TopicPartition partition, kafka::Offset offset) const;
+    void mark(Moment::Kind kind, sim::Duration delay = {});
 
     Subject const& subject_;
     Context const& context_;
     kafka::Cluster cluster_;
     State state_;
     bool has_weak_acks_;  // Then only acknowledgements without acks=all are moments.
+    bool awaits_roll_{false};
     std::vector<State> moments_;
     std::optional<kafka::Offset> first_new_offset_;  // Since the last fault or partition change.
     std::optional<std::uint32_t> committing_client_;

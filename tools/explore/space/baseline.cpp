@@ -12,7 +12,6 @@
 #include "model/config/server_config.h"
 #include "model/scenario/extensions.h"
 #include "tools/explore/space/features.h"
-#include "tools/text/counted.h"
 
 namespace odradek::cli::explore {
 
@@ -42,9 +41,6 @@ void remove_own_faults(Baseline& baseline)
             fmt::format("the timeline changes the cluster ({}), but only the initial cluster was "
                         "searched; to accept that, add --set '/timeline=[]'",
                         fmt::join(verbs, ", ")));
-    if (!scenario.timeline.empty())
-        baseline.changes.push_back(
-            fmt::format("its timeline ({}) is not run", counted(scenario.timeline.size(), "step")));
     if (scenario.chaos)
         baseline.changes.emplace_back("its chaos is not run");
     scenario.timeline.clear();
@@ -97,7 +93,8 @@ void require_durability(Baseline& baseline)
             ++waivers;
         }
     if (waivers != 0)
-        baseline.changes.emplace_back("lost records fail the search, although it allows them");
+        baseline.changes.emplace_back(
+            "lost records fail the search, unless expect.allow names their cause");
 }
 
 // Only the longest outage of a partition means the same in a reduced scenario.
@@ -143,7 +140,7 @@ bool is_loss_invariant(std::string const& name) { return name == "lost-write" ||
 
 Baseline make_baseline(kafka::Scenario scenario)
 {
-    Baseline baseline{std::move(scenario), sim::Instant{} + 15_s, {}, {}};
+    Baseline baseline{scenario, sim::Instant{} + 15_s, {}, {}, std::move(scenario)};
     remove_own_faults(baseline);
     keep_clients_running(baseline);
     require_durability(baseline);

@@ -13,6 +13,7 @@ struct Baseline {
     sim::Instant start;                // All clients are running.
     std::vector<std::string> changes;  // Differences from the file that permit a pass.
     std::vector<std::string> gaps;     // Differences that do not.
+    kafka::Scenario original;
 };
 
 Baseline make_baseline(kafka::Scenario scenario);

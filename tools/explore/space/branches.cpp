@@ -149,7 +149,7 @@ std::string fault_form(Fault const& fault, State const& state, Faults const& fau
     auto const later =
         std::ranges::count_if(faults, [&](Fault const& other) { return other.at > fault.at; });
     return static_cast<char>((fault.end() > state.at ? 'a' : 'p') + static_cast<int>(fault.kind)) +
-           std::to_string(later);
+           std::to_string(later) + (fault.duration == brief_fault ? "!" : "");
 }
 
 // Faults of the remote store and of share consumers.
@@ -213,6 +213,8 @@ Faults next_faults(State const& state, Faults const& earlier, FaultSpace const& 
     Faults faults;
     std::vector<FaultTarget> const targets = fault_targets(state, earlier, space);
     for (FaultKind const kind : space.kinds) {
+        if (state.moment.kind == Moment::Kind::roll && kind != FaultKind::power_loss)
+            continue;
         Fault const pattern{kind,
                             {},
                             {},
@@ -232,6 +234,15 @@ Faults next_faults(State const& state, Faults const& earlier, FaultSpace const& 
             faults.push_back(std::move(fault));
         }
     }
+    // A quick restart can hide the loss of data from the controller.
+    if (space.duration > brief_fault && state.moment.kind != Moment::Kind::roll)
+        for (Fault fault : Faults{faults})
+            if (destroys_data(fault.kind) && std::ranges::any_of(fault.targets, [&](std::size_t i) {
+                    return space.servers[i].broker >= 0;
+                })) {
+                fault.duration = brief_fault;
+                faults.push_back(std::move(fault));
+            }
     return faults;
 }
 
@@ -272,7 +283,8 @@ std::string canonical_form(State const& state, Faults const& faults, FaultSpace 
             forms.insert(fault.selector + fault_form(fault, state, faults));
     // The first of several simultaneous faults names the event that they follow.
     auto const first = std::ranges::find(faults, state.at, &Fault::at);
-    return fmt::format("{} {}", first == faults.end() ? 0 : static_cast<int>(first->moment.kind),
+    Moment const moment = first == faults.end() ? Moment{} : first->moment;
+    return fmt::format("{} {} {} {}", static_cast<int>(moment.kind), moment.startup, moment.sample,
                        fmt::join(forms, ";"));
 }
 

@@ -42,19 +42,6 @@ std::string network_traits(Server const& server, kafka::Scenario const& scenario
     return by_rack ? server.rack : "";
 }
 
-std::string durability_text(Subject const& reduced)
-{
-    std::set<std::string> racks;
-    for (std::int32_t const broker : reduced.replicas)
-        racks.insert(reduced.scenario.cluster.rack_of_broker(broker));
-    Durability const settings = durability_of(reduced);
-    return fmt::format(
-        "{}{}, min.insync.replicas={}, acks={}{}{}", counted(reduced.replicas.size(), "replica"),
-        racks.contains("") ? "" : " in " + counted(racks.size(), "rack"), settings.min_isr,
-        settings.acks, settings.idempotent ? "" : ", no idempotence",
-        settings.unclean_elections ? ", unclean elections" : "");
-}
-
 // The best representative has traffic from the weakest producer, and a leader that fails together
 // with the controller.
 std::array<std::uint64_t, 5> representative_rank(Placement::Partition const& partition,
@@ -130,6 +117,19 @@ std::optional<std::size_t> active_controller(kafka::Cluster const& cluster)
     return static_cast<std::size_t>(std::ranges::find(servers, *active) - servers.begin());
 }
 
+std::string durability_text(Subject const& reduced)
+{
+    std::set<std::string> racks;
+    for (std::int32_t const broker : reduced.replicas)
+        racks.insert(reduced.scenario.cluster.rack_of_broker(broker));
+    Durability const settings = durability_of(reduced);
+    return fmt::format(
+        "{}{}, min.insync.replicas={}, acks={}{}{}", counted(reduced.replicas.size(), "replica"),
+        racks.contains("") ? "" : " in " + counted(racks.size(), "rack"), settings.min_isr,
+        settings.acks, settings.idempotent ? "" : ", no idempotence",
+        settings.unclean_elections ? ", unclean elections" : "");
+}
+
 std::string placement_key(Replicas const& replicas, FaultSpace const& space)
 {
     return space.prune ? canonical_form({replicas, replicas[0]}, {}, space)
@@ -159,12 +159,11 @@ std::vector<PartitionClass> classify(Baseline const& baseline, Placement const& 
     }
     for (PartitionClass& group : classes) {
         group.full.scenario = baseline.scenario;
-        bool const is_written = has_producer(baseline.scenario, group.full.topic);
-        if (!is_written)
+        group.assumes_producer = !has_producer(baseline.scenario, group.full.topic);
+        if (group.assumes_producer)
             add_default_producer(group.full);
         group.reduced = reduce(group.full);
-        group.settings =
-            durability_text(group.reduced) + (is_written ? "" : ", assumed default producer");
+        group.settings = durability_text(group.reduced);
     }
     return classes;
 }

@@ -26,8 +26,13 @@ struct Placement {
         std::uint64_t acknowledgements{0};
         std::uint64_t weak_acknowledgements{0};  // Without acks=all.
     };
+    struct InternalTopic {
+        std::vector<Replicas> partitions;
+        std::int32_t min_isr{1};
+    };
     std::map<std::string, std::vector<Partition>> topics;  // Without internal topics.
-    std::optional<std::size_t> controller;                 // The active one.
+    std::map<std::string, InternalTopic> internal;
+    std::optional<std::size_t> controller;  // The active one.
 };
 
 struct PartitionClass {
@@ -36,11 +41,20 @@ struct PartitionClass {
     std::size_t partitions{0};
     Subject full;  // Its partition represents the class.
     Subject reduced;
+    bool assumes_producer{false};
+
+    bool is_internal() const { return !full.client_topic.empty(); }
+    std::string description() const
+    {
+        return settings + (assumes_producer ? ", assumed default producer" : "");
+    }
 };
 
 Replicas broker_numbers(std::vector<kafka::BrokerId> const& brokers);
 std::vector<Server> servers_of(kafka::Cluster const& cluster);
 std::optional<std::size_t> active_controller(kafka::Cluster const& cluster);
+
+std::string durability_text(Subject const& reduced);
 
 // Equal for symmetric placements.
 std::string placement_key(Replicas const& replicas, FaultSpace const& space);

@@ -88,7 +88,7 @@ std::size_t FaultSpace::quorum_majority() const
     return static_cast<std::size_t>(std::ranges::count_if(servers, &Server::voter)) / 2 + 1;
 }
 
-std::string_view moment_text(Moment moment)
+std::string moment_text(Moment moment)
 {
     constexpr std::array texts{"at the same time",
                                "just after an acknowledgement",
@@ -97,8 +97,12 @@ std::string_view moment_text(Moment moment)
                                "just after a leader change",
                                "just after a controller election",
                                "during a rebuild from the remote store",
-                               "just after a delivery to a share consumer"};
-    return texts[static_cast<std::size_t>(moment.kind)];
+                               "just after a delivery to a share consumer",
+                               "before the first record",
+                               "just after a segment rolls",
+                               "as in the timeline"};
+    return fmt::format("{}{}", moment.startup ? "at startup, " : "",
+                       texts[static_cast<std::size_t>(moment.kind)]);
 }
 
 std::string fault_text(Fault const& fault)
@@ -124,8 +128,10 @@ kafka::Scenario with_faults(kafka::Scenario scenario, Faults const& faults, Faul
     scenario.timeline.clear();
     for (Fault const& fault : faults) {
         scenario.timeline.push_back(fault_step(fault, space));
-        end = std::max(end, fault.end());
+        end = std::max({end, fault.end(), fault.at + space.duration});
     }
+    for (kafka::Workload const& workload : scenario.workloads)
+        end = std::max(end, sim::Instant{} + workload.start);
     if (!faults.empty())
         scenario.run.duration = 1_s * ((end - sim::Instant{}) / 1_s) + 6_s;
     return scenario;

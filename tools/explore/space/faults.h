@@ -40,6 +40,9 @@ bool hits_consumer(FaultKind kind);
 // It lasts as long as a partial cut, to outlast a record lock or the restart of a broker.
 bool is_long(FaultKind kind);
 
+// A server that restarts after this time has not lost its session.
+inline constexpr sim::Duration brief_fault{1'000'000'000};
+
 struct Server {
     std::string selector;  // "broker:1"
     std::string rack;
@@ -71,9 +74,14 @@ struct Moment {
         controller_election,
         rebuild,   // Of a replica, from the remote store.
         delivery,  // To a share consumer, which then holds locks.
+        idle,      // Consumers wait for the first record.
+        roll,      // A follower has copied the first batch of a new segment.
+        scripted,  // By the timeline of the file.
     };
     Kind kind{Kind::together};
     unsigned changes{0};  // ISR and leader changes since the previous fault.
+    bool startup{false};  // The first such event of the run.
+    unsigned sample{0};   // Distinguishes repetitions of a fault with a random effect.
 
     bool operator==(Moment const&) const = default;
 };
@@ -93,7 +101,7 @@ struct Fault {
 };
 using Faults = std::vector<Fault>;
 
-std::string_view moment_text(Moment moment);
+std::string moment_text(Moment moment);
 std::string fault_text(Fault const& fault);
 
 // The timeline becomes `faults`, and the clients stop shortly after the last one has ended.

@@ -42,11 +42,13 @@ bool keeps_less_locally(kafka::TopicConfig const& config)
                                         config.local_retention_size() != config.retention_bytes);
 }
 
-void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key, std::string value)
+void accelerate_rolling(Baseline& baseline)
 {
-    cluster.config[key] = std::move(value);
-    for (auto& [broker, config] : cluster.broker_config)
-        config.erase(key);
+    for (kafka::Topic& topic : baseline.scenario.topics)
+        if (!is_kafka_topic(topic.name))
+            topic.config["segment.ms"] = std::to_string(
+                std::min(effective_config(topic, baseline.scenario)->segment, roll_interval).ms());
+    baseline.changes.emplace_back("segments roll within seconds");
 }
 
 // With production settings, a search would end long before the first upload.
@@ -98,8 +100,31 @@ std::string_view missing_feature(FaultKind kind, kafka::Scenario const& scenario
     return {};
 }
 
+void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
+                        std::string const& value)
+{
+    cluster.config[key] = value;
+    for (auto& [broker, config] : cluster.broker_config)
+        config.erase(key);
+}
+
+bool loses_writes_at_random(kafka::Scenario const& scenario)
+{
+    auto const is_random = [](kafka::DiskSettings const& disk) {
+        return disk.power_loss == kafka::PowerLoss::lose_random_unsynced ||
+               disk.power_loss == kafka::PowerLoss::torn_tail;
+    };
+    kafka::Storage const& storage = scenario.storage;
+    return is_random(storage.by_default) ||
+           std::ranges::any_of(storage.brokers,
+                               [&](auto const& disk) { return is_random(disk.second); }) ||
+           std::ranges::any_of(storage.directories, is_random, &kafka::DirectoryDisk::is);
+}
+
 void prepare_features(Baseline& baseline)
 {
+    if (loses_writes_at_random(baseline.scenario))
+        accelerate_rolling(baseline);
     if (kafka::uses_tiered_storage(baseline.scenario))
         accelerate_tiering(baseline);
     if (!kafka::uses_share_groups(baseline.scenario))

@@ -21,6 +21,13 @@ void prepare_features(Baseline& baseline);
 // Keeps the topics and settings that the features need.
 void reduce_features(kafka::Scenario& reduced, Subject const& full);
 
+// Whether a power loss can keep a new segment, and lose the end of the previous one.
+bool loses_writes_at_random(kafka::Scenario const& scenario);
+inline constexpr sim::Duration roll_interval{2'000'000'000};
+
+void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
+                        std::string const& value);
+
 // Whether some of the subject's records should be only in the remote store.
 bool expects_remote_records(Subject const& subject);
 FeatureState feature_state(Subject const& subject, kafka::Situation const& cluster);

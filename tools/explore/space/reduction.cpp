@@ -95,7 +95,17 @@ std::map<std::string, kafka::Workload const*> distinct_clients(kafka::Scenario c
 kafka::ConfigMap declared_config(kafka::Scenario const& scenario, std::string const& topic)
 {
     auto const found = std::ranges::find(scenario.topics, topic, &kafka::Topic::name);
-    return found == scenario.topics.end() ? kafka::ConfigMap{} : found->config;
+    if (found != scenario.topics.end())
+        return found->config;
+    if (topic == "__consumer_offsets")
+        return {{"cleanup.policy", "compact"}};
+    if (topic != "__transaction_state")
+        return {};
+    auto const broker = kafka::resolve_broker_config(
+        scenario.run.kafka, scenario.cluster.config_of_broker(scenario.cluster.brokers.first_id));
+    return {{"cleanup.policy", "compact"},
+            {"min.insync.replicas", std::to_string(broker.transaction_state_log_min_isr)},
+            {"unclean.leader.election.enable", "false"}};
 }
 
 void remove_dangling_references(kafka::Scenario& scenario, std::string const& topic)
@@ -107,6 +117,10 @@ void remove_dangling_references(kafka::Scenario& scenario, std::string const& to
     std::erase_if(scenario.expect.allow, [&](kafka::Allow const& allow) {
         return !allow.topic.empty() && allow.topic != topic && !allow.topic.starts_with("__");
     });
+    if (!scenario.expect.metrics.empty() || !scenario.expect.final_states.empty() ||
+        !scenario.expect.all_invariants)
+        scenario.expect.allow.push_back(
+            {"nothing-checked", {}, "", "the other topics and clients were removed"});
     std::erase_if(scenario.expect.metrics, [&](kafka::MetricBound const& bound) {
         return is_removed(bound.workload) ||
                (!bound.labels.empty() && bound.labels != kafka::Labels{{"topic", topic}});
@@ -121,21 +135,87 @@ void remove_dangling_references(kafka::Scenario& scenario, std::string const& to
                   [](kafka::LinkRule const& link) { return link.from.empty() || link.to.empty(); });
 }
 
+kafka::Topic single_partition(Subject const& full)
+{
+    return {.name = full.topic,
+            .replication_factor = static_cast<std::int32_t>(full.replicas.size()),
+            .assignment = {{0, full.replicas}},
+            .config = declared_config(full.scenario, full.topic),
+            .source = {}};
+}
+
+// Without another group, only a transform of the topic writes to __consumer_offsets.
+void keep_transforms(kafka::Scenario& reduced, Subject const& full)
+{
+    for (kafka::Workload workload : full.scenario.workloads) {
+        auto* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
+        if (transform == nullptr || std::ranges::count(transform->topics, full.client_topic) == 0 ||
+            writes_topic(workload, full.client_topic))
+            continue;
+        workload.count = 1;
+        workload.start = 5_s;
+        transform->topics = {full.client_topic};
+        transform->to.resize(1);
+        if (std::ranges::count(reduced.topics, transform->to[0], &kafka::Topic::name) == 0)
+            reduced.topics.push_back(single_partition(
+                {full.scenario, transform->to[0], 0, full.client_replicas, full.start}));
+        reduced.workloads.push_back(std::move(workload));
+    }
+    std::ranges::sort(reduced.workloads, {}, &kafka::Workload::name);
+}
+
+Subject reduce_internal(Subject const& full)
+{
+    Subject reduced =
+        reduce({full.scenario, full.client_topic, 0, full.client_replicas, full.start});
+    if (full.topic == "__consumer_offsets")
+        keep_transforms(reduced.scenario, full);
+    reduced.scenario.topics.push_back(single_partition(full));
+    std::ranges::sort(reduced.scenario.topics, {}, &kafka::Topic::name);
+    reduced.client_topic = std::exchange(reduced.topic, full.topic);
+    reduced.client_replicas = std::exchange(reduced.replicas, full.replicas);
+    return reduced;
+}
+
 }  // namespace
+
+bool is_kafka_topic(std::string const& topic)
+{
+    return topic == "__consumer_offsets" || topic == "__transaction_state" ||
+           topic == "__share_group_state" || topic == "__remote_log_metadata";
+}
+
+sim::Duration ClientStarts::consumer_lead() const
+{
+    return producer && consumer ? std::max(*producer - *consumer, 0_s) : 0_s;
+}
+
+ClientStarts client_starts(Subject const& subject)
+{
+    ClientStarts starts;
+    for (kafka::Workload const& workload : subject.scenario.workloads)
+        if (writes_topic(workload, subject.topic))
+            starts.producer = std::min(starts.producer.value_or(workload.start), workload.start);
+        else if (reads_topic(workload, subject.topic))
+            starts.consumer = std::min(starts.consumer.value_or(workload.start), workload.start);
+    return starts;
+}
 
 Subject reduce(Subject const& full)
 {
-    Subject reduced{full.scenario, full.topic, 0, full.replicas, sim::Instant{} + 15_s};
+    if (!full.client_topic.empty())
+        return reduce_internal(full);
+    sim::Duration const lead = std::min(client_starts(full).consumer_lead(), 15_s);
+    Subject reduced{full.scenario, full.topic, 0, full.replicas, sim::Instant{} + 15_s + lead};
     kafka::Scenario& scenario = reduced.scenario;
-    scenario.run.duration = 45_s;
-    scenario.topics = {{.name = full.topic,
-                        .replication_factor = static_cast<std::int32_t>(full.replicas.size()),
-                        .assignment = {{0, full.replicas}},
-                        .config = declared_config(full.scenario, full.topic),
-                        .source = {}}};
+    scenario.run.duration = 45_s + lead;
+    scenario.topics = {single_partition(full)};
     scenario.workloads.clear();
     for (auto const& [settings, workload] : distinct_clients(full.scenario, full.topic))
         scenario.workloads.push_back(reduce_workload(*workload, full.topic));
+    for (kafka::Workload& workload : scenario.workloads)
+        if (writes_topic(workload, full.topic))
+            workload.start = workload.start + lead;
     std::ranges::sort(scenario.workloads, {}, &kafka::Workload::name);
     scenario.cluster.config["offsets.topic.num.partitions"] = "1";
     scenario.cluster.config["transaction.state.log.num.partitions"] = "1";

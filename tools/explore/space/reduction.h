@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,8 +18,22 @@ struct Subject {
     std::string topic;
     std::int32_t partition{0};
     Replicas replicas;
-    sim::Instant start;  // No fault begins earlier.
+    sim::Instant start;          // All clients are running.
+    std::string client_topic{};  // For an internal topic: the topic whose clients use it.
+    Replicas client_replicas{};
 };
+
+// Whether Kafka itself creates and writes the topic.
+bool is_kafka_topic(std::string const& topic);
+
+// The start of the topic's first producer and first consumer.
+struct ClientStarts {
+    std::optional<sim::Duration> producer;
+    std::optional<sim::Duration> consumer;
+
+    sim::Duration consumer_lead() const;  // Zero unless a consumer starts first.
+};
+ClientStarts client_starts(Subject const& subject);
 
 Subject reduce(Subject const& full);
 

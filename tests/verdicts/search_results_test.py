@@ -1,0 +1,135 @@
+"""`explore`, `risk` and `shrink` report the failures that exist, and claim nothing untested."""
+
+import json
+import unittest
+from xml.etree import ElementTree
+
+from launcher import call, call_json, main
+
+
+def failures(result):
+    return [each for each in result["findings"] if each["fails"] and each["confirmed"]]
+
+
+class SearchResults(unittest.TestCase):
+    def setUp(self):
+        self.config: dict = {"min.insync.replicas": 2, "offsets.topic.num.partitions": 2}
+        self.topic: dict = {"assignment": {"0": [1, 2, 3]}}
+        self.producer: dict = {"type": "producer", "topic": "t", "rate": "5/s", "start": "5s"}
+        self.cluster: dict = {"brokers": {"count": 3}, "config": self.config}
+        self.scenario: dict = {
+            "version": 1,
+            "name": "case",
+            "run": {"kafka": "4.4", "duration": "40s"},
+            "cluster": self.cluster,
+            "topics": {"t": self.topic},
+            "workloads": {"p": self.producer},
+        }
+
+    def explore(self, code, faults, kinds, *options):
+        options = ("--faults", faults, "--kinds", kinds, *options)
+        actual, result = call_json("explore", self.scenario, *options)
+        self.assertEqual(actual, code, json.dumps(result, indent=1))
+        return result
+
+    def add_group(self):
+        self.scenario["workloads"]["g"] = {"type": "consumer-group", "group": "g", "topics": ["t"]}
+
+    def allow(self, *causes):
+        self.scenario["expect"] = {"allow": [{"cause": name, "because": "test"} for name in causes]}
+
+    def test_a_power_loss_just_after_a_roll(self):
+        disk = {"powerLoss": "lose-random-unsynced", "fsync": "200ms"}
+        self.scenario["storage"] = {"default": disk}
+        self.assertIn("recovery-stops-at-a-gap", self.explore(1, 1, "power-loss")["causes"])
+
+    def test_a_crash_before_a_share_group_has_stored_its_start(self):
+        self.config["share.coordinator.state.topic.num.partitions"] = 1
+        self.scenario["workloads"]["w"] = {"type": "share-group", "group": "g", "topics": ["t"]}
+        self.producer["start"] = "20s"
+        self.assertIn("share-start-persisted", self.explore(1, 1, "crash")["causes"])
+        self.allow("known-kafka-bugs")
+        (accepted,) = self.explore(0, 1, "crash")["accepted"]
+        self.assertEqual(accepted["cause"]["category"], "known-bug")
+
+    def test_the_timeline_counts_only_within_the_requested_faults(self):
+        self.scenario["run"]["duration"] = "200s"
+        self.scenario["timeline"] = [
+            {"at": "10s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "150s"}
+        ]
+        self.explore(0, 1, "crash", "--no-failed-sends")
+        (finding,) = failures(self.explore(1, 2, "crash", "--no-failed-sends"))
+        self.assertEqual([fault["durationNs"] for fault in finding["faults"]], [150e9] * 2)
+
+    def test_failed_sends(self):
+        self.producer.update(rate="50/s", config={"retries": 0, "enable.idempotence": False})
+        (finding,) = self.explore(0, 1, "pause")["findings"]
+        self.assertEqual((finding["category"], finding["confirmed"]), ("failed-sends", True))
+        self.assertIn("retries", finding["remedy"]["change"])
+        self.explore(1, 1, "pause", "--no-failed-sends")
+        self.scenario["timeline"] = [{"at": "10s", "do": "rolling-restart"}]
+        _, risk = call_json("risk", self.scenario, "--seeds", 3, "--try", "retries=0,10")
+        failed = [row["failedSends"]["runs"] > 0 for row in risk["configurations"]]
+        self.assertEqual(failed, [True, False])
+        self.assertNotIn("warning", risk)
+
+    def test_a_weak_offsets_topic_is_confirmed_and_named(self):
+        self.topic["config"] = {"min.insync.replicas": self.config.pop("min.insync.replicas")}
+        self.cluster["brokers"]["count"] = 5
+        self.add_group()
+        result = self.explore(1, 2, "replication-cut,power-loss")
+        self.assertEqual(result["gaps"], [])
+        for finding in failures(result):
+            self.assertEqual(finding["topics"], ["__consumer_offsets"])
+        self.assertIn("min.insync.replicas=2", failures(result)[0]["remedy"]["change"])
+
+    def test_topics_without_a_producer_share_the_finding_and_its_remedy(self):
+        self.config["min.insync.replicas"] = 1
+        self.scenario["topics"] = {name: {"assignment": {"0": [1]}} for name in "tu"}
+        loss, outage = self.explore(1, 1, "power-loss")["findings"]
+        self.assertEqual((loss["topics"], outage["topics"]), (["t", "u"],) * 2)
+        self.assertEqual(loss["remedy"]["remainingFailures"], [])
+
+    def test_one_broker_is_not_told_to_add_replicas(self):
+        self.cluster["brokers"]["count"] = 1
+        self.config.update({"min.insync.replicas": 1, "offsets.topic.replication.factor": 1})
+        self.topic["assignment"] = {"0": [1]}
+        self.add_group()
+        self.assertIn("more brokers", self.explore(2, 1, "crash")["gaps"][0])
+
+    def test_every_format_has_the_cause_that_run_names(self):
+        self.producer["config"] = {"acks": 1}
+        cause = failures(self.explore(1, 1, "network-cut"))[0]["cause"]
+        self.assertEqual((cause["name"], cause["category"]), ("acks-1", "setting"))
+        options = ("--faults", 1, "--kinds", "network-cut")
+        entry = json.dumps(cause["allow"], separators=(",", ":"))
+        self.assertIn(entry, call("explore", self.scenario, *options).stdout)
+        junit = call("explore", self.scenario, *options, "--format", "junit").stdout
+        failure = next(ElementTree.fromstring(junit).iter("failure"))
+        self.assertIn("acks-1", failure.attrib["message"])
+
+    def test_an_accepted_loss_does_not_end_the_search(self):
+        self.producer["config"] = {"acks": 1}
+        self.config["min.insync.replicas"] = 1
+        self.topic["assignment"] = {"0": [1, 2]}
+        self.allow("acks-1", "no-idempotence")
+        accepted = self.explore(0, 1, "network-cut,power-loss")["accepted"]
+        self.assertIn("acks-1", [each["cause"]["name"] for each in accepted])
+        result = self.explore(1, 2, "network-cut,power-loss")
+        self.assertEqual(failures(result)[0]["category"], "loss")
+        self.assertNotIn("acks-1", result["causes"])
+
+    def test_shrink_marks_only_steps_that_it_tested(self):
+        idle = {"topic": "t", "set": {"retention.ms": 999999999}}
+        self.producer["rate"] = "500/s"
+        self.scenario["timeline"] = [
+            {"at": "8s", "do": "config", "with": idle},
+            {"at": "20s", "do": "power-loss", "target": "brokers", "for": "1s"},
+        ]
+        done = call("shrink", self.scenario, "--budget", "1ms", "-o", "small.json")
+        self.assertEqual("necessary" in done.stdout, "budget" not in done.stderr)
+        self.assertIn("necessary", call("shrink", self.scenario, "-o", "small.json").stdout)
+
+
+if __name__ == "__main__":
+    main()
