@@ -46,6 +46,8 @@ bool does_no_more(Scenario const& idea, Scenario const& than)
 void expect_only(Scenario& scenario, Breach& breach)
 {
     kafka::Expect& expect = scenario.expect;
+    if (breach.expected)
+        expect.allow_causes.clear();
     if (std::exchange(breach.expected, false))
         std::erase_if(expect.allow, [&](kafka::Allow const& allowed) {
             return allowed.violation == breach.name;

@@ -189,6 +189,8 @@ std::string finding_text(Exploration const& all, Finding const& finding)
                                                 counted(finding.attempts, "attempt"))));
     if (auto const& cause = finding.symptom.cause) {
         text += wrapped_item("  cause:    ", cause_title(*cause) + ". " + cause->cause.summary);
+        if (std::string const others = other_causes_text(*cause); !others.empty())
+            text += wrapped_item("            ", others);
         if (finding.symptom.fails)
             text += "  allow:    " + allow_text(*cause) + "\n";
     }

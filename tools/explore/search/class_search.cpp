@@ -9,6 +9,7 @@
 #include "model/cluster/figures/metrics.h"
 #include "tools/explore/space/features.h"
 #include "tools/run/jobs.h"
+#include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"
 
 namespace odradek::cli::explore {
@@ -50,6 +51,13 @@ std::string reduced_run_gap(RunRecord const& run, kafka::Expect const& expect)
             return fmt::format(
                 "{} occurs, and its allowed maximum cannot be verified with reduced traffic",
                 allow.violation);
+    for (auto const& [name, failure] : accepted_in(run))
+        for (kafka::Allow const& allow : expect.allow_causes)
+            if (allow.max.value_or(0) > 0 && failure.cause &&
+                (allow.cause == name ||
+                 (allow.cause == "known-kafka-bugs" && is_known_bug(*failure.cause))))
+                return name +
+                       " occurs, and its allowed maximum cannot be verified with reduced traffic";
     return inconclusive_reason(run);
 }
 

@@ -149,16 +149,13 @@ std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> con
     for (kafka::ExpectationResult const& expectation : run.result.expectations) {
         bool const is_metric = expectation.kind == kafka::ExpectationResult::Kind::metric;
         // A metric without a measurement is already listed as a gap in the coverage.
-        if (!expectation.held && (is_metric ? expectation.measured.has_value() : !has_violation))
-            symptoms.push_back({Category::bound, true, expectation.name,
-                                expectation.name + ": " + expectation.detail});
+        if (expectation.held || (is_metric ? !expectation.measured : has_violation))
+            continue;
+        symptoms.push_back({Category::bound, true, expectation.name,
+                            expectation.name + ": " + expectation.detail});
+        if (auto const* const cause = find_cause(run, expectation))
+            symptoms.back().cause = *cause;
     }
-    if (run.causes)
-        for (Symptom& symptom : symptoms)
-            for (kafka::explain::Attribution const& cause : *run.causes)
-                if (!symptom.cause && symptom.category == Category::bound &&
-                    cause.invariant == symptom.name && !cause.accepted)
-                    symptom.cause = cause;
     add_failed_sends(symptoms, run.result, limit);
     return symptoms;
 }

@@ -26,8 +26,8 @@ void Context::check_budget() const
 Trial::Trial(Subject const& subject, kafka::Scenario scenario, Context const& context)
     : subject_(subject),
       context_(context),
-      cluster_(std::make_shared<kafka::Scenario const>(std::move(scenario)),
-               *subject.scenario.run.seed),
+      scenario_(std::make_shared<kafka::Scenario const>(std::move(scenario))),
+      cluster_(scenario_, *subject.scenario.run.seed),
       state_{subject.replicas, subject.replicas.front(), subject.replicas},
       has_weak_acks_(durability_of(subject).acks != "all")
 {
@@ -52,7 +52,8 @@ void Trial::advance_to(sim::Instant time)
 
 void Trial::extend(kafka::Scenario longer)
 {
-    cluster_.lengthen_timeline(std::make_shared<kafka::Scenario const>(std::move(longer)));
+    scenario_ = std::make_shared<kafka::Scenario const>(std::move(longer));
+    cluster_.lengthen_timeline(scenario_);
 }
 
 std::optional<State> Trial::await(Moment moment)
@@ -97,8 +98,7 @@ RunRecord Trial::finish()
     keep_failure(record, [&] {
         run_while([] { return true; });
         conclude(cluster_, {}, record);
-        name_causes(record,
-                    {std::make_shared<kafka::Scenario const>(cluster_.scenario()), record.seed});
+        name_causes(record, {scenario_, record.seed});
     });
     return record;
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -57,6 +58,7 @@ private:
 
     Subject const& subject_;
     Context const& context_;
+    std::shared_ptr<kafka::Scenario const> scenario_;  // With the steps of extend().
     kafka::Cluster cluster_;
     State state_;
     bool has_weak_acks_;  // Then only acknowledgements without acks=all are moments.

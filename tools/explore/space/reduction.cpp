@@ -114,9 +114,10 @@ void remove_dangling_references(kafka::Scenario& scenario, std::string const& to
         return !workload.empty() && workload != "*" &&
                std::ranges::count(scenario.workloads, workload, &kafka::Workload::name) == 0;
     };
-    std::erase_if(scenario.expect.allow, [&](kafka::Allow const& allow) {
-        return !allow.topic.empty() && allow.topic != topic && !allow.topic.starts_with("__");
-    });
+    for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
+        std::erase_if(*entries, [&](kafka::Allow const& allow) {
+            return !allow.topic.empty() && allow.topic != topic && !allow.topic.starts_with("__");
+        });
     if (!scenario.expect.metrics.empty() || !scenario.expect.final_states.empty() ||
         !scenario.expect.all_invariants)
         scenario.expect.allow.push_back(
@@ -230,6 +231,7 @@ std::string settings_key(kafka::Scenario const& scenario, std::string const& top
 {
     bool const has_own_expectations =
         std::ranges::count(scenario.expect.allow, topic, &kafka::Allow::topic) != 0 ||
+        std::ranges::count(scenario.expect.allow_causes, topic, &kafka::Allow::topic) != 0 ||
         std::ranges::count(scenario.expect.metrics, kafka::Labels{{"topic", topic}},
                            &kafka::MetricBound::labels) != 0;
     std::string key = has_own_expectations ? topic : "";
