@@ -147,6 +147,8 @@ struct Facts {
     std::vector<Fact<std::vector<std::int32_t>>> voters;        // Of the KRaft quorum.
     std::vector<Fact<std::vector<std::int32_t>>> live_brokers;  // All that were running.
     std::vector<Fact<std::string>> restart_policies;            // Of `rolling-restart`.
+    std::optional<Fact<std::int32_t>> readiness_seconds;        // Its readinessDelay.
+    Fact<std::vector<std::string>> zookeeper_racks;             // Assigned round-robin.
     std::vector<SupervisorFacts> supervisors;
     std::vector<TopicFacts> topics;
     std::vector<GroupFacts> groups;

@@ -119,6 +119,7 @@ SpringDocument spring_overrides(Variables const& variables)
         std::string dotted = kafka::lower(name);
         std::ranges::replace(dotted, '_', '.');
         if (auto const parts = property.match(dotted)) {
+            variables.used->insert(name);
             std::string rest{(*parts)[2]};
             if (!is_listed(rest, "properties.* ssl.* security.* admin.* jaas.* retry.*"))
                 std::erase(rest, '.');
@@ -183,8 +184,11 @@ SpringFileName::SpringFileName(std::string const& path, ReadOptions const& optio
 
 SpringEnvironment::SpringEnvironment(std::vector<SpringDocument> documents,
                                      ReadOptions const& options, Facts& facts)
-    : options_{options}
+    : options_{options},
+      random_value_{facts.clients.empty() ? "random"
+                                          : fmt::format("random{}", facts.clients.size())}
 {
+    documents.push_back({{spring_json_origin}, options.spring_json});
     for (SpringDocument& document : documents)
         for (Setting& setting : document.settings) {
             spellings_.insert(setting.key);
@@ -197,7 +201,8 @@ SpringEnvironment::SpringEnvironment(std::vector<SpringDocument> documents,
         std::string const& file = document.origin.file;
         SpringFileName const name{file, options};
         auto const profile = active_.find(name.profile);
-        return std::tuple{file == "--var",
+        return std::tuple{file == spring_json_origin,
+                          file == "--var",
                           !file_stem(file).starts_with("bootstrap"),
                           profile == active_.end() ? 0 : profile->second + 1,
                           name.in_config_directory,
@@ -217,14 +222,15 @@ VariableLookup SpringEnvironment::lookup()
 {
     return [this](std::string_view name) -> std::optional<std::string> {
         std::string const key = canonical_spring_key(name);
+        auto const found = properties_.find(key);
+        bool const is_in_json =
+            found != properties_.end() && found->second.origin.file == spring_json_origin;
         for (std::string const& variable :
              {std::string{name}, spring_variable_name(name), spring_variable_name(key)})
-            if (auto const found = options_.variables.find(variable);
-                found != options_.variables.end())
-                return found->second;
+            if (auto value = lookup_in(options_.variables)(variable); value && !is_in_json)
+                return value;
         if (key.starts_with("random."))
-            return "random";
-        auto const found = properties_.find(key);
+            return random_value_;
         // Only a name in lower case with dashes finds other spellings.
         bool const is_relaxed = name == kafka::lower(name) && name.find('_') == std::string::npos;
         if (found == properties_.end() || !(is_relaxed || spellings_.contains(name)) ||
@@ -233,6 +239,16 @@ VariableLookup SpringEnvironment::lookup()
         referenced_.insert(key);
         return found->second.value;
     };
+}
+
+bool SpringEnvironment::is_random(std::string_view value)
+{
+    bool found = false;
+    expand_variables(value, VariableSyntax::spring, [&](std::string_view name) {
+        found = found || name.starts_with("random.");
+        return lookup()(name);
+    });
+    return found;
 }
 
 // The items of a YAML list, or of a comma-separated value.

@@ -41,6 +41,9 @@ public:
         return referenced_.contains(key);
     }
 
+    // Whether the value depends on a placeholder such as ${random.uuid}.
+    [[nodiscard]] bool is_random(std::string_view value);
+
     [[nodiscard]] std::string const& assumption() const { return assumption_; }  // Can be empty.
 
     // The profiles of inactive documents with Kafka settings.
@@ -53,6 +56,7 @@ private:
     void apply(SpringDocument const& document, Facts& facts);
 
     ReadOptions const& options_;
+    std::string random_value_;  // Differs between applications, so that they share no ID.
     std::map<std::string, Setting> properties_;
     std::map<std::string, std::size_t, std::less<>> active_;  // A later position takes precedence.
     std::map<std::string, std::vector<Settings>> lists_;      // By document, the strongest last.

@@ -112,6 +112,26 @@ private:
                    : file_stem(origin_.file);
     }
 
+    // `setting` has its placeholders unexpanded.
+    void report_changing_value(Setting const& setting)
+    {
+        if (setting.value.find("#{") != std::string::npos)
+            add_note(facts_, setting, Note::Kind::difference,
+                     "the expression is not evaluated, so the scenario has a constant value");
+        if (!environment_.is_random(setting.value))
+            return;
+        std::string reason = "the value is random at each start, but constant in the scenario";
+        if (is_listed(setting.key, "group.id spring.kafka.consumer.groupid"))
+            reason += "; each real start creates a new group without committed offsets";
+        else if (is_listed(setting.key,
+                           "transactional.id spring.kafka.producer.transactionidprefix"))
+            reason += "; a real restart neither fences the old producer nor aborts its transaction";
+        else if (setting.key == "group.instance.id")
+            reason +=
+                "; after a real restart, the old member keeps its partitions until it expires";
+        add_note(facts_, setting, Note::Kind::difference, reason);
+    }
+
     // Returns a property below spring.kafka with its placeholders expanded, unless it is empty.
     std::optional<Setting> take(std::string const& name)
     {
@@ -120,6 +140,7 @@ private:
             return std::nullopt;
         taken_.insert(found->first);
         Setting setting = found->second;
+        report_changing_value(setting);
         resolve_required(setting, VariableSyntax::spring, environment_.lookup());
         if (!setting.value.empty())
             return setting;
@@ -153,6 +174,8 @@ private:
         for (Setting& setting : below(prefix)) {
             bool const is_first_use = taken_.insert(prefix + setting.key).second;
             Roles const roles = java_roles(setting.key);
+            if (roles.has(client.role) && affects_scenario(setting.key))
+                report_changing_value(setting);
             if (!roles.has(client.role)) {
                 if (is_first_use && !(section.empty() && roles.any()))
                     ignore_unread_key(facts_, setting);

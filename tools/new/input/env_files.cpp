@@ -75,8 +75,10 @@ Note note_on_variable(Setting const& setting, bool referenced, bool effective)
                 "overridden, or depends on an unresolved variable"};
     std::string const dotted = dotted_variable_name(setting.key);
     auto const key = kafka_setting.match(dotted);
-    return {setting.origin,
-            key && affects_scenario((*key)[1]) ? Note::Kind::difference : Note::Kind::ignored,
+    bool const may_matter = (key && affects_scenario((*key)[1])) ||
+                            dotted == "spring.application.json" ||
+                            setting.value.find("spring.kafka.") != std::string::npos;
+    return {setting.origin, may_matter ? Note::Kind::difference : Note::Kind::ignored,
             dotted.find('.') == std::string::npos ? std::string{hidden_key} : subject,
             "no input refers to this variable"};
 }

@@ -8,6 +8,7 @@
 #include "tools/new/input/env_files.h"
 #include "tools/new/input/formats.h"
 #include "tools/new/input/input_error.h"
+#include "tools/new/input/secrets.h"
 #include "tools/new/text/properties_reader.h"
 #include "tools/new/text/transcript.h"
 #include "tools/new/yaml/yaml_reader.h"
@@ -52,8 +53,16 @@ Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& give
     if (!yaml.empty())
         for (SpringDocument& document : read_yaml(yaml, options, facts))
             spring.push_back(std::move(document));
-    if (!spring.empty())
+    if (!spring.empty()) {
+        options.spring_json = read_spring_json(options.variables, facts);
         read_spring(spring, options, facts);
+    }
+    for (auto const& [name, value] : given.variables)
+        if (!options.variables.used->contains(name))
+            facts.notes.push_back({{"--var"},
+                                   Note::Kind::difference,
+                                   printable_key(name),
+                                   "not applied: no imported setting uses this variable"});
     return facts;
 }
 

@@ -170,6 +170,8 @@ VariableLookup lookup_in(Variables const& variables)
 {
     return [&variables](std::string_view name) {
         auto const found = variables.find(name);
+        if (found != variables.end())
+            variables.used->emplace(name);
         return found == variables.end() ? std::nullopt : std::optional{found->second};
     };
 }

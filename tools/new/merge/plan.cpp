@@ -71,6 +71,7 @@ void plan_supervisor(Merge& merge)
         chosen = supervisor;
     }
     merge.plan.restart_policy = strongest(merge.facts.restart_policies, "the rolling restart");
+    merge.plan.readiness_seconds = merge.facts.readiness_seconds;
 }
 
 template <typename Name>
@@ -119,6 +120,7 @@ ClusterPlan plan_cluster(Facts const& facts, ClusterOptions const& options, Ledg
     plan_topology(merge);
     plan_features(merge);
     plan_server_configs(merge);
+    plan_default_min_isr(merge);
     check_internal_topics(merge);
     plan_topics(merge);
     plan_optional_features(merge);

@@ -58,8 +58,8 @@ struct ClusterPlan {
     std::vector<std::string> racks;                   // Assigned round-robin; "" is no rack.
     Fact<std::int32_t> quorum_size;                   // KRaft controllers or ZooKeeper servers.
     bool combined{false};
-    std::vector<PlannedServer> controllers;  // Only dedicated ones.
-    Fact<std::vector<std::string>> controller_racks;
+    std::vector<PlannedServer> controllers;       // Only dedicated ones.
+    Fact<std::vector<std::string>> quorum_racks;  // Of dedicated controllers or ZooKeeper servers.
     Config config;
     bool config_is_complete{false};   // An omitted key is known to have Kafka's default.
     bool groups_work{true};           // False if __consumer_offsets needs more brokers.
@@ -68,6 +68,7 @@ struct ClusterPlan {
     Config zookeeper_config;
     std::optional<SupervisorFacts> supervisor;
     std::optional<Fact<std::string>> restart_policy;
+    std::optional<Fact<std::int32_t>> readiness_seconds;
     std::vector<PlannedTopic> topics;  // Never empty. Includes those that only clients name.
     std::map<std::string, Config> groups;
     std::map<std::pair<std::string, std::string>, Config> quotas;    // By user and client ID.

@@ -21,6 +21,8 @@ struct Merge {
     ClusterPlan plan{};
     // The topic keys and values that running brokers pass on to topics.
     std::set<std::pair<std::string, std::string>> inheritable{};
+    // No input states the brokers' min.insync.replicas, and no described topic inherits it.
+    bool may_assume_min_isr{false};
 
     // kafka-topics lists the responding broker's settings as if they were the topic's.
     bool is_inherited(Setting const& of_topic) const
@@ -42,9 +44,13 @@ void plan_internal_topics(Merge& merge);  // Expresses them as broker settings.
 void plan_topology(Merge& merge);         // Brokers, their IDs and racks, and the quorum.
 void plan_features(Merge& merge);
 void plan_server_configs(Merge& merge);
+void plan_default_min_isr(Merge& merge);
 void check_internal_topics(Merge& merge);  // Compares them with the brokers' settings.
 void plan_topics(Merge& merge);
 void plan_optional_features(Merge& merge);  // Tiered storage and share groups.
+
+// Sets the brokers' default to go with an assumed or typed min.insync.replicas of the topics.
+void extend_min_isr_to_offsets(std::int32_t of_topics, ClusterPlan& plan);
 
 // False if the brokers are too few for the key's value. A known value is never lowered.
 bool fit_to_brokers(std::string const& key, ClusterPlan& plan);

@@ -144,13 +144,12 @@ private:
                 fmt::format("--min-isr {}: each partition has only {}", options_.min_isr,
                             cli::counted(static_cast<std::uint64_t>(factor), "replica")),
                 "use the replication factor minus 1 to tolerate one broker failure");
-        auto const sets_min_isr = [](PlannedServer const& server) {
-            return server.config.contains(min_isr_key);
-        };
-        if (!knows_default(min_isr_key) &&
-            std::none_of(plan_.brokers.begin(), plan_.brokers.end(), sets_min_isr))
-            topic.config[min_isr_key] = {
-                assume(std::to_string(std::max(factor - 1, 1)), "a typical value"), min_isr_key};
+        if (merge_.may_assume_min_isr) {
+            std::int32_t const typical = std::max(factor - 1, 1);
+            topic.config[min_isr_key] = {assume(std::to_string(typical), "a typical value"),
+                                         min_isr_key};
+            extend_min_isr_to_offsets(options_.min_isr == 0 ? typical : options_.min_isr, plan_);
+        }
         if (options_.min_isr != 0) {
             std::string const typed = std::to_string(options_.min_isr);
             if (Setting const* const stated = min_isr_of(topic);

@@ -1,6 +1,7 @@
 // Decides which brokers and controllers exist, and assigns their simulated IDs and racks.
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -304,35 +305,71 @@ private:
         plan_.controllers.resize(static_cast<std::size_t>(plan_.quorum_size.value));
     }
 
-    // Empty if no server has a rack. Only KRaft brokers may mix racks with none.
-    Fact<std::vector<std::string>> racks_of(std::vector<PlannedServer> const& servers,
-                                            bool allows_gaps)
+    // Empty if no server has a rack. Otherwise, a server without one has an empty name.
+    Fact<std::vector<std::string>> racks_of(std::vector<PlannedServer> const& servers) const
     {
         Fact<std::vector<std::string>> racks;
-        bool has_unknown = false;
         for (PlannedServer const& planned : servers) {
-            ServerRecord const* const server =
-                planned.real_id ? &inventory_.servers.at(*planned.real_id) : nullptr;
-            std::optional<Setting> const rack = server == nullptr ? std::nullopt : server->rack;
+            std::optional<Setting> const rack =
+                planned.real_id ? inventory_.servers.at(*planned.real_id).rack : std::nullopt;
             racks.value.push_back(rack ? rack->value : "");
-            if (!rack) {
-                has_unknown = has_unknown || !allows_gaps || !server || !server->is_complete;
-            } else if (racks.reason.empty()) {
+            if (rack && racks.reason.empty()) {
                 racks.origin = rack->origin;
                 racks.reason = rack->reason;
             }
         }
         if (racks.origin.file.empty())
             return {};
-        if (has_unknown && (merge_.options.racks.empty() || &servers != &plan_.brokers))
-            merge_.ledger.difference(racks.origin, "",
-                                     fmt::format("the racks of some servers are unknown, so they "
-                                                 "have {}; import their files, or use --racks",
-                                                 allows_gaps ? "none" : "the rack \"unknown\""));
-        if (!allows_gaps)
-            std::replace(racks.value.begin(), racks.value.end(), std::string{},
-                         std::string{"unknown"});
         return racks;
+    }
+
+    // Only KRaft brokers may mix racks with none.
+    Fact<std::vector<std::string>> described_broker_racks()
+    {
+        bool const allows_gaps = !plan_.target.zookeeper;
+        auto racks = racks_of(plan_.brokers);
+        for (std::size_t i = 0; i < racks.value.size(); ++i) {
+            auto const& id = plan_.brokers[i].real_id;
+            if (!racks.value[i].empty() ||
+                (allows_gaps && id && inventory_.servers.at(*id).is_complete))
+                continue;
+            racks.value[i] = allows_gaps ? "" : "unknown";
+            if (merge_.options.racks.empty())
+                merge_.ledger.difference(
+                    racks.origin, "",
+                    fmt::format("the racks of some servers are unknown, so they "
+                                "have {}; import their files, or use --racks",
+                                allows_gaps ? "none" : "the rack \"unknown\""));
+        }
+        return racks;
+    }
+
+    // A quorum outside the brokers' racks would survive every rack failure. `described` has the
+    // brokers' racks before --racks renamed them.
+    void choose_quorum_racks(std::vector<std::string> const& described)
+    {
+        std::vector<std::string> zones;
+        for (std::string const& rack : plan_.racks)
+            if (!rack.empty() && std::ranges::count(zones, rack) == 0)
+                zones.push_back(rack);
+        auto const stated =
+            plan_.target.zookeeper ? merge_.facts.zookeeper_racks : racks_of(plan_.controllers);
+        if (plan_.combined || (zones.empty() && stated.value.empty()))
+            return;
+        auto& racks = plan_.quorum_racks;
+        racks = {{}, stated.origin, stated.precedence, stated.reason};
+        for (std::size_t i = 0; std::cmp_less(i, plan_.quorum_size.value); ++i) {
+            std::string rack = stated.value.empty() ? "" : stated.value[i % stated.value.size()];
+            auto const neighbour =
+                static_cast<std::size_t>(std::ranges::find(described, rack) - described.begin());
+            if (rack.empty()) {
+                rack = zones.empty() ? "unknown" : zones[i % zones.size()];
+                racks.reason = "servers without a known rack are spread over the brokers' racks";
+            } else if (neighbour < described.size() && std::ranges::count(zones, rack) == 0) {
+                rack = plan_.racks[neighbour % plan_.racks.size()];
+            }
+            racks.value.push_back(std::move(rack));
+        }
     }
 
     void choose_racks()
@@ -343,10 +380,9 @@ private:
                                                typed.size(),
                                                cli::counted(plan_.brokers.size(), "broker")),
                                    "each rack needs at least one broker");
-        auto const described = racks_of(plan_.brokers, !plan_.target.zookeeper);
+        auto const described = described_broker_racks();
         plan_.racks = typed.empty() ? described.value : typed;
         plan_.assumed.racks = typed.empty() ? described.reason : "";
-        plan_.controller_racks = racks_of(plan_.controllers, false);
         for (auto const& [id, simulated] : plan_.broker_ids) {
             auto const index = static_cast<std::size_t>(simulated - plan_.first_id);
             auto const& rack = inventory_.servers.at(id).rack;
@@ -354,11 +390,7 @@ private:
                 rack->value != typed[index % typed.size()])
                 merge_.ledger.difference(*rack, "overridden by --racks");
         }
-        // Placeholder zones must match those of the brokers, so that they fail together.
-        if (!typed.empty() && !plan_.controller_racks.reason.empty()) {
-            plan_.controller_racks = assume(typed, "the racks of the brokers");
-            plan_.controller_racks.value.resize(std::min(typed.size(), plan_.controllers.size()));
-        }
+        choose_quorum_racks(described.value);
     }
 
     Merge& merge_;

@@ -49,18 +49,36 @@ std::int64_t longest_controller_millis(ClusterPlan const& plan, std::string_view
     return std::min<std::int64_t>(longest, 600'000);
 }
 
-// Crashes a healthy broker. A commented step stops the others that have already failed.
-Element first_crash_step(ClusterPlan const& plan, std::int64_t second)
+// Avoids the brokers that have already failed in the real cluster.
+std::string healthy_leader_of(WrittenTopic const& topic, ClusterPlan const& plan)
 {
-    std::int32_t id = plan.first_id;
-    while (plan.failed_brokers.contains(id) && id + 1 < plan.first_id + plan.broker_count())
-        ++id;
-    Element crash = outage_step(second, "crash", fmt::format("broker:{}", id));
+    for (std::vector<std::int32_t> const& replicas : topic.assignment)
+        if (!plan.failed_brokers.contains(replicas.front()))
+            return fmt::format("broker:{}", replicas.front());
+    return fmt::format("leader:{}-0", topic.name);
+}
+
+// A commented step stops the brokers that have already failed.
+Element first_crash_step(ClusterPlan const& plan, WrittenTopic const& topic, std::int64_t second)
+{
+    Element crash = outage_step(second, "crash", healthy_leader_of(topic, plan));
     if (!plan.failed_brokers.empty())
         crash.comment = fmt::format(
             R"({{ "at": "{}s", "do": "shutdown", "target": [ "broker:{}" ], "for": "40s" }},)",
             second - 10, fmt::join(plan.failed_brokers, R"(", "broker:)"));
     return crash;
+}
+
+// An operator also rolls the quorum, and waits for each readiness probe.
+std::int64_t operator_wait_seconds(ClusterPlan const& plan)
+{
+    std::int64_t const quorum = plan.combined ? 0 : plan.quorum_size.value;
+    std::int64_t const probe = plan.readiness_seconds ? plan.readiness_seconds->value : 0;
+    // After five minutes, the operator gives up until its next reconciliation.
+    std::int64_t const beyond_default =
+        std::max<std::int64_t>(probe - 15, 0) + (probe >= 300 ? 120 : 0);
+    // The crashed broker must become ready first.
+    return (10 + beyond_default) * (plan.broker_count() + 1) + (25 + beyond_default) * quorum;
 }
 
 }  // namespace
@@ -78,7 +96,8 @@ std::int64_t setup_delay_seconds(ClusterPlan const& plan)
                                   0);
 }
 
-FaultTimeline make_fault_timeline(ClusterPlan const& plan)
+FaultTimeline make_fault_timeline(ClusterPlan const& plan, WrittenTopic const& topic,
+                                  Ledger& ledger)
 {
     constexpr std::int32_t most_rolled_brokers = 12;  // Keeps the first run short.
     // A broker that restarts after a crash must wait for its old session to expire.
@@ -86,8 +105,8 @@ FaultTimeline make_fault_timeline(ClusterPlan const& plan)
         plan, plan.target.zookeeper ? "zookeeper.session.timeout.ms" : "broker.session.timeout.ms");
     std::int64_t const extra_wait = std::max<std::int64_t>(session / 1000 - 18, 0);
     std::int64_t const delay = setup_delay_seconds(plan);
-    Element timeline = Element::array("timeline", {first_crash_step(plan, delay + 30)});
-    timeline.comment = "Faults to inject: a broker crashes";
+    Element timeline = Element::array("timeline", {first_crash_step(plan, topic, delay + 30)});
+    timeline.comment = "Faults to inject: a partition leader crashes";
     std::int64_t second = delay + 70 + extra_wait;
     if (std::string const rack = rack_to_fail(plan.racks); !rack.empty()) {
         timeline.comment += ", then a rack loses power";
@@ -99,12 +118,17 @@ FaultTimeline make_fault_timeline(ClusterPlan const& plan)
         Element& restart = timeline.add(timeline_step(second, "rolling-restart"));
         second += (15 + extra_wait) * plan.broker_count();
         if (plan.restart_policy) {
-            restart.add(
+            Element& with = restart.add(
                 Element::object("with", {Element::text("policy", plan.restart_policy->value)}));
-            // An operator also rolls the quorum, and waits for each readiness probe.
-            second +=
-                10 + 10 * plan.broker_count() + (plan.combined ? 0 : 25 * plan.quorum_size.value);
+            if (auto const& probe = plan.readiness_seconds)
+                with.add(Element::text("readinessDelay", fmt::format("{}s", probe->value)))
+                    .attribute_to(*probe);
+            second += operator_wait_seconds(plan);
         }
+    } else if (plan.readiness_seconds) {
+        ledger.difference(plan.readiness_seconds->origin, "",
+                          "the scenario has no rolling restart; if you add one, set its "
+                          "readinessDelay to this value");
     }
     timeline.comment += '.';
     if (delay > 0)

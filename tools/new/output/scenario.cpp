@@ -41,6 +41,13 @@ Element default_machine_member()
     return machine;
 }
 
+void add_quorum_racks(Element& quorum, ClusterPlan const& plan)
+{
+    if (!plan.quorum_racks.value.empty())
+        quorum.add(Element::texts("racks", plan.quorum_racks.value))
+            .attribute_to(plan.quorum_racks);
+}
+
 Element controllers_section(ClusterPlan const& plan)
 {
     Element controllers = Element::object("controllers");
@@ -53,9 +60,7 @@ Element controllers_section(ClusterPlan const& plan)
         controllers.add(Element::literal("combined", "true"));
     else if (plan.target.machine)
         controllers.add(default_machine_member());
-    if (!plan.controller_racks.value.empty())
-        controllers.add(Element::texts("racks", plan.controller_racks.value))
-            .attribute_to(plan.controller_racks);
+    add_quorum_racks(controllers, plan);
     return controllers;
 }
 
@@ -132,6 +137,7 @@ Element cluster_section(ClusterPlan const& plan)
     if (plan.target.zookeeper) {
         Element& zookeeper = cluster.add(Element::object("zookeeper"));
         add_count_member(zookeeper, "count", plan.quorum_size);
+        add_quorum_racks(zookeeper, plan);
         zookeeper.add_unless_empty(numeric_config("config", plan.zookeeper_config));
     }
     cluster.add(brokers_section(plan));
@@ -256,7 +262,7 @@ Element expect_section()
 Element make_scenario(Facts const& facts, ClusterPlan const& plan, Ledger& ledger)
 {
     Workloads workloads = make_workloads(facts, plan, ledger);
-    FaultTimeline faults = make_fault_timeline(plan);
+    FaultTimeline faults = make_fault_timeline(plan, workloads.weakest_topic, ledger);
     std::vector<Element>& steps = faults.section.children;
     steps.insert(steps.begin(), workloads.steps.begin(), workloads.steps.end());
     Element root = Element::object("");

@@ -168,6 +168,13 @@ Workloads make_workloads(Facts const& facts, ClusterPlan const& plan, Ledger& le
     for (PlannedConsumer& consumer : consumers)
         writer.add_consumer(std::move(consumer));
     Workloads result = writer.finish();
+    std::string const& weakest =
+        *std::ranges::min_element(written, {}, [&](std::string const& name) {
+            return topics.at(name)->replication_factor.value;
+        });
+    result.weakest_topic = {
+        kafka::expand_range(weakest).value.value_or(std::vector{weakest}).front(),
+        topics.at(weakest)->assignment.value};
     result.section.assumed = "records have 1,000 distinct keys and values of 100 bytes, and Java "
                              "clients have the cluster's Kafka version";
     result.section.comment =

@@ -5,12 +5,14 @@
 
 #include "tools/new/merge/plan.h"
 #include "tools/new/output/element.h"
+#include "tools/new/output/faults.h"
 
 namespace odradek::importer {
 
 struct Workloads {
     Element section{};
     std::vector<Element> steps{};  // The first steps of the timeline.
+    WrittenTopic weakest_topic{};  // The first of those with the fewest replicas.
 };
 
 Workloads make_workloads(Facts const& facts, ClusterPlan const& plan, Ledger& ledger);

@@ -53,16 +53,6 @@ void add_deployed_node(NodeFacts node, Facts& facts)
     facts.nodes.push_back(std::move(node));
 }
 
-Setting assumed_rack(std::size_t index, std::vector<std::string> zones, Origin const& origin)
-{
-    std::string reason = "the brokers are spread evenly over the zones of their node affinity";
-    if (zones.empty()) {
-        zones = {"zone-a", "zone-b", "zone-c"};
-        reason = "rack awareness is enabled, but the input does not name the zones";
-    }
-    return {{zones[index % zones.size()], origin, Precedence::assumed, reason}, "broker.rack"};
-}
-
 SupervisorFacts default_supervisor(std::string const& platform, Origin const& origin,
                                    std::array<sim::Duration, 4> const& times)
 {

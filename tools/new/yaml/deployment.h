@@ -23,9 +23,6 @@ void drop_overridden(Settings& settings, Facts& facts);
 // Refuses an excessive number of nodes or settings.
 void add_deployed_node(NodeFacts node, Facts& facts);
 
-// The rack of the broker with the given index. Without known zones, three are assumed.
-Setting assumed_rack(std::size_t index, std::vector<std::string> zones, Origin const& origin);
-
 // The times are in the order of the fields of SupervisorFacts.
 SupervisorFacts default_supervisor(std::string const& platform, Origin const& origin,
                                    std::array<sim::Duration, 4> const& times);

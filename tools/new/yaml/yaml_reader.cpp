@@ -77,7 +77,10 @@ void flatten_spring_yaml(YamlNode const& node, std::string const& path, Settings
 {
     if (path.size() > 500)
         refuse(node.origin, "the property name has more than 500 characters", "shorten it");
-    if (node.children.empty())
+    // A null in SPRING_APPLICATION_JSON does not override other sources.
+    if (node.kind == YamlNode::Kind::null && node.origin.file == spring_json_origin)
+        return;
+    if (node.children.empty() && !path.empty())
         settings.push_back({{node.text, node.origin}, path});
     std::size_t index = 0;
     for (YamlNode const& child : node.children) {
@@ -174,6 +177,23 @@ struct DeploymentDocuments {
 };
 
 }  // namespace
+
+Settings read_spring_json(Variables const& variables, Facts& facts)
+{
+    VariableLookup const lookup = lookup_in(variables);
+    std::optional<std::string> json = lookup("spring.application.json");
+    if (!json)
+        json = lookup("SPRING_APPLICATION_JSON");
+    if (!json || json->empty())
+        return {};
+    if (!trim(*json).starts_with('{'))
+        refuse({spring_json_origin}, "the value is not a JSON object",
+               R"(write it like {"spring.kafka.producer.acks":"1"})");
+    Settings settings;
+    for (YamlNode const& document : parse_yaml({spring_json_origin, *json}, facts))
+        flatten_spring_yaml(document, "", settings);
+    return settings;
+}
 
 std::vector<SpringDocument> read_yaml(std::vector<InputFile> const& files,
                                       ReadOptions const& options, Facts& facts)

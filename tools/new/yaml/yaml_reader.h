@@ -14,4 +14,7 @@ namespace odradek::importer {
 [[nodiscard]] std::vector<SpringDocument> read_yaml(std::vector<InputFile> const& files,
                                                     ReadOptions const& options, Facts& facts);
 
+// The properties in the variable SPRING_APPLICATION_JSON, if it is set.
+[[nodiscard]] Settings read_spring_json(Variables const& variables, Facts& facts);
+
 }  // namespace odradek::importer

@@ -9,6 +9,7 @@
 #include "tools/new/yaml/deployment.h"
 #include "tools/new/yaml/kafka_image.h"
 #include "tools/new/yaml/topic_script.h"
+#include "tools/new/yaml/zones.h"
 
 namespace odradek::importer {
 namespace {
@@ -93,13 +94,20 @@ ChartGeneration chart_generation(YamlNode const& values, std::optional<kafka::Ka
                : ChartGeneration::since_32;
 }
 
+bool has_rack_awareness(YamlNode const& values, FieldReader const& read)
+{
+    return read.flag(values.at("brokerRackAwareness.enabled"), false) ||
+           !read.text(values["brokerRackAssignment"]).empty();
+}
+
 class BitnamiChart {
 public:
     BitnamiChart(YamlNode const& values, FieldReader const& read)
         : values_{values},
           read_{read},
           version_{leading_version(read.text(values.at("image.tag")))},
-          generation_{chart_generation(values, version_)}
+          generation_{chart_generation(values, version_)},
+          zones_{has_rack_awareness(values, read) ? standard_zone_label : "", values.origin, read}
     {
     }
 
@@ -112,6 +120,7 @@ public:
             add_group(values_, roles.empty() ? "broker,controller" : roles, 1, 0);
         } else {
             bool const dedicated = read_.flag(values_.at("controller.controllerOnly"), false);
+            zones_.add_controller_zones(values_["controller"]);
             add_group(values_["broker"], "broker", 0, 100);
             add_group(values_["controller"], dedicated ? "controller" : "broker,controller", 3, 0);
             for (auto const* key : {"replicaCount", "persistence", "terminationGracePeriodSeconds"})
@@ -173,6 +182,7 @@ private:
         if (!zookeeper["enabled"])
             zookeeper_.front().reason =
                 "Bitnami's chart used ZooKeeper by default until version 21";
+        zones_.place_zookeeper(zookeeper);
         YamlNode const& replicas = zookeeper["replicaCount"];
         read_.facts.zookeeper_counts.push_back(
             fact(read_.number(replicas, 1, max_deployed_nodes), replicas));
@@ -321,16 +331,13 @@ private:
         add_kubelet(group["terminationGracePeriodSeconds"], origin, read_);
         if (YamlNode const& scaling = group.at("autoscaling.hpa.enabled"); scaling.text == "true")
             read_.difference(scaling, "autoscaling is not simulated");
-        bool const racks = read_.flag(values_.at("brokerRackAwareness.enabled"), false) ||
-                           !read_.text(values_["brokerRackAssignment"]).empty();
         for (int id = first; id < first + size; ++id) {
             NodeFacts node = model;
             node.settings.push_back(
                 {fact(std::to_string(id), replicas), kraft ? "node.id" : "broker.id"});
             if (!ids_.insert(id).second)
                 refuse(origin, "the IDs of controllers and brokers overlap", "change minId");
-            if (racks && roles != "controller")
-                node.settings.push_back(assumed_rack(brokers_, {}, origin));
+            zones_.place(node, id, roles, group);
             brokers_ += roles == "controller" ? 0 : 1;
             controllers_ += roles == "broker" ? 0 : 1;
             add_deployed_node(std::move(node), read_.facts);
@@ -341,6 +348,7 @@ private:
     FieldReader const& read_;
     std::optional<kafka::KafkaVersion> version_;
     ChartGeneration generation_;
+    ZonePlacement zones_;
     Settings zookeeper_;  // Has zookeeper.connect, unless the cluster uses KRaft.
     std::set<int> ids_;
     std::size_t brokers_{0};

@@ -72,8 +72,9 @@ public:
         });
         require_one_cluster();
         for (ComposeServer const& server : servers_)
-            std::erase_if(read_.facts.nodes,
-                          [&](auto& node) { return node.origin.file == server.mounted_input; });
+            std::erase_if(read_.facts.nodes, [&](auto& node) {
+                return server.mounted_inputs.contains(node.origin.file);
+            });
         for (ComposeServer const& server : servers_)
             add_nodes(server);
         read_version();

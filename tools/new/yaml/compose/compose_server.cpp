@@ -5,6 +5,7 @@
 #include "model/scenario/units.h"
 #include "tools/new/input/input_error.h"
 #include "tools/new/yaml/compose/compose_project.h"
+#include "tools/new/yaml/compose/properties_source.h"
 #include "tools/new/yaml/deployment.h"
 #include "tools/new/yaml/topic_script.h"
 
@@ -15,12 +16,6 @@ std::string service_command(YamlNode const& service, FieldReader const& read)
 {
     return std::string{trim(command_text(service["entrypoint"], read) + " " +
                             command_text(service["command"], read))};
-}
-
-bool runs_image_launcher(std::string const& command)
-{
-    return contains_one_of(command, {"/docker/run", "/docker/configure", "/kafka/run.sh",
-                                     "/entrypoint.sh /run.sh", "start-kafka.sh"});
 }
 
 KafkaImage service_image(YamlNode const& service, FieldReader const& read)
@@ -38,7 +33,8 @@ KafkaImage service_image(YamlNode const& service, FieldReader const& read)
         read.difference(field.otherwise(service).origin, "image", reason);
     };
     YamlNode const& environment = service["environment"];
-    if (image.family == ImageFamily::unknown) {
+    if (image.family == ImageFamily::unknown &&
+        !StartCommand{service_command(service, read)}.is_direct()) {
         std::string convention = "Kafka's own defaults are assumed";
         if (std::ranges::any_of(environment.children,
                                 [](auto& entry) { return entry.key.starts_with("KAFKA_CFG_"); })) {
@@ -56,30 +52,6 @@ KafkaImage service_image(YamlNode const& service, FieldReader const& read)
     if (contains_one_of(reference.text, {"cp-server"}))
         report("Confluent Server is simulated as Apache Kafka");
     return image;
-}
-
-// The mount that provides server.properties, and the path of that file on the host.
-std::pair<YamlNode const*, std::string> mounted_properties(YamlNode const& service,
-                                                           FieldReader const& read)
-{
-    std::pair<YamlNode const*, std::string> found;
-    for (char const* section : {"volumes", "configs"}) {
-        for (YamlNode const& mount : service[section].items()) {
-            auto parts = split_at_any(read.peek(mount).text, ":");
-            if (mount["target"])
-                parts = {read.peek(mount["source"]).text, read.peek(mount["target"]).text};
-            if (parts.size() < 2)
-                continue;
-            std::string_view target = parts[1];
-            target.remove_suffix(target.ends_with('/') ? 1 : 0);
-            if (target.ends_with("/server.properties") || target.ends_with("/kafka.properties"))
-                found = {&mount, parts[0]};
-            else if (contains_one_of(parts[0], {"/", "."}) &&
-                     (target == "/mnt/shared/config" || target.ends_with("/kafka/config")))
-                found = {&mount, parts[0] + "/server.properties"};
-        }
-    }
-    return found;
 }
 
 // The arguments `--override KEY=VALUE` of kafka-server-start.
@@ -146,7 +118,7 @@ bool runs_kafka_server(YamlNode const& service, FieldReader const& read)
     if (contains_one_of(image.substr(image.rfind('/') + 1),
                         {"connect", "schema-registry", "-rest", "-ui", "zookeeper"}))
         return false;
-    if (command.empty() || runs_image_launcher(command))
+    if (command.empty() || StartCommand{command}.runs_launcher())
         return configured || identify_image(image).family != ImageFamily::unknown;
     return configured &&
            !contains_one_of(command, {"kafka-topics", "kafka-console-", "kafka-configs",
@@ -166,27 +138,18 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
             read.difference(file, remedy);
         }
     }
-    auto const [mount, path] = mounted_properties(service, read);
-    for (NodeFacts const& node : read.facts.nodes) {
-        if (mount && refers_to_input(mount->origin, path, node.origin.file)) {
-            server.settings = node.settings;
-            server.mounted_input = node.origin.file;
-            read.use(*mount);
-        }
-    }
-    if (mount && !mount->reported) {
-        remedy = unread_file_message(path);
-        read.difference(*mount, remedy);
-    }
-    std::string const command = service_command(service, read);
-    if (!command.empty())
+    StartCommand const command{service_command(service, read)};
+    std::optional<std::string> const mount = read_mounted_properties(server, command, read);
+    if (mount && server.settings.empty())
+        remedy = unread_file_message(*mount);
+    else if (!mount && !server.mounted_inputs.empty())
+        remedy = "the server does not read its mounted properties file; correct the target path";
+    if (!command.text.empty())
         read.difference(
             service["command"].otherwise(service["entrypoint"]).origin, "command",
             "the files that this start command reads or edits can contain further settings");
-    bool const direct =
-        contains_one_of(command, {"kafka-server-start"}) && !runs_image_launcher(command);
     // Only the image's launcher reads the variables, and Bitnami's prefers a mounted file.
-    if (!direct && !(mount && family == ImageFamily::bitnami)) {
+    if (!command.is_direct() && !(mount && family == ImageFamily::bitnami)) {
         Settings const declared = image_settings(family, service["environment"], read);
         // A setting in an unread env_file would make Apache's image discard its defaults.
         if (!mount && (complete || family != ImageFamily::apache))
@@ -194,6 +157,10 @@ ComposeServer read_compose_server(YamlNode const& service, FieldReader const& re
         server.settings.insert(server.settings.end(), declared.begin(), declared.end());
     }
     append_override_arguments(service, server.settings, read);
+    if (command.is_direct() && !mount) {
+        Settings const stock = stock_properties(server, command, server.settings);
+        server.settings.insert(server.settings.begin(), stock.begin(), stock.end());
+    }
     drop_overridden(server.settings, read.facts);
     if (last_value_of(server.settings, "process.roles").empty() &&
         last_value_of(server.settings, "zookeeper.connect").empty())

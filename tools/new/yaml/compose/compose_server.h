@@ -1,6 +1,8 @@
 // Recognizes the Compose services that run a Kafka server, and derives their configuration.
 #pragma once
 
+#include <set>
+
 #include "tools/new/yaml/kafka_image.h"
 
 namespace odradek::importer {
@@ -9,7 +11,7 @@ struct ComposeServer {
     YamlNode const* service{nullptr};
     KafkaImage image{};
     Settings settings{};
-    std::string mounted_input{};  // The input that the service mounts as its server.properties.
+    std::set<std::string> mounted_inputs{};  // They apply only to the servers that read them.
 };
 
 // True if the variables assign roles, or connect a listening broker to ZooKeeper.

@@ -11,6 +11,7 @@
 #include "tools/new/input/input_error.h"
 #include "tools/new/yaml/deployment.h"
 #include "tools/new/yaml/kafka_image.h"
+#include "tools/new/yaml/zones.h"
 
 namespace odradek::importer {
 namespace {
@@ -126,20 +127,6 @@ void read_strimzi_storage(StrimziPool const& pool, NodeFacts& node, FieldReader 
                                                  "Strimzi's choice among the JBOD volumes"));
 }
 
-std::vector<std::string> affinity_zones(YamlNode const& pod, std::string const& topology_key,
-                                        FieldReader const& read)
-{
-    std::set<std::string> zones;
-    YamlNode const& affinity =
-        pod.at("affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution");
-    for (YamlNode const& term : affinity["nodeSelectorTerms"].items())
-        for (YamlNode const& match : term["matchExpressions"].items())
-            if (match["key"].text == topology_key && match["operator"].text == "In")
-                for (YamlNode const& zone : match["values"].items())
-                    zones.insert(read.text(zone));
-    return {zones.begin(), zones.end()};
-}
-
 // Before Strimzi 0.49, which runs Kafka 4.0 and 4.1, any template of a pool hides the cluster's.
 YamlNode const& strimzi_pod_template(YamlNode const& spec, YamlNode const& kafka_spec,
                                      FieldReader const& read)
@@ -155,9 +142,8 @@ YamlNode const& strimzi_pod_template(YamlNode const& spec, YamlNode const& kafka
     return shared;
 }
 
-// `brokers` counts the brokers of all pools that have a rack so far.
 void add_strimzi_pool(StrimziPool const& pool, YamlNode const& kafka_spec, Settings settings,
-                      std::size_t& brokers, FieldReader const& read)
+                      ZonePlacement& zones, FieldReader const& read)
 {
     YamlNode const& spec = *pool.spec;
     YamlNode const& pod = strimzi_pod_template(spec, kafka_spec, read);
@@ -170,9 +156,6 @@ void add_strimzi_pool(StrimziPool const& pool, YamlNode const& kafka_spec, Setti
                "import it as it is before or after the migration");
     NodeFacts shared{.origin = spec.origin, .settings = std::move(settings)};
     read_strimzi_storage(pool, shared, read);
-    YamlNode const& rack = kafka_spec["rack"];
-    std::string const topology_key = read.text(rack["topologyKey"]);
-    auto const zones = affinity_zones(pod, topology_key, read);
     for (std::int32_t const id : pool.ids) {
         NodeFacts node = shared;
         Setting identity{{std::to_string(id), spec["replicas"].origin},
@@ -182,11 +165,7 @@ void add_strimzi_pool(StrimziPool const& pool, YamlNode const& kafka_spec, Setti
             identity.reason = "without status.nodeIds, node pools are numbered in name order";
         }
         node.settings.push_back(identity);
-        if (rack && pool.roles != "controller") {
-            node.settings.push_back(assumed_rack(brokers++, zones, rack.origin));
-            if (zones.empty() && topology_key == "kubernetes.io/hostname")
-                node.settings.back().value = "host-" + std::to_string(id);
-        }
+        zones.place(node, id, pool.roles, pod);
         add_deployed_node(std::move(node), read.facts);
     }
 }
@@ -229,9 +208,16 @@ void read_strimzi_nodes(YamlNode const& cluster, YamlNodes pools, Settings const
     std::ranges::sort(groups, {}, [](auto& pool) {
         return std::pair{pool.roles == "controller", *pool.ids.begin()};
     });
-    std::size_t brokers = 0;
+    YamlNode const& rack = spec["rack"];
+    std::string const label = read.text(rack["topologyKey"]);
+    ZonePlacement zones{rack && label.empty() ? standard_zone_label : label, rack.origin, read};
+    if (!kraft)
+        zones.place_zookeeper(cluster.at("spec.zookeeper.template.pod"));
     for (StrimziPool const& pool : groups)
-        add_strimzi_pool(pool, spec, settings, brokers, read);
+        if (pool.roles == "controller")
+            zones.add_controller_zones(strimzi_pod_template(*pool.spec, spec, read));
+    for (StrimziPool const& pool : groups)
+        add_strimzi_pool(pool, spec, settings, zones, read);
 }
 
 }  // namespace odradek::importer

@@ -107,6 +107,8 @@ void read_strimzi_kafka(YamlNode const& cluster, YamlNodes const& pools, FieldRe
         refuse(listed.origin, "the cluster has more node pools than the inputs",
                "add them with --from");
     facts.restart_policies.push_back({"strimzi", cluster.origin});
+    if (YamlNode const& delay = spec.at("readinessProbe.initialDelaySeconds"))
+        facts.readiness_seconds = {read.number(delay, 0, 24 * 3600), delay.origin};
     auto const* const misplaced =
         "not imported: Strimzi reads settings only from spec.kafka.config";
     read.difference(cluster.at("spec.config"), misplaced);
