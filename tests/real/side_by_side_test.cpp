@@ -10,10 +10,12 @@
 #include <nlohmann/json.hpp>
 
 #include "model/scenario/reader.h"
+#include "tools/museum/museum.h"
 #include "tools/real/comparison/compared_metrics.h"
 #include "tools/real/comparison/real_json.h"
 #include "tools/real/comparison/without_leader.h"
 #include "tools/real/servers/health_check.h"
+#include "tools/real/verdict/send_baseline.h"
 #include "tools/run/load.h"
 
 namespace odradek::tests::side_by_side_test {
@@ -287,6 +289,33 @@ TEST_CASE("a real run that does not recover is inconclusive, unless it is violat
     sides.real.record.result.verdict = kafka::RunResult::Verdict::violated;
     cli::mark_not_recovered(sides.real.record, "broker-1 is not back");
     CHECK(cli::code_of(sides) == cli::ExitCode::violated);
+}
+
+TEST_CASE("a real run is inconclusive if a producer sent far fewer records than in every seed")
+{
+    auto const code = [](std::uint64_t real, std::uint64_t in_one_seed) {
+        RealComparison sides = sides_of_a_shop();
+        sides.real.record.result.clients[0].records_sent = real;
+        sides.simulated[1].record.result.clients[0].records_sent = in_one_seed;
+        cli::check_records_sent(sides.real.record, sides.simulated);
+        return cli::code_of(sides);
+    };
+    CHECK(code(1, 140) == cli::ExitCode::inconclusive);
+    CHECK(code(0, 1) == cli::ExitCode::inconclusive);
+    CHECK(code(100, 140) == cli::ExitCode::held);
+    CHECK(code(0, 0) == cli::ExitCode::held);
+}
+
+TEST_CASE("an exhibit is inconclusive only if no conclusive run contradicts it")
+{
+    cli::Visit visit;
+    visit.flawed.emplace_back().outcome = Outcome::inconclusive;
+    CHECK(visit.inconclusive());
+    visit.fixed.emplace_back().outcome = Outcome::violated;
+    CHECK_FALSE(visit.inconclusive());
+    visit.fixed.clear();
+    visit.flawed.emplace_back().outcome = Outcome::held;
+    CHECK_FALSE(visit.inconclusive());
 }
 
 TEST_CASE("a producer is stalled until it gets an acknowledgement after healing, or is killed")

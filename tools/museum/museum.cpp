@@ -187,7 +187,11 @@ ExitCode run_on_real_brokers(MuseumArguments const& arguments,
     std::vector<Visit> const visits = entry_points.real_exhibits(
         exhibits, {arguments.real, arguments, options.format, options.seeds, options.fix_seeds,
                    arguments.real_out});
-    ExitCode const code = code_of(visits);
+    ExitCode code = code_of(visits);
+    if (code == ExitCode::violated && std::ranges::all_of(visits, [](Visit const& visit) {
+            return visit.good() || visit.inconclusive();
+        }))
+        code = ExitCode::inconclusive;
     if (options.format == Format::json)
         fmt::print("{}", visits_json(visits, code));
     else if (options.format == Format::tsv)

@@ -62,6 +62,8 @@ struct Visit {
     // Of `flawed` or `fixed`: a bug of ours ended a run.
     Attempt const* broken() const;
     bool good() const;
+    // Not good, but only because of inconclusive runs.
+    bool inconclusive() const;
 };
 
 // What its judges said of a run.

@@ -17,6 +17,7 @@
 #include "tools/real/verdict/checked_invariants.h"
 #include "tools/reference/gallery.h"
 #include "tools/run/load.h"
+#include "tools/run/words.h"
 #include "tools/terminal/signals.h"
 #include "tools/text/counted.h"
 #include "tools/text/paragraph.h"
@@ -93,6 +94,8 @@ std::string outcome_text(Attempt const& attempt, bool is_control, Paint const& p
         text += paragraph("    ", 4, attempt.error);
     if (is_control && attempt.holds())
         text += fmt::format("    {}\n", paint.good("no violation"));
+    else if (!attempt.caught() && attempt.outcome == Outcome::inconclusive)
+        text += fmt::format("    {}\n", paint.warning("the run is inconclusive"));
     else if (!is_control && !attempt.caught())
         text += fmt::format("    {}\n", paint.bad("the bug was not detected"));
     return text;
@@ -108,6 +111,24 @@ std::string control_text(FoundExhibit const& found)
                ? fmt::format("the same scenario with {} at {}", found.fixed, exhibit.pointer())
                : fmt::format("the same scenario with {} set to {}", exhibit.changed,
                              found.fixed.empty() ? "its default" : found.fixed);
+}
+
+// An interruption during startup is an outcome too, so that earlier attempts are still reported.
+RealRun run_real_attempt(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
+                         KafkaHome const& kafka, std::string const& out)
+{
+    constexpr std::uint64_t baseline_seeds = 10;
+    try {
+        auto const baseline = simulate_seeds(scenario, seed, baseline_seeds, [](std::size_t) {});
+        if (!interrupted_flag())
+            return run_for_real(scenario, kafka, out, baseline);
+    } catch (UserError const&) {
+        if (!interrupted_flag())
+            throw;
+    }
+    RealRun run;
+    run.record.outcome = Outcome::interrupted;
+    return run;
 }
 
 }  // namespace
@@ -172,10 +193,10 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         say(fmt::format("{}, run {} of {}{}: {}", staged.exhibit.name, i + 1, all,
                         is_control ? " (control)" : "", to_string(estimate_resources(*scenario))));
         RealRun run =
-            run_for_real(scenario, kafka,
-                         plan.out.empty() ? ""
-                                          : fmt::format("{}/{}-{}", plan.out,
-                                                        is_control ? "control" : "bug", seed));
+            run_real_attempt(scenario, seed, kafka,
+                             plan.out.empty() ? ""
+                                              : fmt::format("{}/{}-{}", plan.out,
+                                                            is_control ? "control" : "bug", seed));
         if (!run.record.storage_failure.empty())
             fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
                        run.record.storage_failure);
@@ -188,8 +209,12 @@ RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
         for (kafka::Notice const& notice : run.record.result.notices)
             if (!notice.expected)
                 run.happened.push_back({run.record.result.end, notice.what});
-        (is_control ? real.visit.fixed : real.visit.flawed)
-            .push_back(attempt_of(staged.exhibit, run.record));
+        Attempt const& attempt = (is_control ? real.visit.fixed : real.visit.flawed)
+                                     .emplace_back(attempt_of(staged.exhibit, run.record));
+        say(fmt::format("{}, run {} of {}: {}", staged.exhibit.name, i + 1, all,
+                        attempt.caught()
+                            ? "the bug was detected"
+                            : "the bug was not detected; " + word(attempt.outcome, {})));
         (is_control ? real.fixed : real.flawed).push_back(std::move(run.happened));
     }
     return real;
@@ -224,9 +249,10 @@ std::string real_visit_text(RealVisit const& real, KafkaHome const& kafka, bool 
                                      : fmt::format(", no violation in {} of {}", held,
                                                    counted(visit.fixed.size(), "control"));
     return text + fmt::format("{}  reproduced in {} of {}{}\n",
-                              visit.interrupted ? paint.bad("INTERRUPTED")
-                              : visit.good()    ? paint.good("PASS")
-                                                : paint.bad("FAIL"),
+                              visit.interrupted      ? paint.bad("INTERRUPTED")
+                              : visit.good()         ? paint.good("PASS")
+                              : visit.inconclusive() ? paint.warning("INCONCLUSIVE")
+                                                     : paint.bad("FAIL"),
                               visit.catches(), runs, controls);
 }
 

@@ -48,7 +48,7 @@ struct RealVisitPlan {
     std::string out{};  // Keeps the run folders below bug-SEED/ and control-SEED/, if not empty.
 };
 
-// One run after the other. `say` is told which one begins.
+// One run after the other. `say` gets a line at the start and the end of each.
 RealVisit visit_for_real(FoundExhibit const& staged, KafkaHome const& kafka,
                          RealVisitPlan const& plan,
                          std::function<void(std::string_view)> const& say);

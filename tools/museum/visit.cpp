@@ -185,6 +185,17 @@ bool Visit::good() const
            broken() == nullptr;
 }
 
+bool Visit::inconclusive() const
+{
+    auto const is_undecided = [](Attempt const& attempt) {
+        return !attempt.caught() && attempt.outcome == Outcome::inconclusive;
+    };
+    return !good() && (first_catch() != nullptr || std::ranges::all_of(flawed, is_undecided)) &&
+           std::ranges::all_of(fixed, [&](Attempt const& control) {
+               return control.holds() || is_undecided(control);
+           });
+}
+
 Visit visit_exhibit(FoundExhibit const& found, VisitPlan const& plan, Watch& watch,
                     std::function<void()> const& tick)
 {

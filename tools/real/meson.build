@@ -82,6 +82,7 @@ real_sources = files(
   'verdict/journal.cpp',
   'verdict/real_metrics.cpp',
   'verdict/real_state.cpp',
+  'verdict/send_baseline.cpp',
   'verdict/share_facts.cpp',
   'verdict/storage_results.cpp',
   'verdict/tier_checker.cpp',

@@ -197,7 +197,7 @@ ExitCode run_beside_real(RunArguments const& arguments)
         return ExitCode::interrupted;
     if (!arguments.quiet)
         fmt::print(stderr, "odradek: {}\n", to_string(estimate));
-    sides.real = run_for_real(scenario, kafka, arguments.out);
+    sides.real = run_for_real(scenario, kafka, arguments.out, sides.simulated);
     fmt::print("{}", json ? comparison_json(sides)
                           : comparison_text(sides, arguments.verbose,
                                             Paint{shows_color(arguments.color, stdout)}));

@@ -24,6 +24,7 @@
 #include "tools/real/timeline/stage.h"
 #include "tools/real/verdict/evaluation.h"
 #include "tools/real/verdict/journal_facts.h"
+#include "tools/real/verdict/send_baseline.h"
 #include "tools/real/workloads/client_commands.h"
 #include "tools/run/all_runs.h"
 #include "tools/run/result_json.h"
@@ -119,7 +120,7 @@ public:
     }
 
     // Nothing is written to `out` if it is empty.
-    RealRun run(std::string const& out)
+    RealRun run(std::string const& out, std::vector<SimulatedRun> const& baseline)
     {
         clock_.begin();
         tail_.begin(clock_.zero_ns());
@@ -134,7 +135,7 @@ public:
             happened("interrupted: stopping the servers and ignoring later events");
         else
             settle();
-        return end_run(out);
+        return end_run(out, baseline);
     }
 
 private:
@@ -327,7 +328,7 @@ private:
                                 clients_->log_excerpt()};
     }
 
-    RealRun end_run(std::string const& out)
+    RealRun end_run(std::string const& out, std::vector<SimulatedRun> const& baseline)
     {
         catch_up();
         EndOfRun end;
@@ -356,6 +357,7 @@ private:
             add_notices(evaluation.record, std::move(notices_), scenario_->expect);
             if (!unrecovered_.empty())
                 mark_not_recovered(evaluation.record, unrecovered_);
+            check_records_sent(evaluation.record, baseline);
         }
         if (!out.empty())
             save_folder(out, evaluation, disks);
@@ -430,12 +432,12 @@ private:
 }  // namespace
 
 RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
-                     std::string const& out)
+                     std::string const& out, std::vector<SimulatedRun> const& baseline)
 {
     catch_interrupts();
     if (!out.empty())
         prepare_real_folder(out, *scenario, kafka.release);
-    return RealRunner(scenario, kafka).run(out);
+    return RealRunner(scenario, kafka).run(out, baseline);
 }
 
 }  // namespace odradek::cli

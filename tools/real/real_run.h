@@ -9,6 +9,7 @@
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
 #include "tools/real/comparison/migration_history.h"
+#include "tools/real/comparison/seed_range.h"
 #include "tools/run/one_run.h"
 
 namespace odradek::cli {
@@ -38,8 +39,9 @@ struct RealRun {
 
 // Everything in it can be done for real (tools/real/unsupported.h). `out`: where the run's folder
 // is kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C ends the
-// run in order, and the record says what was seen until then.
+// run in order, and the record says what was seen until then. `baseline` has simulated runs of the
+// same scenario.
 RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
-                     std::string const& out);
+                     std::string const& out, std::vector<SimulatedRun> const& baseline);
 
 }  // namespace odradek::cli

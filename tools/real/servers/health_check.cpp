@@ -30,13 +30,18 @@ std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec
 
 void mark_not_recovered(RunRecord& record, std::string const& problem)
 {
-    kafka::RunResult& result = record.result;
     std::string const what = "the cluster did not recover after the faults were healed: " + problem;
-    result.notices.push_back({"not-recovered", "", what, true});
+    mark_inconclusive(record, {"not-recovered", "", what, true});
+}
+
+void mark_inconclusive(RunRecord& record, kafka::Notice const& notice)
+{
+    kafka::RunResult& result = record.result;
+    result.notices.push_back(notice);
     if (result.verdict != kafka::RunResult::Verdict::held)
         return;
     result.verdict = kafka::RunResult::Verdict::inconclusive;
-    result.inconclusive_because = what;
+    result.inconclusive_because = notice.what;
     record.outcome = Outcome::inconclusive;
 }
 

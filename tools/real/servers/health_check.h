@@ -20,6 +20,9 @@ namespace odradek::cli {
 // Of the brokers and their partitions: "broker-2 is not in sync with orders-0"; empty: all is well.
 std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster);
 
+// Adds the notice, and makes the run inconclusive unless it has failed.
+void mark_inconclusive(RunRecord& record, kafka::Notice const& notice);
+
 // Records that the cluster still had this problem at the end. Such a run is never ok: without an
 // unexpected violation it is inconclusive, because a slow machine may be the cause.
 void mark_not_recovered(RunRecord& record, std::string const& problem);
