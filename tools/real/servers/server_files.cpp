@@ -168,8 +168,6 @@ std::string server_properties(PlannedServer const& server, ServerPorts const& se
     kafka::ConfigMap all;
     // Its default of 128 MB is taken by every broker at once, for keys that a short run never has.
     all["log.cleaner.dedupe.buffer.size"] = "33554432";
-    // As in a simulated run: a topic that was deleted stays so unless the scenario wants it made.
-    all["auto.create.topics.enable"] = "false";
     for (auto const& [name, value] : server.config)
         if (counts(name))
             all[name] =
