@@ -1174,6 +1174,7 @@ importer_tests = [
   'clients_test.py',
   'compose_test.py',
   'features_test.py',
+  'fidelity_test.py',
   'merge_properties_test.py',
   'merge_test.py',
   'mutation_test.py',
