@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import tempfile
 import unittest
 
 from harness import ImportTest, program
@@ -49,6 +50,17 @@ class MinIsr(ImportTest):
     def test_a_described_offsets_topic_keeps_its_value(self):
         text = topic("__consumer_offsets", "1,2,3", config=f"{MIN_ISR}=2")
         self.assertEqual(config(self.imported({"t.txt": text}))[MIN_ISR], "2")
+
+
+class Allowances(ImportTest):
+    def test_only_known_bugs_are_accepted(self):
+        result = self.imported({}, "--kafka=3.9")
+        [entry] = result.scenario["expect"]["allow"]
+        self.assertEqual((entry["cause"], entry.get("violation")), ("known-kafka-bugs", None))
+        done = subprocess.run([program(), "explore", "-", "--faults=1"], input=result.stdout,
+                              capture_output=True, text=True, check=False, cwd=self.enterContext(
+                                  tempfile.TemporaryDirectory()))
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
 
 class QuorumRacks(ImportTest):

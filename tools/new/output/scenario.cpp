@@ -249,8 +249,8 @@ Element expect_section()
     expect.comment = "Pass criteria. Kafka's guarantees are checked by default. Uncomment "
                      "\"metrics\" to also fail the run if a partition is unwritable for too long.";
     Element const allowed = Element::object(
-        "", {Element::text("violation", "committed-offset-monotonic"),
-             Element::text("because", "auto-commits can arrive out of order, as in real Kafka")});
+        "", {Element::text("cause", "known-kafka-bugs"),
+             Element::text("because", "these bugs are in Kafka, not in this configuration")});
     expect.add(Element::array("allow", {allowed})).comment =
         R"("metrics": [ { "metric": "partition.unwritable.time", "max": { "max": "15s" } } ],)";
     expect.add(Element::texts("final", {"all-partitions-online", "isr-full"}));
