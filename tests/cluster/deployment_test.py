@@ -147,6 +147,17 @@ class StrimziRoll(unittest.TestCase):
                            roll("brokers"), supervisor={"backoff": "5m"})
         self.assertEqual(restarts(content)[1], (11, "broker-3"))
 
+    def test_a_stuck_pod_with_the_current_revision_stops_the_roll(self):
+        for target, new_revision, stops in (("brokers", False, True), ("broker:1", True, True),
+                                            ("broker:1", False, False)):
+            with self.subTest(target=target, new_revision=new_revision):
+                restart = roll(target)
+                restart["with"]["newRevision"] = new_revision
+                content = scenario(40, step(4, "crash", "broker:3"), step(6, "crash", "broker:3"),
+                                   restart, min_isr=1, supervisor={"backoff": "5m"})
+                self.assertEqual("reconciliation-failed" in str(result(content)["notices"]), stops)
+                self.assertEqual(any(10 <= at < 40 for at, _ in restarts(content)), not stops)
+
 
 class Partitioners(unittest.TestCase):
     PARTITIONS = 37

@@ -241,6 +241,21 @@ class FoundInKafka(Case):
             bug = index[entry.split()[0]]
             self.assertEqual("| ticket | no ticket found" in entry, not bug.known_from, bug)
             self.assertEqual("| versions | seen on" in entry, bool(bug.real_version), bug)
+            if bug.real_version:
+                self.assertRegex(entry, rf"{bug.exhibit} --real |There is no `--real` command: ")
+
+    def test_the_counts_separate_harm_and_discovery_and_omit_arguable_entries(self):
+        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/museum/claims.py"))
+        text = claims["bug_counts"]([claims["Bug"]("x", "KRaft", *row) for row in (
+            ("", "simulation", "loses", ""), ("", "reading", "blocks", "4.4.0"),
+            ("", "not recorded", "other", ""), ("", "simulation", "not counted", "4.4.0"),
+            ("KAFKA-1", "simulation", "loses", "4.4.0"))])
+        self.assertEqual(re.findall(r"\s(\d+)[\s,]", text.split("|")[0]), list("32130"))
+        self.assertIn("| 1 / 0 / 1 | 1 / 0 / 0 |", text)
+        reasons = claims["PAGE"].read_text(encoding="utf-8").split("\n## Not counted\n")[1]
+        self.assertCountEqual(
+            re.findall(r"^\| `(.*?)`", reasons.split("\n## ")[0], re.M),
+            [bug.exhibit for bug in claims["read_index"]() if bug.effect == "not counted"])
 
     def test_what_real_brokers_cannot_show_is_refused_with_the_reason(self):
         for exhibit, reason in (

@@ -10,42 +10,87 @@ import json
 import re
 import subprocess
 import sys
+import textwrap
+from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "scenarios" / "found-in-kafka.md"
 MODES = {"KRaft": "Kafka 4.x", "ZooKeeper": "Kafka 3.9 with ZooKeeper"}
+DISCOVERIES = {
+    "simulation": "found by simulation",
+    "reading": "found by reading Kafka's code",
+    "report": "taken from a report",
+    "not recorded": "discovery not recorded",
+}
+HARMFUL = ("loses", "duplicates", "blocks")
+NOT_COUNTED = "not counted"
 
 
 class Bug(NamedTuple):
     exhibit: str
     mode: str
     known_from: str  # Empty: new.
+    found_by: str
+    effect: str
     real_version: str  # Empty: not reproduced on real brokers.
 
 
 def read_index() -> list[Bug]:
     section = PAGE.read_text(encoding="utf-8").split("\n## Index\n")[1].split("\n## ")[0]
-    rows = [line.split("|")[1:5] for line in section.splitlines() if line.startswith("| `")]
+    rows = [line.split("|")[1:7] for line in section.splitlines() if line.startswith("| `")]
     bugs = [Bug(*(cell.strip(" `") for cell in row)) for row in rows]
     for bug in bugs:
-        if bug.mode not in MODES:
-            raise ValueError(f"{PAGE}: the mode of {bug.exhibit} must be one of {list(MODES)}")
+        for value, valid in (
+            (bug.mode, [*MODES]),
+            (bug.found_by, [*DISCOVERIES]),
+            (bug.effect, [*HARMFUL, "other", NOT_COUNTED]),
+        ):
+            if value not in valid:
+                raise ValueError(f"{PAGE}: {bug.exhibit} has {value!r}; use one of {valid}")
     return bugs
 
 
-def count_table(bugs: list[Bug]) -> str:
-    lines = ["| | new (no report found) | already known |", "|---|---|---|"]
-    for mode, title in MODES.items():
-        cells = []
-        for known in (False, True):
-            group = [bug for bug in bugs if bug.mode == mode and bool(bug.known_from) == known]
-            real = [bug.real_version for bug in group if bug.real_version]
-            versions = [f"{real.count(each)} on {each}" for each in sorted(set(real), reverse=True)]
-            cells.append((len(group), ", ".join(versions) or "0"))
-        lines.append(f"| **{title}** | **{cells[0][0]}** | **{cells[1][0]}** |")
-        lines.append(f"| of these, reproduced on real brokers | {cells[0][1]} | {cells[1][1]} |")
+def headline(new: list[Bug]) -> str:
+    found = [bug for bug in new if bug.found_by == "simulation"]
+    return textwrap.fill(
+        f"**Odradek reproduces {len(new)} new bugs in Kafka 4.x, of which "
+        f"{sum(bug.effect in HARMFUL for bug in new)} lose, duplicate or block records.** "
+        f"Simulation found {len(found)} of the {len(new)}, and real brokers confirmed "
+        f"{sum(bool(bug.real_version) for bug in found)} of those. "
+        '"New" means that no report was found. It is an upper bound, because '
+        "Kafka's JIRA was not searched.",
+        120,
+    )
+
+
+def bug_counts(index: list[Bug]) -> str:
+    bugs = [bug for bug in index if bug.effect != NOT_COUNTED]
+    columns = {
+        f"{title}, {status}": [
+            bug for bug in bugs if bug.mode == mode and bool(bug.known_from) == (status == "known")
+        ]
+        for mode, title in MODES.items()
+        for status in ("new", "known")
+    }
+
+    def row(title: str, field: Callable[[Bug], object], *values: object) -> str:
+        cells = (
+            " / ".join(str([field(bug) for bug in column].count(value)) for value in values)
+            for column in columns.values()
+        )
+        return f"| {title} | {' | '.join(cells)} |"
+
+    lines = [
+        headline(columns["Kafka 4.x, new"]) + "\n",
+        f"| | {' | '.join(columns)} |",
+        "|---" * (len(columns) + 1) + "|",
+        row("**bugs**", bool, True),
+        row("lose / duplicate / block records", lambda bug: bug.effect, *HARMFUL),
+        row("reproduced on real brokers", lambda bug: bool(bug.real_version), True),
+        *(row(title, lambda bug: bug.found_by, way) for way, title in DISCOVERIES.items()),
+    ]
     return "\n\n" + "\n".join(lines) + "\n\n"
 
 
@@ -58,7 +103,7 @@ def with_block(text: str, name: str, content: str) -> str:
 
 def current_pages(exhibits: int) -> dict[Path, str]:
     readme = ROOT / "README.md"
-    table = count_table(read_index())
+    table = bug_counts(read_index())
     pages = {
         path: with_block(path.read_text(encoding="utf-8"), "bug counts", table)
         for path in (readme, PAGE)

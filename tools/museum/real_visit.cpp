@@ -42,7 +42,7 @@ constexpr std::array<NotStaged, 6> not_staged{{
      "the bug only makes the coordinator's memory differ from its log, which no API exposes"},
     {"producer-begins-at-zero",
      "earlier attempts never hit the window between a producer's first two batches"},
-    {"shared-quota-is-owed", "real runs give each client its own client.id; the bug was observed "
+    {"shared-quota-is-owed", "real runs do not check client-quota-held; the behaviour was observed "
                              "on 4.1.2 with other clients"},
     {"stale-epoch-registers-again", "it occurs in only about one run in a thousand"},
     {"target-counts-as-owned",
