@@ -103,7 +103,8 @@ void Cluster::collect_results(check::ClusterEnd const& end)
         if (auto const asked = parts_->operators.requests().find(done.request);
             asked != parts_->operators.requests().end())
             result_.availability.requests.push_back(
-                {done.what, parts_->availability.done_at(now(), done) - asked->second.at});
+                {done.what,
+                 parts_->availability.done_at(now(), asked->second.at, done) - asked->second.at});
 }
 
 void Cluster::finish(check::ClusterEnd const& end)

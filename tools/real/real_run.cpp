@@ -383,7 +383,7 @@ private:
             answer.what = request.what;
             answer.at = request.answered;
             waited.requests.push_back(
-                {request.what, availability_.done_at(end, answer) - request.asked});
+                {request.what, availability_.done_at(end, request.asked, answer) - request.asked});
         }
         return waited;
     }

@@ -11,7 +11,7 @@ void Availability::see(sim::Instant now, Observation const& fact)
     if (auto const* const created = get_if<TopicCreated>(&fact))
         topics_[created->name].reset();
     else if (auto const* const deleted = get_if<TopicDeleted>(&fact))
-        topics_[deleted->name] = now;
+        topics_[deleted->name] = deletions_.emplace_back(deleted->name, now).second;
 }
 
 void Availability::has_controller(sim::Instant now, bool there)
@@ -25,8 +25,12 @@ void Availability::has_controller(sim::Instant now, bool there)
     }
 }
 
-sim::Instant Availability::done_at(sim::Instant now, AdminResult const& answer) const
+sim::Instant Availability::done_at(sim::Instant now, sim::Instant asked,
+                                   AdminResult const& answer) const
 {
+    for (auto const& [name, at] : deletions_)
+        if (answer.error == Error::none && at >= asked && answer.what == "delete topic " + name)
+            return std::max(answer.at, at);
     for (auto const& [name, gone] : topics_)
         if (answer.error == Error::none && answer.what == "delete topic " + name)
             return std::max(answer.at, gone.value_or(now));

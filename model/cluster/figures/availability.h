@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "model/client/admin/admin.h"
 #include "model/cluster/result.h"
@@ -26,10 +27,11 @@ public:
     // Without what of the run came before the first controller.
     AvailabilityResult result(sim::Instant now) const;
     // When it was so. With ZooKeeper a topic is there for long after its deletion was confirmed.
-    sim::Instant done_at(sim::Instant now, AdminResult const& answer) const;
+    sim::Instant done_at(sim::Instant now, sim::Instant asked, AdminResult const& answer) const;
 
 private:
     std::map<std::string, std::optional<sim::Instant>> topics_;  // By name; since when it is gone.
+    std::vector<std::pair<std::string, sim::Instant>> deletions_;  // Also of recreated topics.
     AvailabilityResult result_;
     bool has_begun_{false};
     std::optional<sim::Instant> without_controller_;
