@@ -256,6 +256,7 @@ struct CleanRestartDetails {
     std::optional<KafkaVersion> kafka;  // Which it has from then on; empty: as before.
     RestartPolicy policy{RestartPolicy::in_sync};
     sim::Duration readiness_delay{15'000'000'000};  // Only for RestartPolicy::strimzi.
+    bool new_revision{true};  // The same. False: the roll does not change the pods.
 
     bool operator==(CleanRestartDetails const&) const = default;
 };

@@ -85,14 +85,21 @@ constexpr std::array rolling_restart_fields{
         "readinessDelay", "Minimum time from a server's start until it is ready, like the "
                           "initialDelaySeconds of a readiness probe. Requires policy \"strimzi\".")
         .quiet(),
+    field<&CleanRestartDetails::new_revision>(
+        "newRevision", "Whether the roll changes the pods of its targets. Set it to false for a "
+                       "manual rolling update, which fails at a pod in a crash loop. Requires "
+                       "policy \"strimzi\".")
+        .quiet(),
 };
 
 bool check_rolling_restart(Decoder& decoder, Fields& fields, CleanRestartDetails& details)
 {
-    Node const* const delay = fields.get("readinessDelay");
-    if (delay != nullptr && details.policy != RestartPolicy::strimzi && fields.is_sound("policy"))
-        decoder.error(*delay, R"("readinessDelay" requires "policy": "strimzi")",
-                      "set the policy, or remove this field");
+    for (char const* const name : {"readinessDelay", "newRevision"})
+        if (Node const* const given = fields.get(name); given != nullptr &&
+                                                        details.policy != RestartPolicy::strimzi &&
+                                                        fields.is_sound("policy"))
+            decoder.error(*given, fmt::format(R"("{}" requires "policy": "strimzi")", name),
+                          "set the policy, or remove this field");
     return true;
 }
 

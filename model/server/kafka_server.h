@@ -53,6 +53,7 @@ public:
 
     // -- For judges, reports and tests --------------------------------------------------------
     std::optional<NodeId> kraft_controller() const { return kraft_controller_; }
+    bool recovers_logs() const { return life_ == Life::recovering; }
     std::tuple<Broker const*, KafkaController const*, zookeeper::Client const*> parts() const
     {
         return {&broker_, &controller_, &client_};

@@ -90,6 +90,34 @@ bool StrimziRoller::is_ready(NodeId node) const
     return broker == nullptr || broker->serves();
 }
 
+// Its pod is in CrashLoopBackOff.
+bool StrimziRoller::is_stuck(NodeId node) const
+{
+    Supervision const& pod = states[node].supervision;
+    return pod.restart_at && pod.backoff;
+}
+
+// The operator gets the broker's state from an agent in its process.
+bool StrimziRoller::recovers_logs(NodeId node) const
+{
+    if (context.engine.state(node) != sim::ProcessState::running)
+        return false;
+    Process const& process = context.engine.process(node);
+    if (auto const* const server = process.as<KafkaServer>())
+        return server->recovers_logs();
+    auto const* const lifecycle = process.as<BrokerLifecycle>();
+    return lifecycle != nullptr && lifecycle->state() == BrokerLifecycle::State::recovery;
+}
+
+// An identical pod would be stuck too, so the operator restarts neither it nor any other.
+void StrimziRoller::abort_at_stuck_pod(NodeId node)
+{
+    round.reconciliation.obstacle =
+        context.cluster.name(node) + " is in a crash loop, and its pod has the current revision";
+    round.reconciliation.queue.clear();
+    fail_reconciliation();
+}
+
 // Queues the remaining servers of the next role, unready ones first.
 bool StrimziRoller::plan_attempts()
 {
@@ -108,9 +136,14 @@ bool StrimziRoller::plan_attempts()
     using Role = Roster::Role;
     for (Role const role : {Role::zookeeper, Role::controller, Role::broker}) {
         for (NodeId const node : context.cluster.roster.all(role))
-            if (std::find(round.left.begin(), round.left.end(), node) != round.left.end())
+            if (std::ranges::count(round.left, node) > 0) {
                 state.queue.insert(is_ready(node) ? state.queue.end() : state.queue.begin(),
                                    {node, now});
+            } else if (round.how.new_revision && role != Role::zookeeper && is_stuck(node) &&
+                       std::ranges::count(state.restarted, node) == 0) {
+                abort_at_stuck_pod(node);  // Only a manual roll skips the other servers.
+                return false;
+            }
         if (!state.queue.empty())
             return true;
     }
@@ -122,6 +155,8 @@ std::string StrimziRoller::obstacle(Restarts::Attempt const& attempt) const
     context.observer.before_change();  // Parked fetches have not updated the voters' progress.
     Situation const& cluster = context.cluster;
     NodeId const node = attempt.node;
+    if (recovers_logs(node))
+        return "it is recovering its logs";  // Not even the last attempt forces this restart.
     if (attempt.number < strimzi_attempts) {
         if (!is_ready(node))
             return "it is not ready";
@@ -173,10 +208,13 @@ bool StrimziRoller::select_next()
         return false;
     Restarts::Attempt const attempt = state.queue.front();
     std::string const& name = context.cluster.name(attempt.node);
-    // A pod in CrashLoopBackOff is replaced without any check.
-    Supervision const& pod = states[attempt.node].supervision;
-    bool const is_stuck = !state.waiting_since && pod.restart_at && pod.backoff;
-    if (!is_stuck && !is_ready(attempt.node)) {
+    // A stuck pod with an old revision is replaced without any check.
+    bool const is_forced = !state.waiting_since && is_stuck(attempt.node);
+    if (is_forced && !round.how.new_revision) {
+        abort_at_stuck_pod(attempt.node);
+        return false;
+    }
+    if (!is_forced && !is_ready(attempt.node)) {
         if (!state.waiting_since) {
             state.waiting_since = now;
             state.obstacle = name + " is not ready";
@@ -187,7 +225,7 @@ bool StrimziRoller::select_next()
     }
     state.waiting_since.reset();
     state.queue.erase(state.queue.begin());
-    if (std::string const reason = is_stuck ? "" : obstacle(attempt); !reason.empty()) {
+    if (std::string const reason = is_forced ? "" : obstacle(attempt); !reason.empty()) {
         retry(attempt, reason);
         return false;
     }

@@ -24,6 +24,9 @@ struct StrimziRoller {
 
 private:
     bool is_ready(NodeId node) const;
+    bool is_stuck(NodeId node) const;
+    bool recovers_logs(NodeId node) const;
+    void abort_at_stuck_pod(NodeId node);
     bool plan_attempts();
     std::string obstacle(Restarts::Attempt const& attempt) const;  // Empty: none.
     void retry(Restarts::Attempt attempt, std::string const& reason);
