@@ -518,7 +518,9 @@ void Decoder::check_intent()
             continue;
         ProducerConfig const config =
             resolve_producer_config(scenario_.run.kafka, producer->config);
-        if (config.acks == Acks::all)
+        std::string const cause = fmt::format("acks-{}", static_cast<int>(config.acks));
+        if (config.acks == Acks::all ||
+            std::ranges::count(scenario_.expect.allow_causes, cause, &Allow::cause) != 0)
             continue;
         Node const* const at = value_at(root_, workload.source.pointer + "/config/acks");
         if (at != nullptr)
@@ -526,7 +528,7 @@ void Decoder::check_intent()
                     fmt::format("with acks={}, a failover can lose acknowledged records, which is "
                                 "reported as a violation",
                                 static_cast<int>(config.acks)),
-                    "if this is intended, add lost-write to expect.allow or expect.require");
+                    fmt::format("if this is intended, add the cause {} to expect.allow", cause));
     }
 }
 

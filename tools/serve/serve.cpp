@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/catalog/cause_names.h"
+#include "model/scenario/shapes.h"
 #include "model/scenario/units.h"
 #include "sim/trace/one_line.h"
 #include "tools/components/entry_points.h"
@@ -42,16 +44,23 @@ kafka::ReadResult read_served_scenario(ScenarioText const& text, ServeArguments 
     kafka::ReadResult read = read_text(text, options);
     if (read.has_errors() || arguments.allow.empty())
         return read;
+    auto const is_cause = [](std::string const& name) {
+        return kafka::find_word(kafka::known_causes(), name) != nullptr &&
+               kafka::find_word(kafka::known_violations(), name) == nullptr;
+    };
     // A second reading validates the names, but replaces the scenario's own list.
     ControlJson allowed;
     for (std::string const& name : arguments.allow)
-        allowed.push_back({{"violation", name}, {"because", "--allow"}});
+        allowed.push_back({{is_cause(name) ? "cause" : "violation", name}, {"because", "--allow"}});
     options.set.push_back("/expect/allow=" + compact_json(allowed));
     if (kafka::ReadResult validated = read_text(text, options); validated.has_errors())
         return validated;
     for (kafka::Scenario& variant : read.variants)
         for (std::string const& name : arguments.allow)
-            variant.expect.allow.push_back({name, std::nullopt, "", "--allow"});
+            if (is_cause(name))
+                variant.expect.allow_causes.push_back({"", std::nullopt, "", "--allow", name});
+            else
+                variant.expect.allow.push_back({name, std::nullopt, "", "--allow"});
     return read;
 }
 

@@ -107,7 +107,7 @@ void serve_options(Options& options, ServeArguments& a)
                   "Serve the test NAME for a test library: stop with stdin or the parent process, "
                   "explain failed verdicts, and keep files only after a failure.");
     options.value("--allow", a.allow, "VIOLATION",
-                  "Allow this violation in addition to the scenario's. May be repeated.");
+                  "Allow this violation or cause in addition to the scenario's. May be repeated.");
     options.value("--seed", a.seed, "N|random", "Use this seed instead of the scenario's.");
     options.variant(a);
     options.set(a);
