@@ -1108,6 +1108,22 @@ foreach name : [
   )
 endforeach
 
+verdict_tests = [
+  'accepted_causes_test.py',
+  'explore_schedules_test.py',
+  'kafka_rules_test.py',
+  'passwords_test.py',
+  'recovery_test.py',
+  'search_results_test.py',
+]
+foreach name : verdict_tests
+  test('verdicts-' + name.split('_test')[0], import('python').find_installation(),
+    args: [files('verdicts' / name), odradek],
+    suite: 'verdicts',
+    timeout: 600,
+  )
+endforeach
+
 extension_tests = [
   'config_test.py',
   'disks_test.py',
