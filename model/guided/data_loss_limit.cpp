@@ -28,14 +28,14 @@ bool has_full_isrs(Situation const& cluster)
     return full;
 }
 
-bool needs_exclusive_loss(Situation const& cluster)
+bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
 {
     MetadataImage const& image = cluster.image();
     std::int32_t const by_default =
         resolve_controller_config(cluster.scenario.run.kafka,
-                                  cluster.scenario.cluster.config_of_broker(1))
+                                  cluster.scenario.cluster.config_of_controller(0))
             .min_insync_replicas;
-    bool is_protected = image.feature(elr_feature) > 0;
+    bool is_protected = image.feature(elr_feature) > 0 && !timeline_stops_brokers;
     bool has_unsafe_topic = false;
     image.for_each_partition([&](TopicPartition id, PartitionRegistration const& partition) {
         std::string const name = image.topic(id.topic)->name();
@@ -51,19 +51,26 @@ bool needs_exclusive_loss(Situation const& cluster)
 
 // One session to fence a broker, and one for a failover of the controller.
 DataLossLimit::DataLossLimit(Cluster const& baseline)
-    : recovery_time_(session_of_brokers(baseline.scenario()) * 2),
-      is_exclusive_(needs_exclusive_loss(baseline.situation()))
+    : recovery_time_(session_of_brokers(baseline.scenario()) * 2)
 {
     Situation const cluster = baseline.situation();
     sim::Chance unused(0);
+    bool stops_brokers = false;
     for (Deed const& applied : baseline.deeds()) {
         Sides sides;
         for (Selector const& side : applied.action.between)
             sides.push_back(Selection().resolve(side, cluster, unused));
         auto const nodes = Selection().resolve(applied.action.target, cluster, unused);
-        timeline_.push_back(
-            {applied.at, applied.action, impact_of(applied.action, nodes, sides, cluster.roster)});
+        Verb const verb = applied.action.verb;
+        Move step{applied.at, applied.action,
+                  impact_of(applied.action, nodes, sides, cluster.roster)};
+        stops_brokers = stops_brokers || may_stop_uncleanly(verb) || verb == Verb::clean_restart ||
+                        verb == Verb::rolling_restart;
+        // One stopped broker and one data loss leave a third replica intact.
+        if (discards_data(verb) || !sides.empty() || step.impact.impaired.size() > 1)
+            timeline_.push_back(std::move(step));
     }
+    is_exclusive_ = needs_exclusive_loss(cluster, stops_brokers);
 }
 
 bool DataLossLimit::endangers(Move const& fault, Move const& loss, Roster const& roster) const

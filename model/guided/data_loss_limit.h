@@ -21,7 +21,7 @@ public:
 private:
     bool endangers(Move const& fault, Move const& loss, Roster const& roster) const;
 
-    std::vector<Move> timeline_;  // The scenario's own steps, as the baseline applied them.
+    std::vector<Move> timeline_;  // The scenario's steps that can conflict with a move.
     sim::Duration recovery_time_;
     bool is_exclusive_{false};  // No other fault of a server may accompany a data loss.
 };
