@@ -1111,6 +1111,7 @@ endforeach
 verdict_tests = [
   'accepted_causes_test.py',
   'explore_schedules_test.py',
+  'gate_test.py',
   'kafka_rules_test.py',
   'passwords_test.py',
   'recovery_test.py',
