@@ -20,15 +20,6 @@ Duration fetch_backoff(ServiceContext const& at)
     return std::max(at.config.replica_fetch_backoff, Duration{1'000'000});
 }
 
-// BrokerConfigHandler: a value in server.properties has no effect.
-std::int64_t move_throttle(ServiceContext const& at)
-{
-    constexpr char const* key = "replica.alter.log.dirs.io.max.bytes.per.second";
-    bool const dynamic = at.image.configs("broker ").contains(key) ||
-                         at.image.configs("broker " + std::to_string(at.self.value)).contains(key);
-    return dynamic ? at.config.replica_alter_log_dirs_io_max_bytes_per_second : INT64_MAX;
-}
-
 LogRecovered contents_of(BrokerId broker, TopicPartition id, Log const& log)
 {
     LogRecovered contents{broker, id, log.end(), log.high_watermark(), 0, {}, log.recovery_point()};
@@ -77,7 +68,7 @@ void MoveService::on_timer(ServiceContext const& at, Timer which)
     if (std::none_of(moves_.begin(), moves_.end(),
                      [&](auto const& entry) { return entry.second.thread == which.index; }))
         return;
-    quota_->set_bound(move_throttle(at));
+    quota_->set_bound(at.config.replica_alter_log_dirs_io_max_bytes_per_second);
     if (quota_->exceeded(at.env.wall))
         thread.progress = at.env.world;
     else if (Move* const move = select(at, which.index))
