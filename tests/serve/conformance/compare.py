@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Sends the request sequences in cases/ to `odradek serve`, and compares the decoded responses with
-those of a real Kafka 4.4.0, which are stored in expected/.
+those of a real Kafka 4.4.0, which are stored in expected/. The cases in expected/3.9/ are also
+compared with Kafka 3.9.1.
 
 A case is a function `case_NAME(probe)`. A real cluster needs the brokers 1 to 3 and the settings in
 SETTINGS.
@@ -19,6 +20,7 @@ sys.path.insert(0, str(HERE.parent))
 from probe import Probe  # noqa: E402
 from server import Server  # noqa: E402
 
+EXPECTED = {"4.4": HERE / "expected", "3.9": HERE / "expected/3.9"}
 SETTINGS = {
     "group.initial.rebalance.delay.ms": 0,
     "offsets.topic.num.partitions": 3,
@@ -27,8 +29,8 @@ SETTINGS = {
 }
 
 
-def run_case(case, brokers):
-    probe = Probe(brokers, "4.4")
+def run_case(case, brokers, release):
+    probe = Probe(brokers, release)
     try:
         case(probe)
     except Exception:
@@ -52,19 +54,22 @@ def print_difference(expected, actual):
             print(*list(lines)[2:80], sep="\n")
 
 
-def compare(brokers, modules, record):
+def compare(brokers, release, modules, record=False, threads=8):
     same = True
     for module in modules:
+        path = EXPECTED[release] / f"{module}.jsonl"
+        stored = path.read_text() if path.exists() else ""
         cases = [case for name, case in vars(importlib.import_module("cases." + module)).items()
-                 if name.startswith("case_")]
-        with ThreadPoolExecutor(8) as pool:
-            actual = sum(pool.map(lambda case: run_case(case, brokers), cases), [])
-        path = HERE / "expected" / f"{module}.jsonl"
+                 if name.startswith("case_") and (release == "4.4" or f'["{name}",' in stored)]
+        if not cases:
+            continue
+        with ThreadPoolExecutor(threads) as pool:
+            actual = sum(pool.map(lambda case: run_case(case, brokers, release), cases), [])
         if record and not any('"EXCEPTION"' in line for line in actual):
             path.write_text("".join(line + "\n" for line in actual))
         expected = path.read_text().splitlines() if path.exists() else []
         print_difference(expected, actual)
-        print(f"{module}: {sum(line in actual for line in expected)} of {len(expected)} "
+        print(f"{release} {module}: {sum(line in actual for line in expected)} of {len(expected)} "
               "responses match")
         same = same and bool(actual) and actual == expected
     return same
@@ -75,15 +80,27 @@ def main():
     parser.add_argument("modules", nargs="*", help="files in cases/, without .py; default: all")
     parser.add_argument("--real", metavar="A1,A2,A3", help="use the real brokers at HOST:PORT,...")
     parser.add_argument("--record", action="store_true", help="store their responses")
+    parser.add_argument("--kafka", choices=EXPECTED, help="the release; default: 4.4 with --real")
     args = parser.parse_args()
     modules = args.modules or sorted(path.stem for path in HERE.glob("cases/[a-z]*.py"))
     if args.real:
-        return compare(dict(enumerate(args.real.split(","), 1)), modules, args.record)
+        # One case at a time: Kafka verifies concurrent transactional writes in one request, and
+        # chooses all of their error codes by the Produce version of the first.
+        brokers = dict(enumerate(args.real.split(","), 1))
+        return compare(brokers, args.kafka or "4.4", modules, args.record, threads=1)
     if args.record:
         parser.error("--record requires --real")
-    with Server({"version": 1, "cluster": {"brokers": {"count": 3}, "config": SETTINGS},
-                 "run": {"kafka": "4.4"}}) as server:
-        same = compare(server.brokers, modules, False)
+    releases = [args.kafka] if args.kafka else EXPECTED
+    results = [compare_served(release, modules) for release in releases]
+    return all(results)
+
+
+def compare_served(release, modules):
+    config = {key: value for key, value in SETTINGS.items()
+              if release != "3.9" or not key.startswith("share.")}
+    with Server({"version": 1, "cluster": {"brokers": {"count": 3}, "config": config},
+                 "run": {"kafka": release}}) as server:
+        same = compare(server.brokers, release, modules)
         code, result = server.stop()
         if code != 0:
             print(json.dumps(result, indent=1))

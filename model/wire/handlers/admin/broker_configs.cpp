@@ -25,7 +25,9 @@ Problem apply_broker_operation(KafkaVersion version, AlterableConfig const& chan
         value = present.mapped();
     if (apply_config_operation(version, Scope::broker, change, value).error != Error::none) {
         if (find_server_key(change.key, version) == nullptr)
-            return {Error::invalid_config, "Unknown config name: " + change.key};
+            return version <= KafkaVersion{4, 1}  // The lookup throws.
+                       ? Problem{Error::unknown_server_error, {}}
+                       : Problem{Error::invalid_config, "Unknown config name: " + change.key};
         return {Error::invalid_config,
                 fmt::format("Config value {} is not allowed for config key: {}",
                             lower(to_string(change.operation)), change.key)};
@@ -54,17 +56,22 @@ std::string check_dynamic_key_names(KafkaVersion version, ConfigMap const& confi
                  name == "cordoned.log.dirs")
             per_broker.push_back(name);
     }
+    auto const listed = [version](char const* scala_type,
+                                  std::vector<std::string_view> const& keys) {
+        return version <= KafkaVersion{4, 1}
+                   ? fmt::format("{}({})", scala_type, fmt::join(keys, ", "))
+                   : fmt::format("[{}]", fmt::join(keys, ", "));
+    };
     if (!read_only.empty())
-        return fmt::format("Cannot update these configs dynamically: [{}]",
-                           fmt::join(read_only, ", "));
+        return fmt::format("Cannot update these configs dynamically: {}", listed("Set", read_only));
     if (!per_listener.empty())
         return fmt::format("These security configs can be dynamically updated only per-listener "
-                           "using the listener prefix: [{}]",
-                           fmt::join(per_listener, ", "));
+                           "using the listener prefix: {}",
+                           listed("HashSet", per_listener));
     if (is_default && !per_broker.empty())
         return fmt::format("Cannot update these configs at default cluster level, broker id must "
-                           "be specified: [{}]",
-                           fmt::join(per_broker, ", "));
+                           "be specified: {}",
+                           listed("Set", per_broker));
     return {};
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "model/broker/broker.h"
+#include "model/config/reconfiguration.h"
 #include "model/controller/config_values.h"
 #include "model/messages/read_topic_configs.h"
 #include "model/wire/handlers/admin/config_resources.h"
@@ -106,6 +107,9 @@ private:
         entry.value = config.value;
         entry.read_only =
             is_broker && (config.key == nullptr || !config.key->dynamic.has(server.version));
+        if (is_broker && server.version <= KafkaVersion{4, 1})  // Not in AllDynamicConfigs.
+            for (char const* const quota : dynamic_only_keys)
+                entry.read_only = entry.read_only || config.name == quota;
         entry.config_source = config_source_id(config.source());
         entry.is_sensitive = config.sensitive;
         entry.config_type = config_type_id(config.key, server.version);
