@@ -76,6 +76,7 @@ model_tests = [
   'model/datetime_test.cpp',
   'model/election_test.cpp',
   'model/group_coordinator_test.cpp',
+  'model/group_releases_test.cpp',
   'model/image_test.cpp',
   'model/latency_histogram_test.cpp',
   'model/leader_epoch_cache_test.cpp',

@@ -16,6 +16,7 @@ namespace odradek::kafka::test {
 template <class Kind>
 struct CoordinatorBench : Bench, CoordinatorBroker {
     Kind coordinator;
+    KafkaVersion release{default_version};
     BrokerConfig config = resolve_broker_config(default_version, {});
     ProtocolSwitches switches;
     SmallImage metadata;
@@ -27,7 +28,7 @@ struct CoordinatorBench : Bench, CoordinatorBroker {
     CoordinatorContext at()
     {
         here = env();
-        return {BrokerId{1}, default_version, config, switches, metadata.is, *this, here, out};
+        return {BrokerId{1}, release, config, switches, metadata.is, *this, here, out};
     }
     // It leads its only partition from here on, and has read it.
     void elect(Epoch epoch)

@@ -85,6 +85,21 @@ TEST_CASE("a consumer reads in its rack: the leader first, then who has the most
     }
 }
 
+TEST_CASE("a fetch session repeats the preferred replica of an unchanged partition")
+{
+    Leader leader;
+    FetchRequest request = Leader::fetch_request({.replica = -1, .from = 3, .max_wait = {}});
+    request.rack = std::string{"b"};
+    for (std::int32_t const epoch : {0, 1, 2}) {
+        request.session_epoch = epoch;
+        auto const response = get<FetchResponse>(*leader.reply_to(leader.fetch(request)).message);
+        REQUIRE(response.partitions.size() == 1);
+        CHECK(response.partitions[0].preferred_read_replica == BrokerId{2});
+        request.session = response.session;
+        request.partitions.clear();
+    }
+}
+
 TEST_CASE("the leader sends a consumer to the follower in its rack, without records and at once")
 {
     Leader leader;

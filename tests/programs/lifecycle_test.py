@@ -75,6 +75,10 @@ class LifecycleTest(ProgramTest):
         self.run_script(PASSED, scenario(stopTimeout="2s"), "produce ignore-sigterm wait")
         self.assertIn("app[0] was killed once", self.notices["program-stop-timeout"])
 
+    def test_a_send_that_the_end_of_the_run_interrupts_is_no_client_error(self):
+        _, output, _ = self.run_test(with_unmet_flow(scenario()), "--seed", "1", command=["false"])
+        self.assertNotIn("client-errors", json.dumps(output))
+
     def test_a_failure_ends_the_run_and_is_its_only_violation(self):
         document = with_unmet_flow(scenario(count=2, start="10s"))
         self.run_script(VIOLATED, document, "fail=3@1 wait", "--check", "false")

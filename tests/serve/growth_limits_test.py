@@ -31,20 +31,34 @@ class GrowthLimitsTest(unittest.TestCase):
         } for name in names])
         return sorted(entry["error_code"] for entry in response["responses"])
 
+    def wait_for_quotas(self, count):
+        """The limits use the broker's metadata, which follows the controller's response."""
+        eventually(lambda: len(self.probe.call(1, "DescribeClientQuotas")["entries"]) == count)
+
     def test_groups_and_quota_entities_share_a_limit(self):
         self.serve()
         self.assertEqual(self.set_quotas(["a"]), [0])
+        self.wait_for_quotas(1)
         self.assertEqual(self.configure_groups(map(str, range(1000))),
                          [0] * 999 + [POLICY_VIOLATION])
+        eventually(lambda: self.probe.call(1, "ListConfigResources",
+                                           resource_types=[GROUP])["config_resources"])
         self.assertEqual(self.set_quotas(["a", "b"]), [0, POLICY_VIOLATION])
         self.assertEqual(self.set_quotas(["a"], remove=True), [0])
+        self.wait_for_quotas(0)
         self.assertEqual(self.set_quotas(["b"]), [0])
 
     def test_long_entity_names_are_limited_in_zookeeper_mode(self):
         self.serve("3.9", controllers={"mode": "zookeeper"})
         self.assertEqual(self.set_quotas(letter * 30000 for letter in "abcdefgh"), [0] * 8)
-        eventually(lambda: len(self.probe.call(1, "DescribeClientQuotas")["entries"]) == 8)
+        self.wait_for_quotas(8)
         self.assertEqual(self.set_quotas(["i" * 30000]), [POLICY_VIOLATION])
+
+    def test_a_huge_partition_count_is_refused_in_zookeeper_mode(self):
+        self.serve("3.9", controllers={"mode": "zookeeper"})
+        response = self.probe.call(1, "CreatePartitions", timeout_ms=1000, topics=[
+            {"name": "first", "count": 2**31 - 1, "assignments": None}])
+        self.assertEqual(response["results"][0]["error_code"], POLICY_VIOLATION)
 
     def test_automatic_creation_stops_at_its_partition_limit(self):
         self.serve("3.9", controllers={"mode": "zookeeper"}, config={"num.partitions": 9999})

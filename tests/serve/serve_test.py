@@ -63,6 +63,18 @@ class Startup(unittest.TestCase):
                 self.assertRegex(done.stderr, f"{port}: cannot listen.* {option} 0")
             self.assertEqual(list(Path(out).iterdir()), [])
 
+    def test_a_startup_error_is_one_line_of_json(self):
+        with socket.create_server(("127.0.0.1", 0)) as taken, tempfile.TemporaryDirectory() as out:
+            Path(out, "notes").touch()
+            for options in (["--port", taken.getsockname()[1]], ["--no-such-option"],
+                            ["--port", 0, "--backend", "posix", "--data", out],
+                            ["--port", 0, "--set", "/cluster/brokers/count=-1"]):
+                done = odradek("serve", "--format", "json", "--control-port", 0, "--out", out,
+                               *options)
+                error = json.loads(done.stdout.splitlines()[0])
+                self.assertEqual(error["exitCode"], done.returncode)
+                self.assertIn(error["errors"][0]["message"], done.stderr)
+
     def test_invalid_options(self):
         for option, value in (("--control-port", 65536), ("--listen", "1.2"), ("--duration", "x"),
                               ("--advertise", "a:1"), ("--max-frame-bytes", "1GiB"),
