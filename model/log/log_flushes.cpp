@@ -75,8 +75,13 @@ std::optional<sim::FileId> Log::close(Env const& env, Out& out)
     active().close(env, out);
     if (flushes)
         flush(env, out);
-    take_snapshot(env, true, out);
-    return flushes ? std::optional(active().file()) : std::nullopt;
+    if (!snapshots_.empty() && snapshots_.back() >= end_)
+        return flushes ? std::optional(active().file()) : std::nullopt;
+    // After a clean shutdown, the producer state is restored only from this snapshot.
+    take_snapshot(env, false, out);
+    sim::FileId const snapshot = env.open(LogSegment::path(*path_, end_, ".snapshot"));
+    out.flush(snapshot, true);
+    return snapshot;
 }
 
 }  // namespace odradek::kafka

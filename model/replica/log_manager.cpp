@@ -232,8 +232,9 @@ void LogManager::give_up(Log const& log)
 
 void LogManager::on_flush_failed(std::uint32_t directory, sim::FileId file)
 {
-    if (std::erase(closing_, file) != 0)
+    if (!closing_.empty())
         unclean_[directory] = true;
+    std::erase(closing_, file);
 }
 
 // KAFKA-10723, KAFKA-19221: a directory of which a log could not be closed is not clean.
