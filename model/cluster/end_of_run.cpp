@@ -26,7 +26,8 @@ static void add_step_work(TimelineState const& steps, Operator const& operators,
         if (!round.left.empty()) {
             std::string const text = step_label(steps.script, round.by) + " is in progress";
             work.push_back({PendingWork::Kind::background, text, text,
-                            shutdown_timeout + round.how.down, -std::ssize(round.left)});
+                            2 * shutdown_timeout + round.how.down + round.how.readiness_delay,
+                            -std::ssize(round.left)});
         }
     for (NodeId const node : cluster.roster.servers())
         if (steps.processes[node].stopping && cluster.engine.running(node))

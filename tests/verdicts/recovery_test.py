@@ -203,6 +203,7 @@ class FinalStates(RunCase):
                         c={**GROUP, "start": "8s", "config": {"auto.offset.reset": "none"}},
                         expect=final("lag-zero", "groups-stable"))
         self.assertEqual(failed(self.ends_with(1, case)), ["lag-zero", "groups-stable"])
+        self.is_inconclusive_unless_required("not-recovered", {**case, "expect": {}})
 
     def test_a_healthy_group_does_not_hide_one_that_was_shut_down(self):
         case = scenario(step("15s", "shutdown", "client:c"), c=GROUP, d={**GROUP, "group": "h"},

@@ -134,8 +134,9 @@ void ConsumerInspection::add(Roster::Client const& client)
     Producer const* const producer = process.as<Producer>();
     bool const restarts = producer != nullptr && (producer->failed() || !producer->finished());
     if (restarts || !(reader->finished() || (status_.is_group && reader->group()->failed())))
-        add_running(*reader, workload);
-    else if (status_.is_group)
+        return add_running(*reader, workload);
+    status_.has_died = true;
+    if (status_.is_group)
         death_ = unstable_member(*reader, true);
 }
 
@@ -172,6 +173,9 @@ void ConsumerInspection::add_position(Reader const& reader, TopicPartition id)
     Partition const* const leader = cluster_.replica(state->leader, id);
     status_.lacks_position = status_.lacks_position || !position || leader == nullptr;
     status_.positions += position.value_or(Offset{0}).value;
+    if (leader == nullptr ||
+        position.value_or(leader->log().start()) < leader->log().high_watermark())
+        status_.lagging.push_back(id);
     if (leader == nullptr || reader.paused() || status_.backlog)
         return;
     Offset const end = reader.config().isolation_level == IsolationLevel::read_committed
@@ -186,7 +190,8 @@ void ConsumerInspection::add_position(Reader const& reader, TopicPartition id)
 ConsumerStatus ConsumerInspection::finish(std::string const& name)
 {
     status_.is_rebalancing = !coordinated_.is_settled;
-    if (!status_.is_running)
+    status_.has_died = status_.has_died && !status_.is_running;
+    if (status_.has_died)
         status_.instability = death_;
     for (TopicPartition const id : subscribed_)
         if (!status_.instability && owners_[id] != 1) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "model/cluster/outcome/final_states.h"
 #include "model/cluster/situation.h"
@@ -14,11 +15,13 @@ namespace odradek::kafka {
 struct ConsumerStatus {
     bool is_group{false};
     bool is_running{false};         // At least one consumer is.
+    bool has_died{false};           // None is running, and one had a fatal error.
     bool stopped_as_planned{true};  // All consumers have reached the `stop` of their workload.
     bool is_rebalancing{false};     // According to the coordinator.
     bool lacks_position{false};
     std::optional<FinalState::Lack> instability;
     std::optional<FinalState::Lack> backlog;  // The first partition with readable records left.
+    std::vector<TopicPartition> lagging;      // Assigned, and not read to the high watermark.
     std::int64_t positions{0};                // Their sum, as a measure of progress.
     sim::Duration timeout;                    // The longest that Kafka may keep it waiting.
 };

@@ -92,6 +92,19 @@ std::optional<FinalState::Lack> remaining_lag(FinishedRun const& run)
     return std::nullopt;
 }
 
+std::vector<ExpectationResult::Shortfall> places_with_lag(FinishedRun const& run)
+{
+    std::vector<ExpectationResult::Shortfall> places;
+    for (ReceiptResult const& receipt : run.result.receipts) {
+        std::vector<TopicPartition> const partitions = run.cluster.lagging_partitions(receipt.name);
+        for (TopicPartition const id : partitions)
+            places.push_back({run.names.partition(id), receipt.name});
+        if (partitions.empty() && has_unread_records(receipt))
+            places.push_back({{}, receipt.name});
+    }
+    return places;
+}
+
 // Returns the first reason that the state is not reached, and lists all the places.
 std::optional<FinalState::Lack> find_shortfalls(std::string const& state, FinishedRun const& run,
                                                 std::vector<ExpectationResult::Shortfall>& places)
@@ -102,9 +115,8 @@ std::optional<FinalState::Lack> find_shortfalls(std::string const& state, Finish
     std::optional<FinalState::Lack> first;
     if (state == "lag-zero") {
         first = remaining_lag(run);
-        for (ReceiptResult const& receipt : run.result.receipts)
-            if (first && has_unread_records(receipt))
-                places.push_back({{}, receipt.name});
+        if (first)
+            places = places_with_lag(run);
     } else if (state == "groups-stable") {
         first = run.cluster.unstable_group();
         for (std::string const& group : run.cluster.unstable_group_names())

@@ -33,6 +33,11 @@ public:
     // The first member that is not stable, or partition without exactly one owner.
     virtual std::optional<Lack> unstable_group() const = 0;
     virtual std::vector<std::string> unstable_group_names() const { return {}; }
+    // Empty if the group or reader lags as a whole, or not at all.
+    virtual std::vector<TopicPartition> lagging_partitions(std::string const& /*consumer*/) const
+    {
+        return {};
+    }
     virtual bool has_group_members() const { return true; }
 };
 

@@ -18,12 +18,19 @@ using namespace sim::literals;
 // notices a lagging follower.
 sim::Duration server_recovery_timeout(Situation const& cluster)
 {
+    ClusterSpec const& servers = cluster.scenario.cluster;
+    sim::Duration controller_session;
+    for (auto const& [index, overrides] : servers.controller_config)
+        controller_session = std::max(controller_session,
+                                      resolve_controller_config(cluster.scenario.run.kafka,
+                                                                servers.config_of_controller(index))
+                                          .broker_session_timeout);
     sim::Duration longest;
     for (NodeId const node : cluster.roster.brokers()) {
         BrokerConfig const& config = *cluster.engine.process(node).as<Broker>()->config().broker;
-        sim::Duration const session = cluster.scenario.cluster.zookeeper
-                                          ? config.zookeeper_session_timeout
-                                          : config.broker_session_timeout;
+        sim::Duration const session =
+            servers.zookeeper ? config.zookeeper_session_timeout
+                              : std::max(config.broker_session_timeout, controller_session);
         sim::Duration const lag = std::min(config.replica_lag_time_max, open_ended_duration);
         longest =
             std::max(longest, std::max(config.request_timeout, config.replica_socket_timeout) +

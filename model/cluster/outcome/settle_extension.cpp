@@ -1,29 +1,57 @@
 #include "model/cluster/outcome/settle_extension.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>
+
+#include "model/cluster/outcome/consumer_status.h"
 
 namespace odradek::kafka {
 
 using namespace sim::literals;
 
-// The partitions with a violation of a liveness invariant. The empty name stands for the cluster.
-static std::set<std::string> places_reported_as_stuck(RunResult const& result, Names const& names)
+// Whether a liveness invariant has already reported this place, and so decides the verdict.
+static bool is_reported_as_stuck(ExpectationResult::Shortfall const& place, RunResult const& result,
+                                 Names const& names)
 {
-    std::set<std::string> places;
-    for (check::Violation const& violation : result.violations) {
+    return std::ranges::any_of(result.violations, [&](check::Violation const& violation) {
         auto const invariant =
             std::ranges::find(result.properties, violation.name, &sim::Property::name);
-        if (invariant != result.properties.end() &&
-            invariant->kind == sim::PropertyKind::eventually)
-            places.insert(violation.partition.topic == metadata_topic
-                              ? std::string{}
-                              : names.partition(violation.partition));
+        if (invariant == result.properties.end() ||
+            invariant->kind != sim::PropertyKind::eventually)
+            return false;
+        if (violation.name.starts_with("group-") || violation.name.starts_with("share-"))
+            return violation.what.find("group " + place.group + ":") != std::string::npos ||
+                   violation.what.find("group " + place.group + ",") != std::string::npos;
+        return violation.partition.topic == metadata_topic
+                   ? place.partition.empty() && place.group.empty()
+                   : place.partition == names.partition(violation.partition);
+    });
+}
+
+// Nothing restarts a consumer after a fatal error, so the run does not wait for it.
+static std::vector<PendingWork> dead_consumers(Situation const& cluster, RunResult const& result)
+{
+    std::vector<PendingWork> dead;
+    std::map<std::string, ConsumerStatus> statuses;
+    for (ReceiptResult const& receipt : result.receipts) {
+        auto const unread = receipt.missed.find(ReceiptResult::Why::not_yet);
+        if (unread == receipt.missed.end())
+            continue;
+        if (statuses.empty())
+            statuses = consumer_statuses(cluster);
+        if (statuses[receipt.name].has_died)
+            dead.push_back(
+                {PendingWork::Kind::outage,
+                 receipt.name,
+                 fmt::format("{}{} stopped after a fatal error, with {} records unread",
+                             receipt.group ? "group " : "", receipt.name, unread->second),
+                 {},
+                 0,
+                 {{}, receipt.name}});
     }
-    return places;
+    return dead;
 }
 
 sim::Duration SettleExtension::extend(std::vector<PendingWork> work, Situation const& cluster)
@@ -56,15 +84,20 @@ void SettleExtension::report(Situation const& cluster, RunResult& result) const
     result.settle_extension = length_;
     if (!result.inconclusive_because.empty())
         return;
-    std::set<std::string> const reported = places_reported_as_stuck(result, cluster.names);
-    Notice failure{"not-recovered", "", "", true};
+    constexpr sim::Duration longest_stall = 10_min;  // For timeouts that outlast the extension.
+    std::vector<PendingWork> problems = dead_consumers(cluster, result);
     bool reached_limit = false;
     for (PendingWork const& entry : work_) {
-        bool const expired = deadlines_.at(entry.subject).expires <= cluster.now();
-        reached_limit = reached_limit || !expired;
-        if (entry.kind == PendingWork::Kind::background ||
-            (entry.kind == PendingWork::Kind::backlog && !expired) ||
-            reported.contains(entry.place.partition))
+        sim::Duration const left = deadlines_.at(entry.subject).expires - cluster.now();
+        reached_limit = reached_limit || left > 0_s;
+        if (entry.kind == PendingWork::Kind::outage ||
+            (entry.kind == PendingWork::Kind::backlog &&
+             (left <= 0_s || entry.timeout - left >= longest_stall)))
+            problems.push_back(entry);
+    }
+    Notice failure{"not-recovered", "", "", true};
+    for (PendingWork const& entry : problems) {
+        if (is_reported_as_stuck(entry.place, result, cluster.names))
             continue;
         if (failure.shortfalls.empty())
             failure.what =

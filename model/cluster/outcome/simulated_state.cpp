@@ -112,6 +112,13 @@ public:
                 names.push_back(name);
         return names;
     }
+    std::vector<TopicPartition> lagging_partitions(std::string const& consumer) const override
+    {
+        auto const found = consumers_.find(consumer);
+        return found == consumers_.end() || found->second.instability
+                   ? std::vector<TopicPartition>{}
+                   : found->second.lagging;
+    }
     bool has_group_members() const override
     {
         return std::ranges::any_of(consumers_, [](auto const& entry) {
