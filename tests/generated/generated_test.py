@@ -71,8 +71,10 @@ def check_causes(run, case, counts):
     for violation in run["violations"]:
         if "cause" not in violation:
             yield f"no cause for {violation['name']}: {violation['what']}"
+        elif violation["cause"].get("partlyUnexplained"):
+            yield f"no cause for a part of {violation['name']}: {violation['what']}"
         else:
-            names.add(f"{violation['cause'].get('category')} {violation['cause']['name']}")
+            names.add(f"{violation['cause']['category']} {violation['cause']['name']}")
     counts.update(f"{'safe' if case.safe else 'unsafe'} scenarios with {name}" for name in names)
 
 

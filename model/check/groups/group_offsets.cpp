@@ -57,10 +57,12 @@ void GroupLaws::on_reset(Fact const& fact, OffsetReset const& reset, Names const
     auto const group = groups_.find(reset.client);
     if (group == groups_.end())
         return;
-    Progress const& progress = progress_[group->second][reset.partition];
+    Progress& progress = progress_[group->second][reset.partition];
     if (reset.reason == words::ResetReason::nothing_committed && progress.acknowledged >= 0 &&
-        is_former_owner(group->second, progress, reset.client))
+        is_former_owner(group->second, progress, reset.client)) {
+        progress.processed.add(progress.start, reset.to.value);
         return;
+    }
     forgotten(fact, reset, names, verdicts);
     begins_at(group->second, reset.partition, reset.to.value, true);
 }

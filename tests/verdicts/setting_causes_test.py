@@ -1,0 +1,141 @@
+"""A group's skipped records are accounted for, and an unsafe setting is named as the cause."""
+
+import json
+import unittest
+
+from launcher import call_json, main, odradek
+
+EARLIEST = {"auto.offset.reset": "earliest"}
+
+
+def step(at, action, target, seconds):
+    return {"at": f"{at}s", "do": action, "target": target, "for": f"{seconds}s"}
+
+
+OUTAGE = step(12, "kill-client", "client:g", 20)
+LAST_REPLICA = [step(14, "shutdown", "broker:[2-3]", 10), step(18, "power-loss", "broker:1", 2)]
+
+
+def scenario(timeline, server=None, topic=None, config=None, **group):
+    """Returns a safe cluster with one group, apart from the arguments."""
+    return {
+        "version": 1,
+        "name": "case",
+        "run": {"kafka": "4.4", "seed": 1, "duration": "45s", "settle": "60s"},
+        "cluster": {"brokers": {"count": 3}, "config": {
+            "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1,
+            "min.insync.replicas": 2, **(server or {})}},
+        "topics": {"t": {"assignment": {"0": [1, 2, 3]},
+                         "config": {"min.insync.replicas": 2, **(topic or {})}}},
+        "workloads": {
+            "p": {"type": "producer", "topic": "t", "rate": "5/s", "start": "8s"},
+            "g": {"type": "consumer-group", "group": "g", "topics": ["t"], "start": "2s",
+                  "commit": "sync", "config": {"session.timeout.ms": 7000, **(config or {})},
+                  **group}},
+        "timeline": timeline,
+    }
+
+
+def run(given):
+    return call_json("run", given)[1]["variants"][0]["runs"][0]
+
+
+def causes(result, invariant=None):
+    return {(each.get("cause", {}).get("category"), each.get("cause", {}).get("name"))
+            for each in result["violations"] if invariant in (None, each["name"])}
+
+
+class SkippedRecords(unittest.TestCase):
+    def assert_skips(self, given, reason, cause=None):
+        result = run(given)
+        receipt = result["receipts"][0]
+        skipped = receipt["acknowledged"] - receipt["account"]["processed"]
+        self.assertEqual(receipt["account"]["skipped"], {reason: skipped})
+        self.assertEqual(causes(result), {("setting", cause)} if cause else set())
+        lost = sum(v["count"] for v in result["violations"] if v["name"] == "lost-processing")
+        self.assertEqual(lost, skipped if cause else 0)
+        self.assertEqual(result["groups"][0]["delivery"]["lost"], lost)
+
+    def test_a_lost_commit(self):
+        given = scenario([OUTAGE, *LAST_REPLICA], {"min.insync.replicas": 1})
+        self.assert_skips(given, "lostCommit", "offsets-min-insync-replicas-1")
+        self.assertEqual(run(scenario([OUTAGE, *LAST_REPLICA]))["violations"], [])
+
+    def test_a_restart_before_the_first_commit(self):
+        given = scenario([OUTAGE], config={"auto.commit.interval.ms": 30000}, commit="auto")
+        self.assert_skips(given, "offsetReset", "offset-reset")
+
+    def test_an_expired_commit(self):
+        given = scenario([step(12, "kill-client", "client:g", 90)], {
+            "offsets.retention.minutes": 1, "offsets.retention.check.interval.ms": 5000})
+        given["run"]["duration"] = "115s"
+        self.assert_skips(given, "offsetReset", "offsets-retention-too-short")
+
+    def test_retention_fails_only_a_group_that_had_started(self):
+        short = ({"log.retention.check.interval.ms": 2000, "log.initial.task.delay.ms": 1000},
+                 {"segment.ms": 2000, "retention.ms": 5000}, EARLIEST)
+        self.assert_skips(scenario([OUTAGE], *short), "retention", "retention-too-short")
+        self.assert_skips(scenario([], *short, start="30s"), "retention")
+
+    def test_a_commit_before_processing(self):
+        given = scenario([OUTAGE], pattern="at-most-once", processing="900ms")
+        self.assert_skips(given, "earlyCommit", "commit-before-processing")
+
+    def test_intended_skips_pass(self):
+        self.assert_skips(scenario([], start="20s"), "beforeStart")
+        purge = {"at": "25s", "do": "delete-records", "with": {"topic": "t", "offset": 60}}
+        self.assert_skips(scenario([OUTAGE, purge], config=EARLIEST), "deletion")
+
+    def test_a_stopped_group_leaves_records_unread(self):
+        receipt = run(scenario([], stop="20s"))["receipts"][0]
+        self.assertEqual(receipt["account"], {
+            "processed": receipt["received"], "skipped": {}, "unread": receipt["missed"]["notYet"]})
+
+
+class Settings(unittest.TestCase):
+    def assert_setting(self, given, name):
+        self.assertEqual(causes(run(given)), {("setting", name)})
+
+    def test_a_lost_commit_fails_even_if_no_record_is_skipped(self):
+        given = scenario([step(15, "power-loss", "coordinator:g", 2)],
+                         {"offsets.topic.replication.factor": 1}, config=EARLIEST)
+        self.assert_setting(given, "offsets-replication-factor-1")
+
+    def test_too_few_replicas_in_each_controller_mode(self):
+        for kafka, mode in (("4.4", "kraft"), ("3.9", "kraft"), ("3.9", "zookeeper")):
+            for replicas, name in ([1], "replication-factor-1"), ([1, 2], "min-insync-replicas-1"):
+                given = scenario(LAST_REPLICA, topic={"min.insync.replicas": 1})
+                given["run"]["kafka"] = kafka
+                given["cluster"]["controllers"] = {"mode": mode}
+                given["topics"]["t"]["assignment"]["0"] = replicas
+                del given["workloads"]["g"]
+                with self.subTest(kafka=kafka, mode=mode, name=name):
+                    self.assert_setting(given, name)
+
+    def test_read_uncommitted_after_a_pipeline(self):
+        given = scenario([], config=EARLIEST, topics=["u"])
+        given["topics"]["u"] = {"replicationFactor": 3}
+        given["workloads"]["x"] = {"type": "transform", "group": "x", "topics": ["t"], "to": "u",
+                                   "abort": 0.2, "consumerConfig": EARLIEST}
+        self.assert_setting(given, "read-uncommitted")
+        given["workloads"]["g"]["config"]["isolation.level"] = "read_committed"
+        self.assertEqual(run(given)["violations"], [])
+
+    def test_producers_that_share_a_transactional_id(self):
+        given = scenario([])
+        producer = {**given["workloads"]["p"], "config": {"transactional.id": "same"},
+                    "rate": "1/s", "transactions": {"records": 100, "within": "500ms"}}
+        given["workloads"] = {"p": producer, "q": {**producer, "start": "12300ms"}}
+        self.assert_setting(given, "shared-transactional-id")
+
+
+class OtherCauses(unittest.TestCase):
+    def test_a_failed_snapshot_flush_is_no_clean_shutdown(self):
+        done = odradek("run", "--exhibit", "clean-marker-needs-flushed-logs", "--with-fix",
+                       "--seeds", "10..16", "--jobs", "1", "--format", "json")
+        for result in json.loads(done.stdout)["variants"][0]["runs"]:
+            self.assertEqual(result["violations"], [])
+
+
+if __name__ == "__main__":
+    main()
