@@ -1117,6 +1117,7 @@ verdict_tests = [
   'passwords_test.py',
   'recovery_test.py',
   'search_results_test.py',
+  'setting_causes_test.py',
 ]
 foreach name : verdict_tests
   test('verdicts-' + name.split('_test')[0], import('python').find_installation(),

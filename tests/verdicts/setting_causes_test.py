@@ -65,6 +65,13 @@ class SkippedRecords(unittest.TestCase):
         given = scenario([OUTAGE], config={"auto.commit.interval.ms": 30000}, commit="auto")
         self.assert_skips(given, "offsetReset", "offset-reset")
 
+    def test_a_new_partition(self):
+        growth = {"at": "15s", "do": "add-partitions", "with": {"topic": "t", "partitions": 2}}
+        given = scenario([growth], config={"metadata.max.age.ms": 30000})
+        given["workloads"]["p"] |= {"key": {"gen": "sequence", "cardinality": 7},
+                                    "config": {"metadata.max.age.ms": 1000}}
+        self.assert_skips(given, "offsetReset", "offset-reset")
+
     def test_an_expired_commit(self):
         given = scenario([step(12, "kill-client", "client:g", 90)], {
             "offsets.retention.minutes": 1, "offsets.retention.check.interval.ms": 5000})

@@ -72,8 +72,9 @@ public:
     {
         verdicts.exercised(law("lost-processing"), account_.processed != 0 || !losses_.empty());
         // GroupLaws reports the early commits of an at-least-once group when they happen.
-        bool const commits_reported =
-            !group_->at_most_once && verdicts.find(law("lost-processing"), id_) != nullptr;
+        Violation const* const known = verdicts.find(law("lost-processing"), id_);
+        bool const commits_reported = !group_->at_most_once && known != nullptr &&
+                                      known->what.starts_with(fmt::format("group {}:", name_));
         for (auto const& [index, loss] : losses_) {
             GroupProgress::Skip skip;
             skip.reason = SkipReason::log_diverged;

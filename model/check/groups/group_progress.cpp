@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/observations/controller.h"
 #include "model/observations/groups.h"
 #include "model/observations/replicas.h"
 
@@ -16,6 +17,7 @@ void forget_skips_from(GroupProgress::Partition& partition, std::int64_t offset)
     if (!partition.skips.empty())
         partition.skips.back().to = std::min(partition.skips.back().to, offset);
     partition.passed_to = std::min(partition.passed_to, offset);
+    partition.truncated_end = std::max(partition.truncated_end, partition.received_to);
     partition.received_to = std::min(partition.received_to, offset);
     partition.committed = std::min(partition.committed, offset);
 }
@@ -72,6 +74,8 @@ void GroupProgress::on_poll(RecordsConsumed const& poll)
     Partition* const partition = of_member(poll.client, poll.partition);
     if (partition == nullptr)
         return;
+    if (partition->received.empty())
+        groups_.of_client(poll.client).first_polls.try_emplace(poll.partition.topic, now_.time);
     for (BatchRef const& batch : poll.batches) {
         add_records(partition->received[batch->leader_epoch], *batch, poll.from, poll.to);
         partition->read_undecided |= batch->transactional && !poll.read_committed;
@@ -85,6 +89,10 @@ void GroupProgress::on_reset(OffsetReset const& reset)
     Partition* const partition = of_member(reset.client, reset.partition);
     if (partition == nullptr)
         return;
+    // A group that reads a topic is expected to read its new partitions from their beginning.
+    auto const& first_polls = groups_.of_client(reset.client).first_polls;
+    if (auto const first = first_polls.find(reset.partition.topic); first != first_polls.end())
+        partition->started |= logs_[reset.partition].created > first->second;
     SkipReason reason = SkipReason::offset_reset;
     if (reset.reason == ResetReason::out_of_range || reset.reason == ResetReason::log_truncated)
         forget_skips_from(*partition, reset.to.value);
@@ -138,6 +146,9 @@ void GroupProgress::see_log(Observation const& fact)
         // A real consumer can notice a deletion before the operator gets the response.
         std::int64_t& to = logs_[request->partition].requested_to;
         to = request->offset < Offset{0} ? INT64_MAX : std::max(to, request->offset.value);
+    } else if (auto const* change = get_if<PartitionChanged>(&fact)) {
+        std::optional<sim::Instant>& created = logs_[change->partition].created;
+        created = created.value_or(now_.time);
     } else if (auto const* leader = get_if<BecameLeader>(&fact)) {
         LogStart& log = logs_[leader->partition];
         if (leader->leader_epoch < log.leader_epoch)
@@ -151,6 +162,7 @@ void GroupProgress::see_log(Observation const& fact)
 void GroupProgress::resume(TopicPartition id, Partition& partition, std::int64_t offset)
 {
     skip(id, partition, std::min(offset, partition.received_to), SkipReason::early_commit);
+    skip(id, partition, std::min(offset, partition.truncated_end), SkipReason::log_diverged);
     move(id, partition, offset, SkipReason::seek);
 }
 

@@ -33,8 +33,9 @@ public:
         OffsetRanges processed;
         std::vector<Skip> skips;  // Ascending and disjoint.
         std::int64_t received_to{0};
-        std::int64_t passed_to{0};  // Every lower offset is processed or in a skip.
-        std::int64_t position{0};   // Of the member that moved last.
+        std::int64_t truncated_end{0};  // The highest `received_to` that a truncation undid.
+        std::int64_t passed_to{0};      // Every lower offset is processed or in a skip.
+        std::int64_t position{0};       // Of the member that moved last.
         std::int64_t committed{0};
         std::optional<Moment> last_commit;
         bool started{false};
@@ -44,6 +45,7 @@ public:
     };
     struct Group {
         std::map<TopicPartition, Partition> partitions;
+        std::map<TopicId, sim::Instant> first_polls;
         bool at_most_once{false};
         bool exactly_once{false};
         bool external{false};  // External members do not report their processing.
@@ -53,6 +55,7 @@ public:
         std::int64_t deleted_to{0};  // By an operator.
         std::int64_t requested_to{0};
         Epoch leader_epoch{no_epoch};
+        std::optional<sim::Instant> created;
     };
 
     void see(Fact const& fact);

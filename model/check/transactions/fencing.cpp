@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "model/coordinator/internal_topic.h"
+#include "model/observations/clients.h"
 #include "model/record_bytes/control_record.h"
 #include "model/transaction/transaction_log.h"
 
@@ -16,6 +17,7 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* ready = get_if<TransactionalProducerReady>(&fact.is)) {
         if (names.is_external(ready->client))
             return;  // It can provoke any error, so only its epochs and markers are checked.
+        on_takeover(fact, *ready, names, verdicts);
         // Another InitProducerId request can be processed while the response is in flight.
         auto const last = initialized_.find(ready->transactional_id);
         bool const superseded = last != initialized_.end() &&
@@ -39,6 +41,9 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         });
     } else if (held_.empty() && !names.has_external_clients()) {
         return;
+    } else if (auto const* error = get_if<ClientError>(&fact.is)) {
+        if (error->fatal)
+            failed_.insert(error->client);
     } else if (auto const* began = get_if<TransactionBegan>(&fact.is)) {
         // With transaction.version 2 it may have got the new epoch by aborting, too.
         if (auto const held = held_.find(began->transactional_id);
@@ -81,6 +86,24 @@ void FencingLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
         if (appended->as_leader && appended->batch->control && appended->batch->transactional)
             on_marker(fact, *appended, names, verdicts);
     }
+}
+
+// Fencing is meant to end a former instance. Two live ones take the ID from each other forever.
+void FencingLaws::on_takeover(Fact const& fact, TransactionalProducerReady const& ready,
+                              Names const& names, Verdicts& verdicts)
+{
+    constexpr int loop = 3;
+    auto const held = held_.find(ready.transactional_id);
+    if (failed_.erase(ready.client) == 0 || held == held_.end() ||
+        held->second.client == ready.client || ++takeovers_[ready.client] < loop)
+        return;
+    verdicts.violated(
+        law("fenced-for-a-reason"),
+        violation_at(fact, {},
+                     fmt::format("{0} and {1} keep fencing each other: {0} has failed and taken "
+                                 "the transactional id {2} back {3} times",
+                                 names.client(ready.client), names.client(held->second.client),
+                                 ready.transactional_id, takeovers_[ready.client])));
 }
 
 void FencingLaws::on_leader(BecameLeader const& leader)

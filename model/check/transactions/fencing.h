@@ -51,6 +51,8 @@ private:
         std::int16_t producer_epoch{-1};
         Moment at;
     };
+    void on_takeover(Fact const& fact, TransactionalProducerReady const& ready, Names const& names,
+                     Verdicts& verdicts);
     void on_leader(BecameLeader const& leader);
     void on_state_records(RecordBatch const& batch);
     void on_change(Fact const& fact, TransactionStateChanged const& change, Verdicts& verdicts);
@@ -70,6 +72,8 @@ private:
     std::map<std::string, std::pair<ProducerId, std::int16_t>> initialized_;
     // Records of deposed coordinators. They take effect only if that broker is re-elected.
     std::vector<RecordsAppended> deposed_appends_;
+    std::set<std::uint32_t> failed_;  // Clients with a fatal error since they last initialized.
+    std::map<std::uint32_t, int> takeovers_;  // By client.
     std::set<std::string> aborting_;  // Since a coordinator has said so.
     std::map<std::pair<TopicPartition, ProducerId>, LastMarker> markers_;
     ByPartition<Epoch> leader_epochs_;
