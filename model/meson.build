@@ -347,6 +347,7 @@ model_sources = [
   'explain/record_life.cpp',
   'explain/repeated_work.cpp',
   'explain/saying.cpp',
+  'explain/server_state_incidents.cpp',
   'explain/setting_incidents.cpp',
   'explain/share/consumer_patterns.cpp',
   'explain/share/detector.cpp',

@@ -133,7 +133,8 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                     fmt::format("broker-{}, the last leader of {}, no longer has the committed "
                                 "records, and no other replica was elected",
                                 partition.leader.value, names_.partition(id)),
-                    "lost-write unseen led-when-possible");
+                    "lost-write unseen led-when-possible replicas-identical-after-settle "
+                    "hanging-transaction");
         } else if (end.znodes != nullptr && !last.isr.empty() &&
                    !contains(last.isr, partition.leader)) {
             add({Cause::Kind::known_bug, "leader-moved-away",

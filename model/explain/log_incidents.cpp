@@ -361,7 +361,8 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
                         broken_by_wrong_marker);
     else if (names_.topic(id.topic) == consumer_offsets_topic_name)
         incident.invariants =
-            fmt::format("{} txn-atomic group-single-owner lost-processing", broken_by_stale_offset);
+            fmt::format("{} txn-atomic group-single-owner group-owns-all lost-processing",
+                        broken_by_stale_offset);
     else if (names_.topic(id.topic) == "__share_group_state")
         incident.invariants =
             "share-state-replay share-acknowledged-final share-start-offset "

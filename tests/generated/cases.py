@@ -55,6 +55,7 @@ def empty_cluster(rng, seed, duration, zookeeper):
         "offsets.topic.num.partitions": 1,
         "transaction.state.log.num.partitions": 1,
         "group.initial.rebalance.delay.ms": 0,
+        "auto.create.topics.enable": False,
         "min.insync.replicas": 2,
         "replica.lag.time.max.ms": rng.one(3000, 5000),
     }

@@ -3,7 +3,7 @@
 from cases import SECOND, Case, Random, Removal, empty_cluster, step
 from mixed_cases import add_hazard, ordinary_step, producer
 
-COORDINATOR = "leader:__consumer_offsets-0"
+COORDINATOR = "coordinator:audit"
 STANDBYS = ["brokers", "!" + COORDINATOR]
 MEMBERS = "client:audit"
 HAZARDS = ("one-replica", "min-isr", "unclean", "no-commit", "retention", "truncation", "early")

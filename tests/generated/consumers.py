@@ -30,7 +30,7 @@ def received_by_group(run, groups, history):
     members = [
         groups[workload]["group"]
         for client in run["clients"]
-        if (workload := client["name"].partition("[")[0]) in groups and client["recordsRead"]
+        if (workload := client["name"].partition("[")[0]) in groups and client["recordsConsumed"]
     ]
     polled = [polls[process] for process in sorted(polls) if polls[process]]
     if len(members) != len(polled):

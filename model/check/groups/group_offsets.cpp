@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/protocol/transaction_state.h"
 #include "model/words/reset_reason.h"
 
 namespace odradek::kafka::check {
@@ -28,6 +29,40 @@ void GroupLaws::acknowledged(Fact const& fact, OffsetsAcknowledged const& now)
             continue;
         progress.acknowledged = one.offset.value;
         progress.acknowledged_at = {fact.time, fact.event};
+    }
+}
+
+// A lost commit counts even if no member fetches the offset before the next commit.
+void GroupLaws::on_leader(Fact const& fact, BecameLeader const& leader, Names const& names,
+                          Verdicts& verdicts)
+{
+    if (names.topic(leader.partition.topic) != consumer_offsets_topic_name)
+        return;
+    Epoch& epoch = coordinator_epochs_[leader.partition];
+    if (leader.leader_epoch < epoch)
+        return;
+    epoch = leader.leader_epoch;
+    for (auto& [group, partitions] : progress_) {
+        if (coordinators_.partition_of(group) != leader.partition.partition)
+            continue;
+        for (auto& [id, progress] : partitions) {
+            if (progress.committed < 0 || progress.record.second <= leader.log_end)
+                continue;
+            progress.record.second = leader.log_end;
+            std::string const commit =
+                fmt::format("offset {} of {}", progress.last_commit.offset, names.partition(id));
+            verdicts.violated(
+                law("committed-offset-monotonic"),
+                violation_at(
+                    fact, id,
+                    fmt::format(
+                        "group {}: broker-{} became its coordinator without the commit of {}",
+                        group, leader.broker.value, commit),
+                    {{progress.last_commit.at, commit + " is committed"},
+                     {{fact.time, fact.event},
+                      fmt::format("broker-{} leads {} with log end offset {}", leader.broker.value,
+                                  names.partition(leader.partition), leader.log_end.value)}}));
+        }
     }
 }
 

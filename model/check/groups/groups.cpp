@@ -63,6 +63,8 @@ void GroupLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* done = get_if<RecordsProcessed>(&fact.is)) {
         if (!external_.contains(done->group))
             processed(fact, *done, names, verdicts);
+    } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
+        on_leader(fact, *leader, names, verdicts);
     }
 }
 

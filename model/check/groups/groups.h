@@ -84,6 +84,8 @@ private:
     // -- group_offsets.cpp: what is committed, and what was processed -------------------------
     void committed(Fact const& fact, OffsetCommitted const& now, Names const& names,
                    Verdicts& verdicts);
+    void on_leader(Fact const& fact, BecameLeader const& leader, Names const& names,
+                   Verdicts& verdicts);
     void acknowledged(Fact const& fact, OffsetsAcknowledged const& now);
     bool is_former_owner(std::string const& group, Progress const& progress,
                          std::uint32_t client) const;
@@ -114,6 +116,7 @@ private:
     // External clients may commit any offset, and do not report the partitions that they own.
     std::set<std::string> external_;
     GroupCoordinators coordinators_;
+    std::map<TopicPartition, Epoch> coordinator_epochs_;
     std::map<std::string, std::map<TopicPartition, Progress>> progress_;  // By group.
 };
 

@@ -168,6 +168,14 @@ void TierDetector::on_truncation(LogTruncated const& truncation)
     auto const& state = partitions_[truncation.partition].replicas[truncation.broker].state;
     if (!state || truncation.to >= truncation.from)
         return;
+    // A restart truncates a half-built replica, which has no leader epochs.
+    if (auto const emptied = partitions_[truncation.partition].replicas[truncation.broker].emptied;
+        emptied && *emptied < now_ && !switches_.rebuild_downloads_first)
+        return add(truncation.partition, "half-built-replica-leads",
+                   fmt::format("broker-{} emptied its log at {} for a rebuild that did not finish, "
+                               "and truncated it to offset {} at {}",
+                               truncation.broker.value, to_string(*emptied), truncation.to.value,
+                               to_string(now_)));
     std::string const step =
         fmt::format("broker-{} truncated its log to offset {} at {}", truncation.broker.value,
                     truncation.to.value, to_string(now_));

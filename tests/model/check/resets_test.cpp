@@ -53,7 +53,7 @@ TEST_CASE("reset-skips-nothing: Kafka does not promise it, so it is told aside u
     give(other, stored(1, 0));
     other.see(OffsetReset{1, orders, Offset{9}, words::ResetReason::out_of_range});
     CHECK(other.judges.asides().empty());
-    CHECK(other.exercised("reset-skips-nothing") == 1);
+    CHECK(other.exercised("reset-skips-nothing") == 2);
 }
 
 }  // namespace odradek::tests::resets_test
