@@ -13,7 +13,9 @@ constexpr std::string_view causes_without_switch[] = {
     "batch-from-the-last-transaction",
     "clean-restart-forgets-sequences",
     "commit-before-processing",
+    "commit-omits-partition",
     "compaction-hides-divergence",
+    "coordinator-loads-failed-log",
     "data-lost-on-disk",
     "deleted-batch-written-again",
     "deleted-topic-leaks-segments",
@@ -62,12 +64,14 @@ constexpr std::string_view causes_without_switch[] = {
     "share-state-replication-factor-1",
     "shared-transactional-id",
     "stale-coordinator-rejects-commit",
+    "stray-replica-blocks-topic",
     "transaction-state-min-insync-replicas-1",
     "transaction-state-replication-factor-1",
     "truncation-forgets-remote-log",
     "unclean-election",
     "upload-outlives-deletion",
     "work-handed-over-and-committed-by-the-clock",
+    "zookeeper-data-lost",
 };
 
 }  // namespace
