@@ -9,6 +9,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/explain/acceptance.h"
+#include "model/scenario/passwords.h"
 #include "model/scenario/reader.h"
 #include "sim/trace/story.h"
 #include "tools/reference/gallery.h"
@@ -130,7 +131,7 @@ Scenario Scenario::from_text(std::string_view json, std::string const& name,
     auto content = std::make_shared<Content>();
     content->file = cli::shell_word(name);
     for (std::string const& setting : settings)
-        content->settings += " --set " + cli::shell_word(setting);
+        content->settings += " --set " + cli::shell_word(kafka::mask_setting(setting));
     kafka::ReadOptions options;
     options.set = std::move(settings);
     kafka::ReadResult read = cli::refuse_external_workloads(
