@@ -41,7 +41,8 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
         }))
         return false;
     if (violation.name.find("group-") == std::string::npos)
-        return partition.empty() || partition == place.partition;
+        return place.partition.empty() ? partition.empty() && place.group.empty()
+                                       : partition.empty() || partition == place.partition;
     return violation.what.find(fmt::format("group {}:", place.group)) != std::string::npos &&
            (partition.empty() || place.partition.empty() || partition == place.partition);
 }
