@@ -103,6 +103,7 @@ std::optional<Failing> Shrinking::fail(Scenario scenario, std::uint64_t seed,
         // It is over when that is broken; the end is not judged.
         request.enough = {cause_.breach.name};
         scenario.run.settle = std::min(scenario.run.settle, sim::Duration{5'000'000'000});
+        scenario.run.max_settle_extension = {};
     }
     request.scenario = std::make_shared<Scenario const>(std::move(scenario));
     Watch watch{cancelled};
