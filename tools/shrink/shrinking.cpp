@@ -13,6 +13,7 @@
 #include "tools/run/jobs.h"
 #include "tools/shrink/words.h"
 #include "tools/terminal/signals.h"
+#include "tools/run/violation_causes.h"
 
 namespace odradek::cli {
 
@@ -41,6 +42,22 @@ bool does_no_more(Scenario const& idea, Scenario const& than)
     });
 }
 
+// Empty unless the cause of the failure is a setting.
+std::string setting_behind(Failing const& failing)
+{
+    Breach const& breach = failing.breach;
+    if (breach.kind == Breach::Kind::bug)
+        return {};
+    Attributions const causes = causes_of(
+        {std::make_shared<Scenario const>(failing.scenario), *failing.scenario.run.seed,
+         breach.kind == Breach::Kind::law ? std::optional{breach.time} : std::nullopt},
+        {breach.name});
+    auto const* const found = find_cause(causes, breach.name, breach.partition);
+    return found != nullptr && found->cause.kind == kafka::explain::Cause::Kind::setting
+               ? found->cause.name
+               : "";
+}
+
 }  // namespace
 
 void expect_only(Scenario& scenario, Breach& breach)
@@ -66,6 +83,7 @@ Shrinking::Shrinking(Failing start, Plan plan)
 {
     Scenario const& scenario = smallest_.scenario;
     cause_.breach = smallest_.breach;
+    cause_.setting = setting_behind(smallest_);
     for (kafka::Topic const& topic : scenario.topics)
         cause_.replicas[topic.name] = topic.replication_factor;
     if (scenario.timeline.empty())
@@ -116,7 +134,8 @@ std::optional<Failing> Shrinking::fail(Scenario scenario, std::uint64_t seed,
         if (breach.is_like(cause_.breach)) {
             Failing found{as_said, breach, record.result.events, spot_of(breach, record)};
             found.scenario.run.seed = seed;
-            return found;
+            if (cause_.setting.empty() || setting_behind(found) == cause_.setting)
+                return found;
         }
     return std::nullopt;
 }

@@ -53,6 +53,7 @@ private:
     struct Cause {
         Breach breach;
         bool takes_steps{false};
+        std::string setting;  // The named cause, if it is a setting.
         std::map<std::string, std::int32_t> replicas;
     };
 
