@@ -191,7 +191,7 @@ std::string finding_text(Exploration const& all, Finding const& finding)
         text += wrapped_item("  cause:    ", cause_title(*cause) + ". " + cause->cause.summary);
         if (std::string const others = other_causes_text(*cause); !others.empty())
             text += wrapped_item("            ", others);
-        if (finding.symptom.fails)
+        if (finding.symptom.fails && !cause->cause.allowed)
             text += "  allow:    " + allow_text(*cause) + "\n";
     }
     if (!finding.is_searched())

@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
+#include "model/catalog/cause_names.h"
 #include "model/cluster/figures/metrics.h"
 #include "tools/explore/space/features.h"
 #include "tools/run/jobs.h"
-#include "tools/run/violation_causes.h"
 #include "tools/text/counted.h"
 
 namespace odradek::cli::explore {
@@ -55,7 +55,8 @@ std::string reduced_run_gap(RunRecord const& run, kafka::Expect const& expect)
         for (kafka::Allow const& allow : expect.allow_causes)
             if (allow.max.value_or(0) > 0 && failure.cause &&
                 (allow.cause == name ||
-                 (allow.cause == "known-kafka-bugs" && is_known_bug(*failure.cause))))
+                 (allow.cause == kafka::all_known_bugs &&
+                  failure.cause->kind == kafka::explain::Cause::Kind::known_bug)))
                 return name +
                        " occurs, and its allowed maximum cannot be verified with reduced traffic";
     return inconclusive_reason(run);
@@ -147,7 +148,7 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
             symptoms_of(result, {subject_.topic}, outage_limit_for(branch.faults, context_.outage));
         if (!subject_.client_topic.empty())  // The class of the clients' topic reports the rest.
             std::erase_if(branch.symptoms, [](Symptom const& symptom) {
-                return symptom.category != Category::invariant;
+                return !symptom.fails || symptom.category == Category::unavailability;
             });
         branch.accepted = accepted_in(result);
         branch.gap = reduced_run_gap(result, subject_.scenario.expect);

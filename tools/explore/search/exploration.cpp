@@ -265,7 +265,7 @@ std::map<std::string, std::vector<std::size_t>> Exploration::findings_by_cause()
 {
     std::map<std::string, std::vector<std::size_t>> groups;
     for (std::size_t i = 0; i < findings.size(); ++i)
-        if (findings[i].symptom.fails && findings[i].symptom.cause)
+        if (auto const& cause = findings[i].symptom.cause; cause && !cause->cause.allowed)
             groups[findings[i].symptom.cause_name()].push_back(i);
     return groups;
 }

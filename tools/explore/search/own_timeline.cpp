@@ -139,8 +139,10 @@ void run_own_timeline(Exploration& all)
     if (steps.size() < timeline.size())
         baseline.changes.push_back(fmt::format("its timeline is run without {} of other kinds",
                                                counted(timeline.size() - steps.size(), "step")));
-    if (run.outcome == Outcome::broken)
-        all.gaps.push_back("the run of the timeline failed: " + inconclusive_reason(run));
+    // Without some of its steps, a timeline may leave a topic or a workload unused.
+    if (std::string const reason = inconclusive_reason(run);
+        !reason.empty() && (steps.size() == timeline.size() || !run.result.records))
+        all.gaps.push_back("the run of the timeline is inconclusive: " + reason);
     all.add_failures({std::move(scenario), run}, faults);
 }
 

@@ -97,25 +97,18 @@ std::string topic_of_partition(std::string const& partition)
 AcceptedFailures accepted_in(RunRecord const& run)
 {
     AcceptedFailures accepted;
-    for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
-        if (!run.result.expected[i])
-            continue;
-        std::string const& name = run.result.violations[i].name;
-        auto const* const found = find_cause(run, i);
-        if (found == nullptr || !found->accepted) {
-            accepted[name] = {{}, {name}, 1};
-            continue;
-        }
-        std::vector<kafka::explain::Cause> causes = found->other_causes;
-        causes.push_back(found->cause);
-        for (kafka::explain::Cause const& cause : causes) {
-            kafka::explain::Attribution single = *found;
-            single.cause = cause;
-            single.other_causes.clear();
-            accepted.try_emplace(cause.name, AcceptedFailure{single, {}, 1})
-                .first->second.violations.insert(name);
-        }
-    }
+    for (std::size_t i = 0; i < run.result.violations.size(); ++i)
+        if (auto const* const found = find_cause(run, i);
+            run.result.expected[i] && (found == nullptr || !found->accepted))
+            accepted[run.result.violations[i].name] = {{}, {run.result.violations[i].name}, 1};
+    for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{}))
+        for (kafka::explain::Cause const& cause : found.causes())
+            if (found.accepted) {
+                AcceptedFailure& failure = accepted[cause.name];
+                failure.cause = cause;
+                failure.violations.insert(found.invariant);
+                failure.runs = 1;
+            }
     return accepted;
 }
 

@@ -68,7 +68,7 @@ struct Symptom {
 
 // Failures that `expect.allow` accepts, by the name of their cause, or else of their invariant.
 struct AcceptedFailure {
-    std::optional<kafka::explain::Attribution> cause;
+    std::optional<kafka::explain::Cause> cause;
     std::set<std::string> violations;
     std::uint64_t runs{0};
 };
