@@ -147,6 +147,12 @@ class StrimziRoll(unittest.TestCase):
                            roll("brokers"), supervisor={"backoff": "5m"})
         self.assertEqual(restarts(content)[1], (11, "broker-3"))
 
+    def test_the_last_attempt_does_not_restart_a_recovering_broker(self):
+        stall = {"when": {"event": "LogRecovered"}, "count": 1, "do": "isolate", "target": "there"}
+        content = scenario(3200, step(5, "crash", "broker:1", 12), stall, roll("broker:1", at=30))
+        content["workloads"]["p"]["records"] = 1
+        self.assertIn("recovering its logs", str(result(content)["notices"]))
+
     def test_a_stuck_pod_with_the_current_revision_stops_the_roll(self):
         for target, new_revision, stops in (("brokers", False, True), ("broker:1", True, True),
                                             ("broker:1", False, False)):

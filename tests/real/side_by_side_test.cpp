@@ -9,6 +9,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "model/cluster/figures/availability.h"
 #include "model/scenario/reader.h"
 #include "tools/museum/museum.h"
 #include "tools/real/comparison/compared_metrics.h"
@@ -304,6 +305,23 @@ TEST_CASE("a real run is inconclusive if a producer sent far fewer records than 
     CHECK(code(0, 1) == cli::ExitCode::inconclusive);
     CHECK(code(100, 140) == cli::ExitCode::held);
     CHECK(code(0, 0) == cli::ExitCode::held);
+}
+
+TEST_CASE("a deletion ends when its topic is gone, even if a client recreates the topic")
+{
+    kafka::TopicDeleted deleted{};
+    kafka::TopicCreated created{};
+    deleted.name = created.name = "orders";
+    kafka::Availability availability;
+    for (std::int64_t const at : {1, 7, 20}) {
+        availability.see(sim::Instant{at * second}, kafka::Observation{deleted});
+        availability.see(sim::Instant{at * second + 1}, kafka::Observation{created});
+    }
+    kafka::AdminResult response;
+    response.what = "delete topic orders";
+    response.at = sim::Instant{6 * second};
+    CHECK(availability.done_at(sim::Instant{70 * second}, sim::Instant{5 * second}, response) ==
+          sim::Instant{7 * second});
 }
 
 TEST_CASE("an exhibit is inconclusive only if no conclusive run contradicts it")
