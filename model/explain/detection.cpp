@@ -11,6 +11,7 @@
 #include "model/explain/group_incidents.h"
 #include "model/explain/incidents.h"
 #include "model/explain/invariant_sets.h"
+#include "model/explain/server_state_incidents.h"
 #include "model/explain/share_incidents.h"
 #include "model/explain/stale_coordinator.h"
 #include "model/explain/tiered_incidents.h"
@@ -163,6 +164,7 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
     DivergenceIncidents divergence(cluster.names(), evidence);
     ClientIncidents clients(cluster.names(), evidence);
     GroupIncidents groups(cluster.names(), evidence);
+    ServerStateIncidents servers(cluster.names(), evidence);
     DeletionIncidents deletions(cluster.names(), evidence);
     StaleCoordinatorIncidents coordinators(cluster.names(), evidence);
     std::unique_ptr<ShareIncidents> shares;
@@ -179,6 +181,7 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
         clients.see(fact);
         deletions.see(fact);
         groups.see(fact);
+        servers.see(fact);
         if (shares)
             shares->see(fact);
         if (tiers)
@@ -197,6 +200,7 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
     finish_detection(cluster, run, interrupted, detection);
     check::ClusterEnd const end = cluster.state();
     logs.finish(end);
+    servers.finish(end);
     groups.finish();
     if (shares)
         shares->finish();
