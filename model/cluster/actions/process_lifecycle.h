@@ -15,6 +15,7 @@ public:
     }
 
     bool is_running(NodeId node) const { return driver_.is_running(node); }
+    bool is_stopping(NodeId node) const { return states_[node].stopping; }
     void before_change() { driver_.before_change(); }
 
     // Each keep_down() or crash() prevents a start until the matching release().

@@ -42,8 +42,11 @@ void RollingRestarts::advance(std::size_t number)
         round.phase = Phase::stopping;
         break;
     case Phase::stopping:
-        if (processes.is_running(node))
+        if (processes.is_running(node)) {
+            if (!processes.is_stopping(node))
+                round.phase = Phase::due;  // The end of a fault started it between two polls.
             break;
+        }
         if (round.migrates == MigrationStep::controllers) {
             processes.set_excluded(node, true);  // A rollback decommissions the controllers.
             return next_server(number);
