@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::string_view light = R"json({
   "from": "5s",
-  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0 },
+  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0,
+              "avoidTimelineDataLoss": true },
   "faults": [
     { "every": { "dist": "exponential", "mean": "30s" }, "do": "crash", "target": "broker:*(1)",
       "for": { "dist": "uniform", "min": "1s", "max": "5s" } },
@@ -32,7 +33,8 @@ constexpr std::string_view light = R"json({
 // been, some are fenced.
 constexpr std::string_view moderate = R"json({
   "from": "5s",
-  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0 },
+  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0,
+              "avoidTimelineDataLoss": true },
   "faults": [
     { "every": { "dist": "exponential", "mean": "12s" }, "do": "crash", "target": "broker:*(1)",
       "for": { "dist": "lognormal", "median": "5s", "p99": "25s" } },
@@ -60,7 +62,8 @@ constexpr std::string_view moderate = R"json({
 
 constexpr std::string_view heavy = R"json({
   "from": "5s",
-  "budget": { "brokersDown": 1, "controllersDown": 1, "keepQuorum": true, "keepInSync": 1 },
+  "budget": { "brokersDown": 1, "controllersDown": 1, "keepQuorum": true, "keepInSync": 1,
+              "avoidTimelineDataLoss": true },
   "faults": [
     { "every": { "dist": "exponential", "mean": "10s" }, "do": "crash", "target": "broker:*(1)",
       "for": { "dist": "lognormal", "median": "5s", "p99": "25s" } },
@@ -100,7 +103,8 @@ constexpr std::string_view heavy = R"json({
 // moments. Whoever has a lower priority is heard later, by so much that others get far ahead.
 constexpr std::string_view priorities = R"json({
   "from": "5s",
-  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0 },
+  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0,
+              "avoidTimelineDataLoss": true },
   "faults": [
     { "every": { "dist": "exponential", "mean": "8s" }, "do": "link", "target": "all(1)",
       "with": { "latency": "30ms" }, "for": { "dist": "exponential", "mean": "15s" } },
@@ -115,7 +119,8 @@ constexpr std::string_view priorities = R"json({
 
 constexpr std::string_view triggers = R"json({
   "from": "5s",
-  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0 },
+  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "controllersDown": 0,
+              "avoidTimelineDataLoss": true },
   "faults": [
     { "every": { "dist": "exponential", "mean": "12s" }, "when": { "event": "RecordsAppended" },
       "do": "crash", "target": "there", "for": { "dist": "lognormal", "median": "5s", "p99": "25s" },
@@ -152,7 +157,8 @@ constexpr std::string_view triggers = R"json({
 // a program gets only those that can affect it.
 constexpr std::string_view application_profile = R"json({
   "from": "5s",
-  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "keepQuorum": true },
+  "budget": { "brokersDown": 1, "replicasDownPerPartition": 1, "keepQuorum": true,
+              "avoidTimelineDataLoss": true },
   "faults": [
     { "every": { "dist": "exponential", "mean": "70s" }, "do": "crash", "target": "broker:*(1)",
       "for": { "dist": "uniform", "min": "2s", "max": "15s" } },

@@ -135,6 +135,10 @@ constexpr std::array budget_fields{
     field<&Budget::keep_quorum>(
         "keepQuorum",
         "If true, skip faults that would leave the controller quorum without a majority."),
+    field<&Budget::avoid_timeline_data_loss>(
+        "avoidTimelineDataLoss",
+        "If true, skip faults of servers that would come within two broker sessions of a "
+        "power-loss or disk-wipe step with \"at\" in the timeline."),
 };
 constexpr Shape budget_shape = shape<Budget>("a budget", budget_fields);
 

@@ -431,6 +431,7 @@ struct Budget {
     // partition that have not and that no fault touches.
     std::optional<std::int32_t> keep_in_sync;
     bool keep_quorum{false};
+    bool avoid_timeline_data_loss{false};
 
     bool operator==(Budget const&) const = default;
 };

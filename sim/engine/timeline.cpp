@@ -90,11 +90,13 @@ std::optional<Timeline::Due> Timeline::on_event(Agenda& agenda, Chance& chance, 
         return std::nullopt;
     if (std::holds_alternative<TimelineStep::Every>(step.trigger))
         schedule_next(agenda, chance, due.step, agenda.now());
+    end_of_last_step_ = Instant::never();
     if (step.lasts) {
         Duration const lasts =
             std::max(chance.sample(lasts_site, due.step, *step.lasts), Duration{});
         under_way_.push_back(due);
-        schedule(agenda, agenda.now() + lasts, {due.step, due.occurrence, true});
+        end_of_last_step_ = agenda.now() + lasts;
+        schedule(agenda, end_of_last_step_, {due.step, due.occurrence, true});
     } else if (!step.open_end)
         ended(agenda, chance, due.step);
     return due;

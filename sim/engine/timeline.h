@@ -76,6 +76,8 @@ public:
     // undone now, in the order begun.
     std::vector<Due> close();
     std::vector<Due> const& under_way() const { return under_way_; }
+    // The planned end of the step that on_event() began last; never, if it has no duration.
+    Instant end_of_last_step() const { return end_of_last_step_; }
 
 private:
     struct State {
@@ -90,6 +92,7 @@ private:
 
     std::vector<State> steps_;
     std::vector<Due> under_way_;
+    Instant end_of_last_step_;
     bool closed_{false};
 };
 

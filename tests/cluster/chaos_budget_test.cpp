@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/cluster/situation.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::test {
@@ -40,6 +41,18 @@ std::size_t fewest_at_work(ModelCluster& cluster, std::vector<NodeId> const& of)
 }
 
 }  // namespace
+
+TEST_CASE("chaos can keep its distance from a power loss in the timeline")
+{
+    auto const fewest_brokers = [](std::string const& budget) {
+        ModelCluster cluster(
+            {chaos("crash", "broker:2", budget),
+             R"(/timeline=[{"at":"40s","do":"power-loss","target":"broker:1","for":"5s"}])"});
+        return fewest_at_work(cluster, cluster.is.situation().roster.brokers());
+    };
+    CHECK(fewest_brokers(R"("brokersDown":1)") == 1);
+    CHECK(fewest_brokers(R"("brokersDown":1,"avoidTimelineDataLoss":true)") == 2);
+}
 
 TEST_CASE("chaos that keeps the quorum leaves the majority of the controllers at work")
 {

@@ -80,6 +80,7 @@ struct ResolvedStep {
     std::vector<NodeId> targets;
     Sides sides;
     ActiveFault fault;  // Collects the changes to revert when the step ends.
+    sim::Instant planned_end{sim::Instant::never()};
 
     std::uint32_t number() const { return fault.due.step; }
 };

@@ -78,6 +78,7 @@ void Sequencer::perform(sim::Timeline::Due due)
     for (Selector const& side : action.between)
         step.sides.push_back(drivers_.steps.resolve(side, selection, due.step));
     step.fault.impact = impact_of(action, step.targets, step.sides, layout_.roster);
+    step.planned_end = script.timeline().end_of_last_step();
     if (step.is_chaos && !drivers_.steps.admits(step))
         return script.timeline().skipped(agenda_, random_, due);
     state_.applied.push_back({due.step, due.occurrence, step.is_chaos, agenda_.now(), std::nullopt,

@@ -128,6 +128,25 @@ sim::Duration session_of_brokers(Scenario const& scenario)
                      .broker_session_timeout;
 }
 
+// The other limits cannot foresee a step, and Kafka does not survive it beside any other fault.
+bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, Situation const& cluster)
+{
+    if (!cluster.scenario.chaos->budget.avoid_timeline_data_loss ||
+        std::ranges::none_of(impact.touched,
+                             [&](NodeId node) { return cluster.roster.is_server(node); }))
+        return false;
+    return std::ranges::any_of(cluster.scenario.timeline, [&](Step const& step) {
+        auto const* const fixed = std::get_if<At>(&step.trigger);
+        if (fixed == nullptr ||
+            (step.action.verb != Verb::power_loss && step.action.verb != Verb::disk_wipe))
+            return false;
+        // After this time, the victim has left the ISRs and counts as down until it returns.
+        sim::Duration const margin = session_of_brokers(cluster.scenario) * 2;
+        return end - sim::Instant{} > fixed->at - margin &&
+               cluster.now() < sim::Instant{} + fixed->at + margin;
+    });
+}
+
 // Power losses are survived as long as every partition has, among the in-sync replicas that the
 // controller knows, some that have kept all they had and that nothing holds back from leading:
 // those that have forgotten it are still taken for in sync until they are registered again. So

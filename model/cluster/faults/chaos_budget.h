@@ -13,6 +13,9 @@ namespace odradek::kafka {
 // The session timeout of a broker, with KRaft or ZooKeeper.
 sim::Duration session_of_brokers(Scenario const& scenario);
 
+// Whether budget.avoidTimelineDataLoss rules out a fault that lasts from now until `end`.
+bool meets_timeline_data_loss(Impact const& impact, sim::Instant end, Situation const& cluster);
+
 class ChaosBudget {
 public:
     explicit ChaosBudget(std::size_t processes) : has_lost_power_(processes), disturbed_(processes)

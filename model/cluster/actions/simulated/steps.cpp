@@ -59,7 +59,8 @@ bool SimulatedSteps::admits(ResolvedStep const& step)
 {
     if (!admission_.swarm.has(step.number() - admission_.timeline.script.first_fault()))
         return false;
-    if (admission_.budget.allows(step.action.verb, step.fault.impact,
+    if (!meets_timeline_data_loss(step.fault.impact, step.planned_end, context_.cluster) &&
+        admission_.budget.allows(step.action.verb, step.fault.impact,
                                  admission_.timeline.active_faults, context_.cluster))
         return true;
     ++admission_.skipped;
