@@ -46,6 +46,14 @@ bool has_consumer_protocol(Workload const& workload)
     return reader != nullptr && is_set(reader->config);
 }
 
+bool uses_transactions(Workload const& workload)
+{
+    if (auto const* const transform = std::get_if<TransformWorkload>(&workload.is))
+        return transform->producer_config.contains("transactional.id");
+    auto const* const producer = std::get_if<ProducerWorkload>(&workload.is);
+    return producer != nullptr && producer->config.contains("transactional.id");
+}
+
 class DifferenceReview {
 public:
     DifferenceReview(RunHistory const& past, Situation const& cluster)
@@ -167,11 +175,16 @@ private:
                              former(history.partitions, topic->partition_count()),
                              topic->partition(0).replicas.size(),
                              former(history.replicas, std::ssize(topic->partition(0).replicas)))});
-        for (Workload const& workload : scenario_.workloads)
-            if (scenario_.run.kafka >= KafkaVersion{4, 2} && has_consumer_protocol(workload) &&
-                subscribes_or_produces(workload, name))
+        for (Workload const& workload : scenario_.workloads) {
+            if (!subscribes_or_produces(workload, name))
+                continue;
+            if (scenario_.run.kafka >= KafkaVersion{4, 2} && has_consumer_protocol(workload))
                 differs(name, "offsets of the recreated topic " + name +
                                   " are committed and deleted as in Kafka 4.1");
+            if (uses_transactions(workload))
+                differs(name, "a transaction that was open when topic " + name +
+                                  " was recreated can block for longer");
+        }
     }
 
     static std::string former(std::int64_t before, std::int64_t now)

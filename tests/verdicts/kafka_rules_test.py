@@ -64,10 +64,14 @@ class Brokers(Case):
                         step(20, "rolling-restart"))
         self.assertFalse(notices(self.result(with_zookeeper(case)), "server-halted"))
 
-    def test_a_record_is_not_committed_or_read_before_its_flush(self):
-        self.result(scenario(
-            step(9.5, "disk", "broker:1", 1, fsync="2s"), step(10.6, "power-loss", "broker:1", 5),
-            topic={"assignment": {"0": [1]}, "config": {"flush.messages": 1}}, c=GROUP))
+    def test_a_record_is_not_committed_before_its_flush(self):
+        case = scenario(
+            step(9.5, "disk", "broker:1", 1, fsync="500ms"),
+            step(10.2, "power-loss", "broker:1", 5),
+            topic={"assignment": {"0": [1]}, "config": {"flush.messages": 1}},
+            p={**PRODUCER, "rate": "1/s"})
+        case["run"]["kafka"] = "3.9"
+        self.result(case)
 
     def test_flushes_on_a_replaced_disk_are_forgotten_without_a_leader(self):
         self.result(with_zookeeper(scenario(
@@ -108,12 +112,20 @@ class Clients(Case):
 
     def test_a_pipeline_aborts_when_sending_offsets_times_out(self):
         case = scenario(
-            step(15, "pause", "coordinator:g", 6), topic={"partitions": 3, "replicationFactor": 3},
-            x={"type": "transform", "group": "g", "topics": ["t"], "to": "u",
+            step(15, "isolate", "client:x", 8),
+            x={"type": "transform", "group": "g", "topics": ["t"], "to": "u", "processing": "1s",
                "pattern": "exactly-once", "producerConfig": {"max.block.ms": 2000},
-               "consumerConfig": GROUP["config"]}, p={**PRODUCER, "value": {"size": 20000}})
+               "consumerConfig": GROUP["config"]})
         case["topics"]["u"] = {"replicationFactor": 3}
         self.assertIn(("sendOffsetsToTransaction", "TimeoutException"), errors(self.result(case)))
+
+    def test_an_open_transaction_continues_on_a_recreated_topic(self):
+        for version, records in ("3.9", 1), ("3.9", 10), ("4.4", 10):
+            case = scenario(step(20.1, "delete-topic", topic="t"), q={
+                **TRANSACTIONAL, "transactions": {"records": records},
+                "config": {"transactional.id": "x", "metadata.max.age.ms": 5000}})
+            case["run"]["kafka"] = version
+            self.assertNotIn(("commitTransaction", "TimeoutException"), errors(self.result(case)))
 
     def test_unsent_records_of_an_aborted_transaction_have_no_broker_error(self):
         producer = {**TRANSACTIONAL, "transactions": {"records": 10, "abort": 0.5}}

@@ -394,6 +394,9 @@ bool Sender::ask_coordinator(Turn const& at)
     look_for_gaps();
     if (manager.in_flight())
         return true;
+    for (ClusterView::Topic const& topic : metadata_.view().topics())
+        if (topic.former != TopicId{0})
+            manager.replace_topic(topic.former, topic.id, topic.partitions.size());
     if (manager.state() == TransactionManager::State::abortable_error ||
         manager.state() == TransactionManager::State::aborting)
         abort_undrained(at);

@@ -1,6 +1,7 @@
 #include "model/client/producer/transaction_manager.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "sim/ensure.h"
@@ -124,6 +125,29 @@ bool TransactionManager::knows(TopicPartition partition) const
 bool TransactionManager::may_send_to(TopicPartition partition) const
 {
     return state_ != State::fatal_error && contains(partitions_, partition);
+}
+
+// Kafka's transactions know partitions by name, so they continue on a recreated topic. The model
+// uses topic IDs, and adds the new partitions instead.
+void TransactionManager::replace_topic(TopicId former, TopicId current, std::size_t count)
+{
+    if (has_error() || end_sent_)
+        return;
+    auto const is_replaced = [&](TopicPartition id) {
+        return id.topic == former && static_cast<std::size_t>(id.partition) < count;
+    };
+    std::vector<TopicPartition> replaced;
+    for (auto* const list : {&new_partitions_, &pending_partitions_, &partitions_}) {
+        std::copy_if(list->begin(), list->end(), std::back_inserter(replaced), is_replaced);
+        std::erase_if(*list, is_replaced);
+    }
+    for (Request& request : pending_)
+        std::erase_if(request.partitions, is_replaced);
+    std::erase_if(pending_, [](Request const& request) {
+        return request.kind == Kind::add_partitions && request.partitions.empty();
+    });
+    for (TopicPartition const id : replaced)
+        maybe_add_partition({current, id.partition});
 }
 
 void TransactionManager::on_batch_failed(Error error, bool expired)

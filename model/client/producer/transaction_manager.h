@@ -91,6 +91,8 @@ public:
     // -- The Sender -----------------------------------------------------------------------------
     // May data of it leave?
     bool may_send_to(TopicPartition partition) const;
+    // A topic was recreated with `count` partitions. No request may be in flight.
+    void replace_topic(TopicId former, TopicId current, std::size_t count);
     // A batch has failed for good.
     void on_batch_failed(Error error, bool expired);
     // A gap that nobody can fill is in what was sent.
