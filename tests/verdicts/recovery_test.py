@@ -92,10 +92,10 @@ class SettleExtension(RunCase):
 
     def test_a_rolling_restart_that_a_fault_delayed_finishes(self):
         case = scenario(step("15s", "rolling-restart"), step("16s", "isolate", "broker:1", "13s"))
-        self.assertNotIn("step-unfinished", notices(self.needs_extension(case, code_without=2)))
+        self.assertNotIn("step-unfinished", notices(self.needs_extension(case)))
 
     def test_the_transaction_of_a_dead_producer_times_out(self):
-        producer = {**PRODUCER, "config": {"transactional.id": "x"}, "onCrash": "stop",
+        producer = {**PRODUCER, "config": {"transactional.id": "x"}, "onCrash": "stay-dead",
                     "transactions": {"records": 50}}
         self.needs_extension(scenario(step("20s", "kill-client", "client:p"), p=producer,
                                       expect=final("no-hanging-transactions")))
@@ -119,6 +119,8 @@ class SettleExtension(RunCase):
         case = scenario(step("20s", "disk-wipe", "coordinator:g", "5s"),
                         c={**GROUP, "commit": "sync"},
                         config={"offsets.topic.replication.factor": 1})
+        self.ends_with(1, case)  # The preferred leader election reveals the lost commits.
+        case["cluster"]["config"]["auto.leader.rebalance.enable"] = False
         self.assertIn("__consumer_offsets-0",
                       self.is_inconclusive_unless_required("not-recovered", case))
 
@@ -178,7 +180,7 @@ class Evidence(RunCase):
         self.assertIn('"writer"', self.is_inconclusive_unless_required("workload-not-started", case))
 
     def test_the_records_of_a_killed_producer_are_unknown(self):
-        for on_crash in ("restart", "stop"):
+        for on_crash in ("restart", "stay-dead"):
             case = scenario(step("10s", "crash", "broker:1"), step("15s", "kill-client", "client:p"),
                             p={**PRODUCER, "onCrash": on_crash},
                             expect=at_most("produce.records.unknown", 0))

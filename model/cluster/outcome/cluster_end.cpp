@@ -52,14 +52,25 @@ bool has_departed_consumer(std::string const& group, Situation const& cluster)
     });
 }
 
+bool has_running_consumer(std::string const& group, Situation const& cluster)
+{
+    return std::ranges::any_of(cluster.roster.clients(), [&](NodeId node) {
+        Reader const* const reader = cluster.engine.process(node).as<Reader>();
+        return reader != nullptr && cluster.engine.running(node) && !reader->finished() &&
+               reader->group() != nullptr && reader->group()->group() == group;
+    });
+}
+
 std::set<std::string> awaiting_expiry(GroupShard const& shard, Broker const& broker,
                                       sim::Instant now, Situation const& cluster)
 {
     std::set<std::string> groups;
     for (auto const& [id, group] : shard.groups)
-        if (waits_for_the_dead(group, now))
+        if (waits_for_the_dead(group, now) || !has_running_consumer(id, cluster))
             groups.insert(id);
     for (auto const& [id, group] : shard.consumer_groups) {
+        if (!has_running_consumer(id, cluster))
+            groups.insert(id);
         GroupConfig const config =
             resolve_group_config(broker.image().configs("group " + id), *broker.config().broker);
         for (auto const& [name, member] : group.members()) {
