@@ -10,6 +10,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 PROGRAM = "odradek"
@@ -81,6 +82,28 @@ class EndToEnd(unittest.TestCase):
         self.assertGreater(times["named", "latency max"], 6)
         self.assertGreater(times["bulk", "latency max"], 6)
         self.assertLess(times["free", "latency max"], 4)
+
+    def test_a_killed_producer_leaves_unknown_records(self):
+        report, _ = run(
+            run={"duration": "8s", "settle": "5s"},
+            workloads={"p": {"type": "producer", "topic": "t", "rate": "10/s", "start": "1s",
+                             "config": {"linger.ms": 60000}}},
+            timeline=[{"at": "7s", "do": "kill-client", "target": "client:p"}],
+            expect={"metrics": [{"metric": "produce.records.unknown", "total": {"max": 0}}]})
+        [unknown] = [one["real"] for one in report["figures"] if one["name"] == "unknown"]
+        self.assertGreater(unknown, 0)
+        self.assertEqual(report["exitCode"], 1)
+
+    def test_an_interrupted_museum_run_reports_its_finished_attempt(self):
+        with subprocess.Popen(
+                [PROGRAM, "museum", "run", "share-start-persisted", "--real", RELEASE],
+                stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as museum:
+            for line in museum.stderr:
+                if "run 2 of 2 (control)" in line:
+                    time.sleep(2)  # The control's servers are starting.
+                    museum.terminate()
+            self.assertRegex(museum.stdout.read(), r"INTERRUPTED +reproduced in \d of 1 run")
+        self.assertEqual(museum.returncode, 130)
 
     def test_the_operator_retries_when_the_controller_has_moved(self):
         cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")

@@ -108,6 +108,7 @@ void RealMetrics::see(sim::Instant at, kafka::Observation const& fact)
 
 std::vector<kafka::ExpectationResult> RealMetrics::judge(sim::Instant end)
 {
+    has_ended_ = true;
     auto const now = [&](kafka::MetricBound const& bound) { return read(bound, end); };
     measures_.end(end, now);
     std::vector<kafka::ExpectationResult> results = measures_.judge(now);
@@ -143,9 +144,11 @@ kafka::Measure::Reading RealMetrics::read(kafka::MetricBound const& bound, sim::
         if (!is_meant(bound, number))
             return;
         reading.latency.add(latency);
-        sum += bound.metric == "produce.records.acked"    ? client.records_acknowledged
-               : bound.metric == "produce.records.failed" ? client.records_failed
-                                                          : client.records_unknown;
+        sum += bound.metric == "produce.records.acked" ? client.records_acknowledged
+               : bound.metric == "produce.records.failed"
+                   ? client.records_failed
+                   : client.records_unknown +
+                         (has_ended_ ? clients_.pending(number) : clients_.abandoned(number));
     });
     reading.value = static_cast<std::int64_t>(sum);
     return reading;

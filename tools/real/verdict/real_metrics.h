@@ -46,6 +46,7 @@ private:
     kafka::Figures const& figures_;
     FeatureMetric feature_metric_;
     kafka::Measures measures_;
+    bool has_ended_{false};  // Then the outcome of all pending records is unknown.
     std::map<kafka::TopicPartition, std::int64_t> ends_;  // Of leaders' logs.
     std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> positions_;
 };

@@ -1,5 +1,7 @@
 #include "tools/real/workloads/client_results.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "model/observations/clients.h"
@@ -65,12 +67,22 @@ void ClientResults::see(sim::Instant at, kafka::Observation const& fact)
     }
 }
 
+std::uint64_t ClientResults::abandoned(std::uint32_t client) const
+{
+    return static_cast<std::uint64_t>(
+        std::ranges::count_if(clients_[client].sent, [&](auto const& record) {
+            return record.second < clients_[client].killed_at;
+        }));
+}
+
 std::vector<kafka::ClientResult> ClientResults::results() const
 {
     std::vector<kafka::ClientResult> results;
     for (Client const& client : clients_) {
         kafka::ClientResult result = client.result;
-        result.records_unsettled = client.sent.size();
+        result.records_abandoned = abandoned(static_cast<std::uint32_t>(results.size()));
+        result.records_unknown += result.records_abandoned;
+        result.records_unsettled = client.sent.size() - result.records_abandoned;
         kafka::LatencyHistogram const& latency = client.latency;
         auto const percentile = [&](std::uint64_t numerator, std::uint64_t denominator) {
             return static_cast<std::int64_t>(latency.percentile_us({numerator, denominator}));

@@ -19,6 +19,10 @@ public:
     explicit ClientResults(kafka::Scenario const& scenario);
 
     void see(sim::Instant at, kafka::Observation const& fact);
+    void killed(sim::Instant at, std::uint32_t client) { clients_[client].killed_at = at; }
+    // The records without an outcome: all of them, and those sent before the last kill.
+    std::uint64_t pending(std::uint32_t client) const { return clients_[client].sent.size(); }
+    std::uint64_t abandoned(std::uint32_t client) const;
     bool has_done_anything(std::uint32_t client) const { return clients_[client].active; }
     std::vector<kafka::ClientResult> results() const;
     // visit(number, ClientResult const&, LatencyHistogram const&): so far.
@@ -33,6 +37,7 @@ private:
     struct Client {
         kafka::ClientResult result;
         bool active{false};
+        sim::Instant killed_at;
         kafka::LatencyHistogram latency;
         std::map<std::uint64_t, sim::Instant> sent;  // And not settled.
     };
