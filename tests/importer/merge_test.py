@@ -83,7 +83,7 @@ class Settings(ImportTest):
             "confluent.license=hunter2", "authorizer.class.name=hunter2", "num.io.threads=16",
             "retention.ms=1000")}
         result = self.imported(files, "--var", "PASSWORD=hunter2")
-        self.assertEqual([entry["status"] for entry in result.report["settings"][3:]],
+        self.assertEqual([entry["status"] for entry in result.report["settings"][4:]],
                          ["difference"] * 2 + ["ignored", "difference"] + ["ignored"] * 2)
         self.assertNotIn("hunter2", repr(result))
         self.assertIn("confluent.tier.enable", result.stderr)
@@ -159,7 +159,8 @@ class Topology(ImportTest):
         result = self.imported({"b.properties": "broker.id=0\nbroker.rack=a\n" + shared,
                                 "c.properties": node(100, shared, roles="controller"),
                                 "t.txt": topic("a", "0,1,2")})
-        self.assertEqual(result.scenario["cluster"]["zookeeper"], {"count": 5})
+        self.assertEqual(result.scenario["cluster"]["zookeeper"],
+                         {"count": 5, "racks": ["a", "", "", "a", ""]})
         self.assertIn("migration to KRaft is not imported", result.differences)
         self.assert_passes(result)
 

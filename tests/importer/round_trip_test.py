@@ -84,7 +84,9 @@ def essentials(scenario):
             if kind == "broker" and str(change.get("broker", node)) == node:
                 entity["config"] |= change["set"]
     return summary | {"kafka": scenario["run"]["kafka"],
-                      "controllers": {"combined": False} | scenario["cluster"]["controllers"]}
+                      # No source shows the racks of controllers.
+                      "controllers": {"combined": False, **scenario["cluster"]["controllers"],
+                                      "racks": None}}
 
 
 def has_started(server, scenario):

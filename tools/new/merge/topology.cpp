@@ -350,7 +350,9 @@ private:
     {
         std::vector<std::string> zones;
         for (std::string const& rack : plan_.racks)
-            if (!rack.empty() && std::ranges::count(zones, rack) == 0)
+            if (rack.empty() || rack == "unknown")
+                zones.emplace_back();  // Otherwise one known rack would get the whole quorum.
+            else if (std::ranges::count(zones, rack) == 0)
                 zones.push_back(rack);
         auto const stated =
             plan_.target.zookeeper ? merge_.facts.zookeeper_racks : racks_of(plan_.controllers);
@@ -363,7 +365,7 @@ private:
             auto const neighbour =
                 static_cast<std::size_t>(std::ranges::find(described, rack) - described.begin());
             if (rack.empty()) {
-                rack = zones.empty() ? "unknown" : zones[i % zones.size()];
+                rack = zones.empty() ? "" : zones[i % zones.size()];
                 racks.reason = "servers without a known rack are spread over the brokers' racks";
             } else if (neighbour < described.size() && std::ranges::count(zones, rack) == 0) {
                 rack = plan_.racks[neighbour % plan_.racks.size()];
