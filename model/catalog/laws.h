@@ -332,7 +332,8 @@ inline constexpr Law laws[] = {
                  "INVALID_PRODUCER_ID_MAPPING"},
     {.name = "fenced-for-a-reason",
      .sentence = "a producer fails with PRODUCER_FENCED or INVALID_PRODUCER_ID_MAPPING only if its "
-                 "coordinator fenced it or it has lost its transactional.id"},
+                 "coordinator fenced it or it has lost its transactional.id, and no two "
+                 "producers keep fencing each other"},
     {.name = "epochs-not-wasted",
      .sentence = "a transaction state change increases the producer epoch by at most one, plus one "
                  "for each coordinator failover since the previous change"},
