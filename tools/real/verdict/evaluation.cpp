@@ -56,6 +56,18 @@ kafka::check::Judges::Options checked_in_real_runs(kafka::Expect const& expect)
     return options;
 }
 
+void report_silent_producers(kafka::Scenario const& scenario, kafka::RunResult& result)
+{
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+            producer != nullptr && workload.count != 0 && producer->records != 0 &&
+            std::ranges::none_of(result.clients, [&](kafka::ClientResult const& client) {
+                return client.workload == workload.name && client.records_sent != 0;
+            }))
+            result.notices.push_back({"workload-not-started", workload.name,
+                                      workload.name + " never sent a record", true});
+}
+
 }  // namespace
 
 // What is made of one journal.
@@ -261,12 +273,15 @@ Evaluation RunEvaluator::evaluate()
                                                   facts_.epoch_starts, facts_.records, how_.at)) {
         for (; gone != facts_.gone.end() && gone->first <= fact.at; ++gone) {
             figures_.gone(gone->first, gone->second);
+            clients_.killed(gone->first, gone->second);
             readers_.gone(gone->second);
             if (share_groups_)
                 share_groups_->stopped(gone->second);
         }
         see(fact);
     }
+    for (; gone != facts_.gone.end(); ++gone)
+        clients_.killed(gone->first, gone->second);
     announce_compaction();
     bool const ended = how_.interrupted.empty();
     if (ended)
@@ -293,6 +308,7 @@ Evaluation RunEvaluator::evaluate()
                                                   started_clients(), disks_.image());
         result_.notices =
             kafka::notices_of_records({scenario_, names_, disks_.image(), judges_}, result_);
+        report_silent_producers(scenario_, result_);
         storage_.report(result_);
         if (share_groups_)
             share_groups_->report(scenario_, names_, result_);
