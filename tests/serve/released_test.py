@@ -64,7 +64,8 @@ class ReleasedTest(unittest.TestCase):
         for folder in ("run", "served", "served-restored", "tested"):
             with self.subTest(folder):
                 stored = only_run(self.stored(f"{folder}/result.json"))
-                replayed = only_run(self.document([0, 1, 3], "replay", folder))
+                # Digests may change. With --until, replay does not compare them.
+                replayed = only_run(self.document([0, 1], "replay", folder, "--until", "1h"))
                 self.assertEqual(violations(replayed), violations(stored))
                 self.assertEqual(replayed["records"]["inLog"], stored["records"]["inLog"])
                 self.assertEqual(key_paths(stored) - key_paths(replayed), set())

@@ -151,8 +151,6 @@ class VerdictCase(unittest.TestCase):
         replayed = subprocess.run([PROGRAM, "replay", server.run_folder(), "--format", "json"],
                                   capture_output=True, text=True)
         again = json.loads(replayed.stdout)["variants"][0]["runs"][0]
-        for violation in run["violations"]:
-            violation.pop("cause", None)  # A replay does not search for causes.
         self.assertEqual({key: (run.get(key), again.get(key)) for key in run | again
                           if run.get(key) != again.get(key) and key not in ("folder", "repeat")},
                          {})
