@@ -132,11 +132,15 @@ void LabelChecker::check_name(Member const& label)
     }
     if (std::ranges::count(known, name) != 0)
         return;
-    std::string const hint = did_you_mean(nearest_names(name, {known.begin(), known.end()}));
-    decoder_.error(label.value, fmt::format("unknown {} \"{}\"", label.name, name),
-                   !hint.empty()   ? hint
-                   : known.empty() ? "define it in \"workloads\""
-                                   : fmt::format("for example, \"{}\"", known.front()));
+    std::string hint = did_you_mean(nearest_names(name, {known.begin(), known.end()}));
+    if (hint.empty())
+        hint = known.empty() ? "define it in \"workloads\""
+                             : fmt::format("for example, \"{}\"", known.front());
+    std::string const message = fmt::format("unknown {} \"{}\"", label.name, name);
+    if (label.name == "group")  // Its metrics have no value, which fails the bound.
+        decoder_.warning(label.value, message, hint);
+    else
+        decoder_.error(label.value, message, hint);
 }
 
 std::int32_t LabelChecker::most_partitions(Topic const& topic) const

@@ -32,7 +32,7 @@ class Disks(unittest.TestCase):
         scenario = {
             "version": 1,
             "name": "test",
-            "run": {"kafka": "4.4", "duration": "20s", "settle": "15s"},
+            "run": {"kafka": "4.4", "duration": "20s", "settle": "15s", "maxSettleExtension": "0s"},
             "cluster": {"brokers": {"count": 2}, "config": self.config},
             "storage": {"directories": self.disks},
             "topics": {"t": self.topic},

@@ -95,7 +95,9 @@ class ShareResults(unittest.TestCase):
 
     def test_stalled_group_never_passes(self) -> None:
         stalled = ("aborted-moves-start", "/workloads/source/records=3099")
-        self.assertEqual(run(*stalled, "/run/settle=5s")["outcome"], "inconclusive")
+        short = (*stalled, "/run/settle=5s")
+        self.assertEqual(run(*short)["outcome"], "violated")
+        self.assertEqual(run(*short, "/run/maxSettleExtension=0s")["outcome"], "inconclusive")
         self.assertEqual(
             violations(run(*stalled, "/run/duration=70s", "/workloads/second/stop=65s")),
             [("share-group-drains", 10, "share-aborted-moves-start")],

@@ -40,16 +40,19 @@ class StalledGroups(Case):
         outage = [{"at": "15s", "do": "power-loss", "target": "broker:3", "for": "1s"}]
         run = self.failed_run(*group({"group.protocol": "consumer"}, outage))
         self.assert_stalled(run, "GROUP_ID_NOT_FOUND")
-        self.assert_cause(run, "missing-group-is-fatal")
+        self.assert_cause(run, "offsets-replication-factor-1")
         self.exits(0, "run", *group({}, outage), "--set", '/expect/invariants=["group-owns-all"]')
 
     def test_a_lost_join_response_stalls_a_member_for_its_poll_interval(self):
         steps = [{"at": "15s", "do": "kill-client", "target": "client:g[0]", "for": "1s"},
                  {"at": "18s", "do": "power-loss", "target": "broker:3", "for": "1s"}]
-        self.assert_stalled(self.failed_run(*group({}, steps)), "JoinGroup")
+        run = self.failed_run(*group({}, steps), "--set", "/run/maxSettleExtension=0s")
+        self.assert_stalled(run, "JoinGroup")
 
     def test_a_group_that_stops_on_schedule_is_not_stalled(self):
-        self.exits(0, "run", *group({}, [], stop="20s"))
+        run = self.loads(2, "run", *group({}, [], stop="20s"), "--format", "json")
+        states = run["variants"][0]["runs"][0]["expectations"]
+        self.assertEqual([each["vacuous"] for each in states], [True, True])
 
     def test_the_commit_of_a_former_member_is_named(self):
         name = "former-member-commits"

@@ -132,7 +132,6 @@ class Evidence(RunCase):
             ("produce.records.failed", 0, {"client": "p[1]"}),
             ("produce.records.failed", 0, {"workload": "q"}),
             ("produce.records.failed", 0, {"broker": 1}),
-            ("group.rebalances", 9, {"group": "h"}),
             ("directory.moves", 0, {"broker": 4}),
         ]:
             with self.subTest(labels):

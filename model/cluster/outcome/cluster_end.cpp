@@ -46,8 +46,11 @@ bool has_departed_consumer(std::string const& group, Situation const& cluster)
         Reader const* const reader = cluster.engine.process(node).as<Reader>();
         if (reader == nullptr || reader->group() == nullptr || reader->group()->group() != group)
             return false;
-        bool const has_exited =
-            cluster.engine.incarnation(node) > (cluster.engine.running(node) ? 1U : 0U);
+        // A static member that restarts takes over its own place.
+        std::uint32_t const starts = cluster.engine.incarnation(node);
+        bool const has_exited = cluster.engine.running(node)
+                                    ? starts > 1 && reader->config().group_instance_id.empty()
+                                    : starts > 0;
         return has_exited || (reader->finished() && !reader->group()->failed());
     });
 }
