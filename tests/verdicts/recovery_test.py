@@ -190,10 +190,12 @@ class Evidence(RunCase):
 
     def test_reads_of_a_deleted_topic_count_and_admin_requests_are_no_faults(self):
         case = scenario(step("18s", "delete-topic", topic="t"), step("20s", "create-topic", topic="t"),
-                        c={**GROUP, "stop": "15s"}, config={"auto.create.topics.enable": False})
+                        c={**GROUP, "stop": "15s"})
         run = self.ends_with(0, case)
         self.assertIn("not-received", notices(run))
         self.assertEqual(run["counts"]["faults"], 0)
+        case["timeline"][1]["with"]["partitions"] = 2  # The producer recreates it with one.
+        self.assertIn("step-refused", notices(self.ends_with(2, case)))
 
 
 class FinalStates(RunCase):

@@ -98,6 +98,21 @@ void Notices::notice_topics()
     }
 }
 
+// A client can recreate a deleted topic before the step does. That is harmless if the result is the
+// same.
+bool was_recreated_as_requested(Action const& action, Situation const& cluster)
+{
+    auto const* const details = std::get_if<CreateTopicDetails>(&action.with);
+    if (details == nullptr)
+        return false;
+    Topic const& wanted = details->topic;
+    auto const topic = cluster.image().topic(std::string_view(wanted.name));
+    return topic && std::ranges::count(cluster.names.topics(), wanted.name) > 1 &&
+           wanted.config.empty() && wanted.assignment.empty() &&
+           topic->partition_count() == wanted.partitions &&
+           std::ssize(topic->partition(0).replicas) == wanted.replication_factor;
+}
+
 void Notices::notice_refusals()
 {
     auto const add = [&](Asked const& asked, std::string const& what) {
@@ -111,6 +126,9 @@ void Notices::notice_refusals()
             continue;
         }
         AdminResult const& result = results[number];
+        if (result.error == Error::topic_already_exists &&
+            was_recreated_as_requested(past_.steps.script.action(asked.step), cluster_))
+            continue;
         if (result.error == Error::request_timed_out)
             add(asked, "timed out, so its outcome is unknown");
         // Who leads already is what was wanted.
