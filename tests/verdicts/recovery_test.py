@@ -54,7 +54,8 @@ class RunCase(unittest.TestCase):
 
     def is_inconclusive_unless_required(self, notice, case):
         run = self.ends_with(2, case)
-        self.ends_with(0, {**case, "expect": {**case["expect"], "require": [{"violation": notice}]}})
+        expect = {**case["expect"], "require": [{"violation": notice}]}
+        self.ends_with(0, {**case, "expect": expect})
         return notices(run)[notice]
 
 
@@ -176,11 +177,13 @@ class Evidence(RunCase):
                   "retry.backoff.max.ms": 1500, "max.block.ms": 10000}
         old = {**PRODUCER, "transactions": {"records": 20}, "config": config}
         case = scenario(p=old, new={**old, "start": "13s"})
-        self.assertIn('"writer"', self.is_inconclusive_unless_required("workload-not-started", case))
+        self.assertIn('"writer"',
+                      self.is_inconclusive_unless_required("workload-not-started", case))
 
     def test_the_records_of_a_killed_producer_are_unknown(self):
         for on_crash in ("restart", "stay-dead"):
-            case = scenario(step("10s", "crash", "broker:1"), step("15s", "kill-client", "client:p"),
+            case = scenario(step("10s", "crash", "broker:1"),
+                            step("15s", "kill-client", "client:p"),
                             p={**PRODUCER, "onCrash": on_crash},
                             expect=at_most("produce.records.unknown", 0))
             run = self.ends_with(1, case)
@@ -189,7 +192,8 @@ class Evidence(RunCase):
                               client["recordsUnsettled"]), (25, 25, 0))
 
     def test_reads_of_a_deleted_topic_count_and_admin_requests_are_no_faults(self):
-        case = scenario(step("18s", "delete-topic", topic="t"), step("20s", "create-topic", topic="t"),
+        case = scenario(step("18s", "delete-topic", topic="t"),
+                        step("20s", "create-topic", topic="t"),
                         c={**GROUP, "stop": "15s"})
         run = self.ends_with(0, case)
         self.assertIn("not-received", notices(run))
@@ -224,7 +228,8 @@ class FinalStates(RunCase):
 
     def test_replicas_compact_independently(self):
         case = scenario(step("22s", "crash", "broker:3"), settle="12s",
-                        topic={**TOPIC, "config": {"cleanup.policy": "compact", "segment.ms": 5000}},
+                        topic={**TOPIC,
+                               "config": {"cleanup.policy": "compact", "segment.ms": 5000}},
                         p={**PRODUCER, "rate": "2/s", "key": {"gen": "sequence", "cardinality": 5}},
                         expect=final("replicas-identical"))
         self.ends_with(0, case, "--seeds", 4, "--set", "/run/duration=40s")
