@@ -153,6 +153,7 @@ bool Judges::Bench::see_frequent(Fact const& fact, Names const& names)
         if (names.is_external(consumed->client))
             return true;
         key_order.see(fact);
+        groups.see(*consumed);
         group_accounts.see(fact);
         resets.see(fact, names, verdicts);
         transformations.see(fact, removals);

@@ -1,7 +1,5 @@
 #include "model/explain/group_incidents.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "model/explain/invariant_sets.h"
@@ -15,16 +13,6 @@ void GroupIncidents::see(check::Fact const& fact)
         group_of_client_[assigned->client] = assigned->group;
         client_of_member_[assigned->member] = assigned->client;
         fatal_errors_.erase(assigned->group);
-        if (assigned->at_most_once)
-            last_commits_.try_emplace(assigned->client);
-    } else if (auto const* told = get_if<OffsetsAcknowledged>(&fact.is)) {
-        if (last_commits_.contains(told->client))
-            last_commits_[told->client] = told->offsets;
-    } else if (auto const* poll = get_if<RecordsConsumed>(&fact.is)) {
-        if (last_commits_.contains(poll->client) && !poll->batches.empty())
-            polled_.insert({poll->client, poll->partition});
-    } else if (auto const* done = get_if<RecordsProcessed>(&fact.is)) {
-        on_processed(fact.time, *done);
     } else if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
         on_commit(fact.time, *commit);
     } else if (auto const* error = get_if<ClientError>(&fact.is)) {
@@ -47,26 +35,6 @@ void GroupIncidents::on_commit(sim::Instant time, OffsetCommitted const& commit)
          .invariants = "committed-offset-monotonic",
          .group = commit.group,
          .until = time});
-}
-
-void GroupIncidents::on_processed(sim::Instant time, RecordsProcessed const& done)
-{
-    if (polled_.erase({done.client, done.partition}) == 0 ||
-        std::ranges::any_of(last_commits_[done.client], [&](CommitOffset const& commit) {
-            return commit.partition == done.partition && commit.offset > done.from;
-        }))
-        return;
-    evidence_.incidents.push_back(
-        {.cause = Cause{Cause::Kind::design, "commit-omits-partition",
-                        "commitSync() without arguments omits a partition whose position awaits "
-                        "validation after a leader change, and still succeeds."},
-         .evidence = fmt::format(
-             "{} processed offset {} of {} at {}, which its last commit had not covered",
-             names_.client(done.client), done.from.value, names_.partition(done.partition),
-             to_string(time)),
-         .time = time,
-         .invariants = "double-processing",
-         .partition = done.partition});
 }
 
 void GroupIncidents::on_error(sim::Instant time, ClientError const& error)

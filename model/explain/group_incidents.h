@@ -3,10 +3,7 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "model/explain/incidents.h"
 #include "model/explain/setting_incidents.h"
@@ -25,7 +22,6 @@ public:
 
 private:
     void on_commit(sim::Instant time, OffsetCommitted const& commit);
-    void on_processed(sim::Instant time, RecordsProcessed const& done);
     void on_error(sim::Instant time, ClientError const& error);
 
     Names const& names_;
@@ -33,9 +29,6 @@ private:
     SettingIncidents settings_;
     std::map<std::uint32_t, std::string> group_of_client_;
     std::map<std::string, std::uint32_t> client_of_member_;
-    // By at-most-once client: the offsets of its last successful commit.
-    std::map<std::uint32_t, std::vector<CommitOffset>> last_commits_;
-    std::set<std::pair<std::uint32_t, TopicPartition>> polled_;  // And not yet processed.
     // By group: a member's fatal error, unless a member has received an assignment since.
     std::map<std::string, Incident> fatal_errors_;
 };

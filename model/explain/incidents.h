@@ -66,6 +66,7 @@ private:
     };
     struct Replica {
         Offset end{0};
+        Offset local_start{0};
         Epoch last_epoch{no_epoch};
         std::optional<DiskLoss> loss;            // Until it has caught up again.
         std::map<std::uint32_t, Offset> led_to;  // By client: the end of its last append as leader.
@@ -98,6 +99,7 @@ private:
         BrokerId last_elected{no_broker};  // By the controller; the broker may never have led.
         bool last_known_elected{false};    // In the last unclean election.
         std::optional<LossyElection> lossy_election;
+        Offset compacted_to{0};
         bool committed_alone{false};  // Only the leader has the last committed records.
 
         Cause election_cause() const;  // Of the last unclean election.
@@ -110,6 +112,8 @@ private:
     void on_committed_lost(BecameLeader const& leader, bool unclean);
     void on_truncation(LogTruncated const& truncation);
     bool explain_replaced_disk(check::ClusterEnd const& end, check::PartitionEnd const& last);
+    void find_gap(LogRecovered const& recovery);
+    void explain_unaware_leader(check::ClusterEnd const& end, check::PartitionEnd const& last);
     void on_refusal(BatchRefused const& refusal);
     void on_log_end(TopicPartition id, BrokerId broker, Offset end);
     void on_tail_dropped(TopicPartition id, BrokerId broker, Offset from);

@@ -103,6 +103,18 @@ bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
     return true;
 }
 
+// The final read uses the controller's choice, even if that broker never learned of its election.
+void LogIncidents::explain_unaware_leader(check::ClusterEnd const& end,
+                                          check::PartitionEnd const& last)
+{
+    TopicPartition const id = last.partition;
+    check::ReplicaEnd const* const log = end.replica(id, last.leader);
+    auto const& loss = partitions_[id].replicas[last.leader].loss;
+    if (log != nullptr && !log->leads && loss && log->log_end < partitions_[id].committed)
+        add_loss(id, unsafe_setting(id).value_or(disk_loss_cause()),
+                 describe(id, last.leader, *loss) + ", and is its leader at the end of the run");
+}
+
 void LogIncidents::finish(check::ClusterEnd const& end)
 {
     for (check::PartitionEnd const& last : end.partitions) {
@@ -119,6 +131,7 @@ void LogIncidents::finish(check::ClusterEnd const& end)
                                 names_.client(client), writer.acknowledged, names_.partition(id),
                                 writer.appended),
                     "lost-write unseen lost-processing");
+        explain_unaware_leader(end, last);
         if (last.leader != no_broker || explain_replaced_disk(end, last) ||
             partition.leader == no_broker)
             continue;

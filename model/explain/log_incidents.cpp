@@ -8,6 +8,7 @@
 #include "model/explain/invariant_sets.h"
 #include "model/explain/loss_causes.h"
 #include "model/observations/replica_moves.h"
+#include "model/observations/tiered.h"
 #include "model/protocol/list_of_brokers.h"
 #include "model/protocol/transaction_state.h"
 
@@ -40,6 +41,7 @@ void LogIncidents::see(check::Fact const& fact)
         on_log_end(follower->partition, follower->broker, follower->log_end);
     } else if (auto const* recovery = get_if<LogRecovered>(&fact.is)) {
         on_log_end(recovery->partition, recovery->broker, recovery->log_end);
+        find_gap(*recovery);
         reload_producers(recovery->partition, recovery->broker);
         Replica& replica = partitions_[recovery->partition].replicas[recovery->broker];
         // An empty log that an earlier process created on a new disk is not the original log.
@@ -56,6 +58,13 @@ void LogIncidents::see(check::Fact const& fact)
     } else if (auto const* deletion = get_if<ReplicaDeleted>(&fact.is)) {
         on_tail_dropped(deletion->partition, deletion->broker, Offset{0});
         partitions_[deletion->partition].replicas.erase(deletion->broker);
+    } else if (auto const* compaction = get_if<LogCompacted>(&fact.is)) {
+        Offset& compacted_to = partitions_[compaction->partition].compacted_to;
+        compacted_to = std::max(compacted_to, compaction->to);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        partitions_[segment->partition].replicas[segment->broker].local_start = segment->to;
+    } else if (auto const* tiers = get_if<TieredLogChanged>(&fact.is)) {
+        partitions_[tiers->partition].replicas[tiers->broker].local_start = tiers->local_start;
     } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
         if (config->key == "min.insync.replicas")
             min_isr_[config->resource] = config->value;
@@ -255,6 +264,8 @@ void LogIncidents::on_truncation(LogTruncated const& truncation)
     }
     on_tail_dropped(truncation.partition, truncation.broker, truncation.to);
     replica.end = truncation.to;
+    if (truncation.to > truncation.from)
+        replica.local_start = truncation.to;
     reload_producers(truncation.partition, truncation.broker);
 }
 
@@ -280,6 +291,30 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
              .suspects = bugs_after_disk_loss});
     }
     replica.end = end;
+}
+
+// A rerun cannot confirm this bug in a compacted topic, where the fix does not apply.
+void LogIncidents::find_gap(LogRecovered const& recovery)
+{
+    TopicPartition const id = recovery.partition;
+    Offset next =
+        std::max({recovery.log_start, recovery.recovery_point, partitions_[id].compacted_to,
+                  partitions_[id].replicas[recovery.broker].local_start});
+    Offset resumes = recovery.log_end;
+    for (BatchRef const& batch : recovery.batches) {
+        if (batch->base_offset > next) {
+            resumes = batch->base_offset;
+            break;
+        }
+        next = std::max(next, batch->end_offset());
+    }
+    if (next < resumes)
+        add_loss(
+            id,
+            unsafe_setting(id).value_or(Cause{Cause::Kind::known_bug, "recovery-stops-at-a-gap",
+                                              "Log recovery accepts a gap between two segments, so "
+                                              "a replica that lacks records counts as in sync."}),
+            describe(id, recovery.broker, {now_, next, resumes}) + ", but kept a later segment");
 }
 
 // The records of that replica from `from` on do not survive.

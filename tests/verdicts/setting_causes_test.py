@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from launcher import call_json, main, odradek
+from launcher import ROOT, call_json, main, odradek
 
 EARLIEST = {"auto.offset.reset": "earliest"}
 
@@ -88,6 +88,13 @@ class SkippedRecords(unittest.TestCase):
         given = scenario([OUTAGE], pattern="at-most-once", processing="900ms")
         self.assert_skips(given, "earlyCommit", "commit-before-processing")
 
+    def test_aborted_offsets_are_not_processed_twice(self):
+        given = scenario([OUTAGE], config={**EARLIEST, "isolation.level": "read_committed"},
+                         pattern="at-most-once")
+        given["workloads"]["p"] |= {"config": {"transactional.id": "p"},
+                                    "transactions": {"records": 3, "abort": 1}}
+        self.assertEqual(run(given)["violations"], [])
+
     def test_intended_skips_pass(self):
         self.assert_skips(scenario([], start="20s"), "beforeStart")
         purge = {"at": "25s", "do": "delete-records", "with": {"topic": "t", "offset": 60}}
@@ -123,7 +130,8 @@ class Settings(unittest.TestCase):
         given = scenario([], config=EARLIEST, topics=["u"])
         given["topics"]["u"] = {"replicationFactor": 3}
         given["workloads"]["x"] = {"type": "transform", "group": "x", "topics": ["t"], "to": "u",
-                                   "abort": 0.2, "consumerConfig": EARLIEST}
+                                   "abort": 0.2, "consumerConfig": EARLIEST,
+                                   "producerConfig": {"linger.ms": 0}}
         self.assert_setting(given, "read-uncommitted")
         given["workloads"]["g"]["config"]["isolation.level"] = "read_committed"
         self.assertEqual(run(given)["violations"], [])
@@ -137,6 +145,54 @@ class Settings(unittest.TestCase):
 
 
 class OtherCauses(unittest.TestCase):
+    def test_a_half_built_replica_that_restarts(self):
+        path = next(ROOT.glob("scenarios/**/half-built-replica-leads.json"))
+        given = json.loads(path.read_text())
+        given["timeline"][0]["at"] = given.pop("exhibit")["value"]
+        given["topics"]["orders"]["assignment"]["0"] = [2, 1, 3]
+        given["cluster"]["config"] |= {
+            "broker.session.timeout.ms": 3000, "broker.heartbeat.interval.ms": 500,
+            "replica.high.watermark.checkpoint.interval.ms": 60000}
+        given["cluster"]["nodeConfig"] = {"broker:2": {"log.retention.check.interval.ms": 300000}}
+        given["timeline"][1]["with"]["partitions"][0]["replicas"] = [1, 2, 3]
+        given["timeline"] += [step(18, "shutdown", "broker:3", 9), step(31, "crash", "broker:3", 8)]
+        self.assertEqual(causes(run(given)), {("known-bug", "half-built-replica-leads")})
+
+    def test_share_consumers_that_lose_their_group_before_their_first_fetch(self):
+        given = scenario([step(5, "power-loss", "brokers", 1)],
+                         {"share.coordinator.state.topic.num.partitions": 1})
+        given["groups"] = {"g": {"config": {"share.auto.offset.reset": "earliest"}}}
+        given["workloads"]["g"] = {"type": "share-group", "group": "g", "topics": ["t"],
+                                   "start": "3s"}
+        self.assertEqual(causes(run(given), "share-group-drains"),
+                         {("design", "missing-group-is-fatal")})
+
+    def test_a_gap_in_a_compacted_log(self):
+        given = scenario([step(15.05, "power-loss", "broker:1", 15)],
+                         {"leader.imbalance.check.interval.seconds": 20},
+                         {"cleanup.policy": "compact", "segment.ms": 2000})
+        given["storage"] = {"default": {"fsync": "2s", "powerLoss": "lose-random-unsynced"}}
+        given["workloads"] = {
+            "p": {**given["workloads"]["p"], "key": {"gen": "sequence", "cardinality": 1000}}}
+        runs = call_json("run", given, "--seeds", "1..6", "--jobs", "1")[1]["variants"][0]["runs"]
+        self.assertEqual(set().union(*map(causes, runs)),
+                         {("known-bug", "recovery-stops-at-a-gap")})
+
+    def test_a_stray_replica_and_an_empty_zookeeper(self):
+        stray = [step(10, "crash", "broker:3", 32), *(
+            {"at": at, "do": action, "with": arguments} for at, action, arguments in (
+                ("12s", "reassign",
+                 {"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}),
+                ("35s", "delete-topic", {"topic": "t"}),
+                ("44s", "create-topic", {"topic": "t", "assignment": {"0": [1, 2, 3]}})))]
+        wipe = [step(10, "shutdown", "brokers", 30), step(30, "disk-wipe", "zookeepers", 2)]
+        for name, timeline in ("stray-replica-blocks-topic", stray), ("zookeeper-data-lost", wipe):
+            given = scenario(timeline, {"auto.create.topics.enable": False})
+            given["run"]["kafka"] = "3.9"
+            given["cluster"]["controllers"] = {"mode": "zookeeper"}
+            del given["workloads"]["g"]
+            self.assertEqual(causes(run(given)), {("design", name)})
+
     def test_a_failed_snapshot_flush_is_no_clean_shutdown(self):
         done = odradek("run", "--exhibit", "clean-marker-needs-flushed-logs", "--with-fix",
                        "--seeds", "10..16", "--jobs", "1", "--format", "json")

@@ -258,7 +258,7 @@ void ClientHistory::Hearing::sight(Partition& partition, TopicPartition id, Send
                 proofs.push_back(std::move(*append));
         verdicts.violated(
             law("inconsistent-offsets"),
-            violation_of(id, at, offsets_at_odds,
+            violation_of(id, known.at.time > at.time ? known.at : at, offsets_at_odds,
                          fmt::format("{} offset {} contained both {} ({} at {}) and {} ({} at {})",
                                      names.partition(id), both.value,
                                      record_at(*known.batch, known.offset, both, names),

@@ -206,14 +206,28 @@ void GroupLaws::expired(Fact const& fact, OffsetExpired const& now, Names const&
                      std::move(proofs)));
 }
 
+void GroupLaws::see(RecordsConsumed const& poll)
+{
+    auto const group = groups_.find(poll.client);
+    if (group == groups_.end() || !at_most_once_[group->second])
+        return;
+    OffsetRanges& polled = progress_[group->second][poll.partition].polled_records;
+    for (BatchRef const& batch : poll.batches)
+        add_records(polled, *batch, poll.from, poll.to);
+}
+
 void GroupLaws::processed(Fact const& fact, RecordsProcessed const& done, Names const& names,
                           Verdicts& verdicts)
 {
     Progress& progress = progress_[done.group][done.partition];
-    std::int64_t const again = progress.processed.add(done.from.value, done.to.value);
+    progress.processed.add(done.from.value, done.to.value);
     if (!at_most_once_[done.group])
         return;
     verdicts.exercised(law("double-processing"));
+    std::int64_t again = 0;
+    progress.polled_records.for_each(done.from.value, done.to.value, [&](auto from, auto to) {
+        again += progress.processed_records.add(from, to);
+    });
     if (again == 0)
         return;
     verdicts.violated(
@@ -250,7 +264,7 @@ void GroupLaws::committed(Fact const& fact, OffsetCommitted const& now, Names co
     if (now.member.empty() && now.generation < 0 && !now.transactional) {
         // By hand, while nobody is in the group: it begins anew from there.
         progress.committed = progress.acknowledged = progress.start = offset;
-        progress.processed = {};
+        progress.processed = progress.processed_records = {};
         return;
     }
     verdicts.exercised(law("committed-offset-monotonic"));

@@ -20,6 +20,7 @@ namespace odradek::kafka::check {
 class GroupLaws {
 public:
     void see(Fact const& fact, Names const& names, Verdicts& verdicts);
+    void see(RecordsConsumed const& poll);
     void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts);
 
 private:
@@ -47,6 +48,9 @@ private:
         std::uint32_t former{0};
         Moment given_up;
         OffsetRanges processed;
+        // Only for at-most-once groups, and without markers and aborted records.
+        OffsetRanges polled_records;
+        OffsetRanges processed_records;
     };
     struct State {
         GroupState is{GroupState::empty};

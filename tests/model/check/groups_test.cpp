@@ -213,6 +213,9 @@ TEST_CASE("double-processing: by the pattern at most once nothing is worked on t
         CAPTURE(at_most_once);
         Court court;
         has(court, 0, 1, {orders}, at_most_once);
+        BatchRef const records = check::test::batch(0, 13)->stamped(Offset{0}, Epoch{0});
+        court.sent(records);
+        court.see(RecordsConsumed{0, orders, Offset{0}, Offset{13}, {records}, Offset{13}});
         works_on(court, 0, 10);
         works_on(court, 10, 12, 1);
         CHECK(court.said() == "");
