@@ -1,6 +1,7 @@
 #include "model/check/groups/group_progress.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/observations/controller.h"
 #include "model/observations/groups.h"
@@ -20,6 +21,19 @@ void forget_skips_from(GroupProgress::Partition& partition, std::int64_t offset)
     partition.truncated_end = std::max(partition.truncated_end, partition.received_to);
     partition.received_to = std::min(partition.received_to, offset);
     partition.committed = std::min(partition.committed, offset);
+}
+
+// A leader that restarts in the same epoch assigns the offsets that it lost a second time.
+void forget_lost_records(GroupProgress::Group& group, BecameLeader const& leader)
+{
+    auto const partition = group.partitions.find(leader.partition);
+    if (partition == group.partitions.end() ||
+        !partition->second.received.contains(leader.leader_epoch))
+        return;
+    OffsetRanges& received = partition->second.received[leader.leader_epoch];
+    std::exchange(received, {}).for_each(0, leader.log_end.value, [&](auto from, auto to) {
+        received.add(from, to);
+    });
 }
 
 }  // namespace
@@ -153,6 +167,9 @@ void GroupProgress::see_log(Observation const& fact)
         LogStart& log = logs_[leader->partition];
         if (leader->leader_epoch < log.leader_epoch)
             return;
+        if (leader->leader_epoch == log.leader_epoch)
+            groups_.for_each(
+                [&](auto const&, Group& group) { forget_lost_records(group, *leader); });
         log.leader_epoch = leader->leader_epoch;
         log.removed_to = std::min(log.removed_to, leader->log_end.value);
     }

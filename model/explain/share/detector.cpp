@@ -282,6 +282,8 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
                      "share-start-offset",
                      fmt::format("broker-{} applied a write with the old start offset {}",
                                  stored.broker.value, stored.state.start.value)));
+    if (last)
+        explain_retried_initialization(*last, stored);
     if (!last || stored.initialized_at <= last->initialized_at ||
         last->kind == ShareStateStored::Kind::deleted ||
         stored.state.state_epoch != last->state.state_epoch ||
@@ -296,6 +298,22 @@ void ShareDetector::on_stored(ShareStateStored const& stored)
         fmt::format("broker-{} initialized the state again with state epoch {}",
                     stored.broker.value, stored.state.state_epoch)));
     evidence_.incidents.back().until = sim::Instant::never();
+}
+
+void ShareDetector::explain_retried_initialization(ShareStateStored const& last,
+                                                   ShareStateStored const& stored)
+{
+    if (stored.initialized_at > last.initialized_at && last.record_offset == last.initialized_at &&
+        last.state.start == Offset{0} && stored.state.start == no_offset)
+        evidence_.incidents.push_back(
+            incident(stored.partition,
+                     {Cause::Kind::known_bug, "share-initialization-changes-start",
+                      "Two attempts to initialize a share partition can choose different start "
+                      "offsets, 0 or share.auto.offset.reset, and the later one replaces the "
+                      "earlier. Simulated only; not confirmed on real brokers."},
+                     "share-start-offset",
+                     fmt::format("broker-{} initialized an unused state again with state epoch {}",
+                                 stored.broker.value, stored.state.state_epoch)));
 }
 
 void ShareDetector::on_election(BecameLeader const& leader)

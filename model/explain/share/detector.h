@@ -64,6 +64,8 @@ private:
     void on_last_attempt(SharePartitionChanged const& change, Partition const& partition);
     void on_archived(SharePartitionChanged const& change);
     void on_stored(ShareStateStored const& stored);
+    void explain_retried_initialization(ShareStateStored const& last,
+                                        ShareStateStored const& stored);
     void on_election(BecameLeader const& leader);
     // An incident that explains only a violation in the same instant.
     Incident incident(TopicPartition id, Cause cause, std::string invariants,
