@@ -20,7 +20,7 @@ WEAK_ACKS: dict = {
     "cluster": {"brokers": {"count": 3}, "config": {
         "offsets.topic.num.partitions": 1, "leader.imbalance.check.interval.seconds": 20}},
     "topics": {"t": {"assignment": {"0": [1, 2, 3]},
-                     "config": {"min.insync.replicas": 2, "segment.bytes": 1048576}}},
+                     "config": {"min.insync.replicas": 2, "segment.bytes": 1048576}},
                "u": {"replicationFactor": 3}},
     "workloads": {"weak": {"type": "producer", "topic": "t", "rate": "2/s", "start": "65s",
                            "config": {"acks": "1"}}},
