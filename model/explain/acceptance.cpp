@@ -84,7 +84,8 @@ attribute_final_state(std::string const& state,
             bool const applies = source.violation
                                      ? blocks_state(result.violations[*source.violation],
                                                     source.partition, state, place)
-                                     : source.invariant == state && source.group == place.group;
+                                     : source.invariant == state &&
+                                           (source.group.empty() || source.group == place.group);
             if (!applies)
                 continue;
             found.partly_unexplained = found.partly_unexplained || source.partly_unexplained;
@@ -133,16 +134,15 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
         matched.emplace_back(std::move(*same)).violation = i;
         replayed.erase(same);
     }
-    std::ranges::copy_if(replayed, std::back_inserter(matched),
-                         [](Attribution const& each) { return !each.group.empty(); });
+    std::ranges::copy_if(replayed, std::back_inserter(matched), [](Attribution const& each) {
+        return find_word(known_final_states(), each.invariant) != nullptr;
+    });
     return matched;
 }
 
-bool is_unreached_in_group(ExpectationResult const& state)
+bool is_unreached_state(ExpectationResult const& state)
 {
-    return !state.held && std::ranges::any_of(state.shortfalls, [](auto const& place) {
-        return !place.group.empty();
-    });
+    return !state.held && !state.shortfalls.empty();
 }
 
 // Replaces the attributions for single groups with one for each explained final state.
@@ -170,7 +170,7 @@ void accept_final_states(std::vector<Attribution>& attributions, RunResult& resu
 
 bool needs_causes(Expect const& expect, RunResult const& result)
 {
-    if (std::ranges::any_of(result.expectations, is_unreached_in_group))
+    if (std::ranges::any_of(result.expectations, is_unreached_state))
         return true;
     return !result.violations.empty() &&
            (!expect.allow_causes.empty() || result.verdict == RunResult::Verdict::violated ||
@@ -186,7 +186,7 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
     std::vector<std::string> invariants(result.violations.size());
     std::ranges::transform(result.violations, invariants.begin(), &check::Violation::name);
     for (ExpectationResult const& state : result.expectations)
-        if (is_unreached_in_group(state))
+        if (is_unreached_state(state))
             invariants.push_back(state.name);
     std::vector<Attribution> attributions =
         match_violations(attribute_violations(run, invariants, interrupted), partitions, result);

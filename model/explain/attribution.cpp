@@ -158,6 +158,21 @@ private:
         return {};
     }
 
+    // A bug that the scenario adds can have effects that its switch does not list. These must not
+    // pass for bugs of the Kafka version.
+    void add_injected_cause(LocatedViolation const& found, Causes& causes)
+    {
+        if (run_.scenario->external || !std::ranges::all_of(causes, [&](Cause const& cause) {
+                return cause.kind == Cause::Kind::known_bug && !injected_.contains(cause.name);
+            }))
+            return;
+        for (std::size_t i = 0; i < suspects_.size(); ++i)
+            if (suspects_[i].injected && disappears(found, {i})) {
+                causes.push_back(confirmed({i}).front());
+                return;
+            }
+    }
+
     static bool has_pattern(Incident const* incident)
     {
         return incident != nullptr && incident->cause;
@@ -231,6 +246,7 @@ private:
             Causes causes = causes_of(found, incident);
             if (causes.empty() && std::ranges::any_of(incidents, has_pattern))
                 causes = by_partial_rerun(found);
+            add_injected_cause(found, causes);
             if (causes.empty() && all.empty())
                 return std::nullopt;
             partly_unexplained = partly_unexplained || causes.empty();

@@ -60,6 +60,13 @@ void finish_detection(Cluster& cluster, FailedRun const& run,
     for (check::Violation const& violation : result.violations)
         detection.violations.push_back({violation, partition_name(violation, cluster.names()),
                                         cluster.verdicts().cases_of(violation)});
+    // A rerun with a fix can explain a final state in the same way.
+    for (ExpectationResult const& state : result.expectations)
+        if (!state.held && !state.shortfalls.empty()) {
+            LocatedViolation& unreached = detection.violations.emplace_back();
+            unreached.violation.name = state.name;
+            unreached.cases.push_back({result.end, 1, {}, {}});
+        }
 }
 
 bool incident_concerns(Incident const& incident, check::Violation const& violation,

@@ -188,6 +188,7 @@ Suspect switch_suspect(Switch const& rule, Scenario const& scenario)
                      [&](BugDetails const& bug) { return bug.name == rule.name; });
     BugDetails const details = entry != std::end(bug_details) ? *entry : BugDetails{};
     std::size_t const value = rule.get(scenario.protocol);
+    std::size_t const released = rule.get(default_switches(scenario.run.kafka));
     SwitchValue const& next = rule.values[value + 1];
     Suspect suspect;
     suspect.cause = {
@@ -197,7 +198,9 @@ Suspect switch_suspect(Switch const& rule, Scenario const& scenario)
                        : std::string{details.summary},
         .ticket = ticket_in(details.ticket.empty() ? next.source : details.ticket),
         .fixed_in = release_with(next)};
-    suspect.injected = next.since <= scenario.run.kafka;
+    suspect.injected = value < released;
+    if (suspect.injected && suspect.cause.fixed_in.empty())  // The next value was never released.
+        suspect.cause.fixed_in = release_with(rule.values[released]);
     suspect.invariants = fmt::format("{} {}", rule.judge, details.also_breaks);
     for (Exhibit const& exhibit : scenario.exhibits)
         if (exhibit.changed == rule.name)
@@ -276,7 +279,8 @@ std::vector<Suspect> usage_suspects()
         {{Kind::known_bug, "migration-znode-left",
           "If a rollback leaves /migration in ZooKeeper, the next migration copies no metadata.",
           "KAFKA-17146"},
-         fmt::format("{} lost-write", broken_by_stale_metadata),
+         fmt::format("{} lost-write all-partitions-online controller-present replicas-identical",
+                     broken_by_stale_metadata),
          delete_migration_znode,
          "/migration deleted during the rollback"},
     };

@@ -105,11 +105,13 @@ class Replay(Saved):
         self.exits(64, "replay", self.saved, "--event", "999999999")
 
     def test_something_else_happens_from_a_moment_on_and_the_two_are_compared(self):
-        done = self.exits(1, "replay", self.saved, "--until", "2s", "--then", CRASH, "--story")
+        done = self.exits(0, "replay", self.saved, "--until", "2s", "--then", CRASH, "--story")
         story, rest = done.stdout.split("\n\n", 1)
         self.assertRegex(story, r"^ +2\.000000 s  world +crash leader:orders-0 = broker-\d")
         self.assertRegex(rest, r"\n  crashes +0 +1\n")
-        self.assertRegex(rest, r"\n  verdict +ok +violated\n")
+        outage = '{"do": "power-loss", "target": "brokers", "for": "1s"}'
+        done = self.exits(1, "replay", self.saved, "--until", "3s", "--then", outage)
+        self.assertRegex(done.stdout, r"\n  verdict +ok +violated\n")
 
     def test_a_branch_is_the_run_that_has_the_steps_in_its_timeline(self):
         steps = [{"do": "pause", "target": "broker:1", "for": "500ms", "id": "pause"},

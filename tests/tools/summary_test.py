@@ -11,7 +11,7 @@ import sys
 import unittest
 
 import cli_test
-from causes_test import DELETED_TOPIC, scenario
+from causes_test import SLOW_VOTER, scenario
 from cli_test import Case, unwrapped
 
 MIN_ISR = "/topics/orders/config/min.insync.replicas"
@@ -28,7 +28,7 @@ class Summary(Case):
         return shlex.split(re.findall(r"next: odradek (.*)", text)[0])
 
     def test_a_failure_shows_the_loss_its_cause_and_rounded_durations(self) -> None:
-        text = self.summary(1, "first-failure", height=22)
+        text = self.summary(1, "first-failure", height=25)
         for fact in "190 acknowledged records", "cause: unclean-election", "outage 8.2 s":
             self.assertIn(fact, text)
         self.assertRegex(text, r"shop +650 +650 +0 +0 +- +8\.0 s +8\.4 s")
@@ -60,7 +60,7 @@ class Summary(Case):
         self.assertRegex(self.summary(0, *arguments), r"[1-9]\d+ acknowledged records lost")
 
     def test_unreadable_records_are_reported_even_if_their_invariant_is_disabled(self) -> None:
-        for expect, code in ({}, 1), ({"invariants": ["duplicate"]}, 0):
+        for expect, code in ({}, 1), ({"invariants": ["duplicate"]}, 2):
             arguments = scenario({"storage": {"default": {"capacity": "1MB"}}, "expect": expect,
                                   "workloads/p/value": {"size": 20000}})
             result = self.loads(code, "run", *arguments, "--seeds=1..2", "--format", "json")
@@ -93,10 +93,10 @@ class Summary(Case):
             self.assertIn("not checked", text)
 
     def test_a_known_bug_can_be_allowed_as_printed(self) -> None:
-        arguments = scenario(DELETED_TOPIC)
+        arguments = scenario(SLOW_VOTER)
         text = self.summary(1, *arguments)
-        self.assertRegex(unwrapped(text), r"known Kafka bug \S+ \(KAFKA-\d+")
-        entries = "".join(re.findall(r'(?m)^ +(\{"violation".*)', text))
+        self.assertRegex(unwrapped(text), r"known Kafka bug \S+ \(KIP-\d+")
+        entries = "".join(re.findall(r'(?m)^ +(\{"cause".*)', text))
         self.summary(0, *arguments, "--set", f"/expect/allow=[{entries}]")
 
     def test_the_failed_variant_is_shown_among_many(self) -> None:

@@ -91,19 +91,20 @@ class Acceptance(unittest.TestCase):
         unrelated["cluster"]["config"]["auto.leader.rebalance.enable"] = False
         self.assertEqual(run(unrelated)[0], 1)
 
-    def test_a_bug_that_the_version_has_fixed_is_not_one_of_its_known_bugs(self):
-        name = "aborted-list-in-delayed-fetch"
-        for cause, code in (BUGS, 1), (name, 0):
+    def test_the_known_bugs_are_only_those_that_the_version_has_not_fixed(self):
+        for exhibit, cause, code in [("truncation-kip-279", BUGS, 1),
+                                     ("truncation-kip-279", "truncation", 0),
+                                     ("written-isr-recognized", BUGS, 0)]:
             entries = json.dumps([{"cause": cause, "because": "test"}])
-            done = odradek("run", "reader-at-the-last-stable-offset", "--seeds", 2,
-                           "--set", f"/protocol/{name}=off", "--set", f"/expect/allow={entries}")
+            done = odradek("run", "--exhibit", exhibit, "--seed", 1,
+                           "--set", f"/expect/allow={entries}")
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
 
     def test_a_replay_has_the_causes_and_verdict_of_the_saved_run(self):
         for causes in [], ["acks-1"]:
             with tempfile.TemporaryDirectory() as folder:
                 code, saved = run(allowing(WEAK_ACKS, *causes), "--out", folder)
-                done = odradek("replay", folder, "--format", "json")
+                done = odradek("replay", f"{folder}/case/-/1", "--format", "json")
             replayed = json.loads(done.stdout)["variants"][0]["runs"][0]
             self.assertEqual((done.returncode, replayed["violations"]), (code, saved["violations"]))
 
@@ -112,12 +113,12 @@ class Acceptance(unittest.TestCase):
                               ({"cause": BUGS, "violation": "step-refused"}, "notice")]:
             done = call("validate", {**LOG_GAP, "expect": {"allow": [{**entry, "because": "x"}]}})
             self.assertEqual(done.returncode, 65)
-            self.assertIn(remedy, done.stderr)
+            self.assertIn(remedy, done.stdout)
 
     def test_a_cause_that_is_only_given_as_the_reason_gets_a_warning(self):
         entry = {"violation": "lost-write", "because": "recovery-stops-at-a-gap"}
         self.assertIn('"cause": "recovery-stops-at-a-gap"',
-                      call("validate", {**LOG_GAP, "expect": {"allow": [entry]}}).stderr)
+                      call("validate", {**LOG_GAP, "expect": {"allow": [entry]}}).stdout)
 
     def test_every_documented_or_detected_cause_can_be_accepted(self):
         names = re.findall(r"^\| `([a-z0-9-]+)`[^|]*\| (?:bug|design|setting|KAFKA|KIP)",
@@ -127,7 +128,7 @@ class Acceptance(unittest.TestCase):
                                 source.read_text())
         self.assertGreater(len(set(names)), 50)
         done = call("validate", allowing(LOG_GAP, *names))
-        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(done.returncode, 0, done.stdout)
 
 
 class Sweeps(unittest.TestCase):

@@ -43,6 +43,7 @@ std::string general_notice_text(kafka::Notice const& notice)
         {"client-errors", "client calls returned errors"},
         {"key-order", "retries or changed partitioning reordered a key"},
         {"settle-extended", "the run continued until a Kafka timeout expired"},
+        {"sends-abandoned", "a producer was killed or closed with pending sends"},
         {"no-outcome", "sends had no result when the run ended"},
         {"not-received", "a consumer did not receive every record"},
         {"repeated-work", "a group processed records more than once"},
