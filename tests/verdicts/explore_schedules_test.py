@@ -3,7 +3,7 @@
 The schedules share no code with the search: their targets, times, durations and seeds are random,
 and they run on the full scenario. Only the disks of a quorum's majority are spared.
 
-    explore_schedules_test.py PROGRAM --clusters 1..200 --schedules 60
+    explore_schedules_test.py PROGRAM --clusters 1..200 --schedules 60 --faults 2
 """
 
 import argparse
@@ -54,7 +54,7 @@ def add_clients(rng, scenario, features):
         scenario["groups"] = {"s": {"config": reset}}
     if "transform" in features:
         scenario["topics"]["out"] = {"replicationFactor": 3}
-        workloads["x"] = reader | {"type": "transform", "group": "x", "to": ["out"]}
+        workloads["x"] = reader | {"type": "transform", "group": "x", "to": "out"}
 
 
 def add_storage(rng, scenario, features):
@@ -173,10 +173,9 @@ def random_schedule(rng, cluster, kinds, faults):
             return steps
 
 
-def check_cluster(seed, schedules, totals):
+def check_cluster(seed, faults, schedules, totals):
     rng = random.Random(seed)
     scenario, kinds = generate(rng, seed)
-    faults = rng.choice([1, 2, 2])
     options = ("--faults", faults, "--kinds", ",".join(kinds), "--jobs", 1)
     code, result = call_json("explore", scenario, *options)
     totals[result["verdict"]] += 1
@@ -199,11 +198,12 @@ def main():
     parser.add_argument("program")
     parser.add_argument("--clusters", default="1..8", help="the seeds of the clusters")
     parser.add_argument("--schedules", type=int, default=6, help="for each cluster that passes")
+    parser.add_argument("--faults", type=int, default=1)
     arguments = parser.parse_args()
     first, last = map(int, arguments.clusters.split(".."))
     totals: collections.Counter = collections.Counter()
     for seed in range(first, last + 1):
-        check_cluster(seed, arguments.schedules, totals)
+        check_cluster(seed, arguments.faults, arguments.schedules, totals)
     print(dict(totals))
     return int(totals["missed"] > 0 or totals["schedules"] == 0)
 

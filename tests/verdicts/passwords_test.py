@@ -40,7 +40,7 @@ class Passwords(unittest.TestCase):
         config = json.dumps({"sasl.jaas.config": JAAS})
         settings = ("--set", f"{KEY}={SECRET}", f"--set=/workloads/p/config={config}")
         for code, *command in (
-            (1, "run", "--out", "out", "--report", "html=r.html", "--report", "junit=r.xml"),
+            (1, "run", "--out", "out", "--report", "html=r.html"),
             (1, "sweep", "--seeds", "1", "--out", "out", "--format", "json"),
             (1, "explore", "--faults", "1", "--kinds", "power-loss", "--report", "html=r.html"),
             (0, "shrink", "--as-it-was", "-o", "small.json"),

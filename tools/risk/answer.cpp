@@ -205,7 +205,8 @@ std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
                                    risks.name(first));
     text += risk_faults_text(risks);
     for (Harm const& harm : harms_of(risks))
-        text += paragraph("  ", 4, answer(risks, first, harm));
+        if (harm.hits != &RiskRow::failed_sends || first.failed_sends.runs != 0)
+            text += paragraph("  ", 4, answer(risks, first, harm));
     text += "\n" + table_text(risk_table(risks)) + risk_ties_text(risks);
     text += paragraph("  ", 2, what_runs_are(risks));
     return text + ways_to_see(risks, verbose);

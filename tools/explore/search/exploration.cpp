@@ -24,7 +24,7 @@ namespace odradek::cli::explore {
 
 namespace {
 
-constexpr unsigned max_confirmation_attempts = 8;
+constexpr unsigned max_confirmation_attempts = 24;
 
 // A quorum that a single fault destroys must not pass.
 void check_quorum_placement(Exploration& all)
@@ -101,9 +101,13 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
     finding.origin = origin;
     finding.faults = finding.reduced_faults = faults;
     finding.reduced = with_faults(group.reduced.scenario, faults, context.space);
-    bool const is_random = faults.front().moment.kind == Moment::Kind::roll;
+    // A failure can depend on the phase of a timer, so it is also tried a few seconds later.
+    Moment const first = faults.front().moment;
+    unsigned samples = finding.symptom.fails && !first.startup ? 3 : 1;
+    if (first.kind == Moment::Kind::roll)
+        samples = roll_samples;
     Faults sampled = faults;
-    for (unsigned i = 0; i < (is_random ? roll_samples : 1) && !finding.confirmed; ++i) {
+    for (unsigned i = 0; i < samples && !finding.confirmed; ++i) {
         sampled.front().moment.sample = i;
         finding.faults = retime(sampled, group.full, context);
         finding.full = reproduce(
@@ -134,7 +138,8 @@ bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
         return true;
     Finding& finding = known == all.findings.end() ? all.findings.emplace_back() : *known;
     bool const is_new_class = finding.classes.insert(origin).second;
-    if (!finding.confirmed && (is_new_class || finding.attempts < max_confirmation_attempts)) {
+    if (!finding.confirmed &&
+        (is_new_class || finding.attempts < max_confirmation_attempts / (symptom.fails ? 1 : 3))) {
         finding.symptom = finding.reduced_symptom = symptom;
         confirm_finding(finding, origin, faults, all);
     }
@@ -195,6 +200,11 @@ bool is_covered_by(Finding const& finding, Finding const& other, Exploration con
 
 void remove_repeated_findings(Exploration& all)
 {
+    // Faults in a row can outlast any delivery timeout by a moment.
+    std::erase_if(all.findings, [](Finding const& finding) {
+        return finding.symptom.category == Category::failed_sends && !finding.symptom.fails &&
+               !finding.confirmed && finding.faults.size() > 1;
+    });
     std::ranges::stable_sort(all.findings, {}, [](Finding const& finding) {
         return std::tuple{finding.symptom.category, finding.faults.size(), !finding.is_searched()};
     });

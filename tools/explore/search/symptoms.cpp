@@ -25,6 +25,25 @@ bool belongs_to_topics(std::string const& partition, std::set<std::string> const
     return topics.contains(topic_of_partition(partition));
 }
 
+// Lost commits and transaction states show only in the partitions of the user's topics.
+std::string internal_topic_behind(Symptom const& symptom, kafka::check::Violation const& violation,
+                                  std::string const& partition)
+{
+    if (is_kafka_topic(topic_of_partition(partition)))
+        return topic_of_partition(partition);
+    std::string const cause = symptom.cause_name();
+    for (auto const& [prefix, topic] : {std::pair{"offsets", "__consumer_offsets"},
+                                        {"transaction-state", "__transaction_state"},
+                                        {"share-state", "__share_group_state"},
+                                        {"remote-metadata", "__remote_log_metadata"}})
+        for (std::string const setting : {"-replication-factor-1", "-min-insync-replicas-1"})
+            if (cause == prefix + setting)
+                return topic;
+    bool const lost_commit = violation.name == "committed-offset-monotonic" && symptom.cause &&
+                             !is_known_bug(*symptom.cause);
+    return lost_commit ? "__consumer_offsets" : "";
+}
+
 // One symptom for each category and cause.
 std::vector<Symptom> violation_symptoms(RunRecord const& run, std::set<std::string> const& topics)
 {
@@ -51,8 +70,8 @@ std::vector<Symptom> violation_symptoms(RunRecord const& run, std::set<std::stri
         count += violation.count;
         if (!partition.empty())
             symptom.partitions.insert(partition);
-        if (is_kafka_topic(topic_of_partition(partition)))
-            symptom.internal_topic = topic_of_partition(partition);
+        if (symptom.internal_topic.empty())
+            symptom.internal_topic = internal_topic_behind(found, violation, partition);
         if (found.category == Category::loss) {
             symptom.detail = counted(std::min(count, lost), "acknowledged record") + " lost";
         } else if (found.category == Category::duplicates) {

@@ -54,7 +54,7 @@ struct Symptom {
     std::string detail{};
     std::optional<kafka::explain::Attribution> cause{};
     std::set<std::string> partitions{};  // Those with a violation.
-    std::string internal_topic{};        // Set if one of them is internal.
+    std::string internal_topic{};        // Set if that topic failed.
 
     std::string cause_name() const { return cause ? cause->cause.name : ""; }
     // One cause violates many invariants, so their names count only if it is unknown.
