@@ -91,7 +91,7 @@ def generate(rng, seed):
         "leader.imbalance.check.interval.seconds": 20,
     }
     cluster: dict = {"brokers": {"count": rng.choice([3, 3, 4, 5])}, "config": config}
-    if version == "3.9" and rng.random() < 0.5:
+    if version == "3.9" and rng.random() < 0.5 and "tiered" not in features:
         cluster["controllers"] = {"mode": "zookeeper"}
     else:
         cluster["controllers"] = {"count": 3, "combined": rng.random() < 0.3}

@@ -88,7 +88,7 @@ ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverag
     };
     if (!add({acknowledgement}))
         coverage_.gap = "no record is acknowledged, even without faults";
-    add({replication});
+    add({subject_.client_topic.empty() ? replication : later});
     if (frontier_.empty() || !subject_.client_topic.empty())
         return;
     FeatureState const features = frontier_.front().state.features;
@@ -175,6 +175,8 @@ void ClassSearch::record(BranchPoint const& point, Branch const& branch)
         Moment const moment = state.moment;
         return !context_.space.prune ||
                !(moment.startup || moment.kind == Moment::Kind::roll ||
+                 (moment.kind == Moment::Kind::later && &state == &point.state &&
+                  point.earlier.empty()) ||
                  (moment.kind == Moment::Kind::replication && idempotent_));
     };
     if (branch.faults.size() == context_.max_faults || !is_combined(point.state))

@@ -113,8 +113,14 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
         finding.full = reproduce(
             group.full, with_faults(group.full.scenario, finding.faults, context.space), context);
         ++finding.attempts;
-        if (auto const symptom =
-                find_symptom(finding.full.run, finding.symptom, group.topics, context.outage)) {
+        auto symptom =
+            find_symptom(finding.full.run, finding.symptom, group.topics, context.outage);
+        // In the full scenario, the same faults can violate another invariant.
+        if (!symptom && finding.symptom.cause && finding.symptom.fails)
+            for (Symptom const& other : symptoms_of(finding.full.run, group.topics, context.outage))
+                if (!symptom && other.fails && other.cause_name() == finding.symptom.cause_name())
+                    symptom = other;
+        if (symptom) {
             finding.symptom = *symptom;
             finding.confirmed = true;
         }

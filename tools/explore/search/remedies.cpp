@@ -216,7 +216,7 @@ Remedy::Others search_other_combinations(Subject const& reduced, Finding const& 
 {
     if (matches_unaffected_class(reduced, finding, all))
         return Remedy::Others::none_found;
-    if (finding.faults.size() > max_faults_to_recheck)
+    if (finding.faults.size() > (finding.symptom.fails ? max_faults_to_recheck : 1))
         return Remedy::Others::not_searched;
     Context context = all.context;
     context.max_faults = static_cast<unsigned>(finding.faults.size());

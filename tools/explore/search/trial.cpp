@@ -135,8 +135,10 @@ void Trial::observe(kafka::check::Fact const& fact)
     } else if (auto const* commit = get_if<kafka::HighWatermarkAdvanced>(&fact.is);
                !subject_.client_topic.empty() && is_subject(commit)) {
         // The delay lets the coordinator's response reach its client.
-        if (commit->as_leader && first_new_offset_ && commit->to > *first_new_offset_)
+        if (commit->as_leader && first_new_offset_ && commit->to > *first_new_offset_) {
             mark(Moment::Kind::acknowledgement, 10_ms);
+            mark(Moment::Kind::later, 6_s);
+        }
     } else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is); is_subject(change)) {
         bool const is_election = state_.leader != change->leader.value;
         state_.leader = change->leader.value;

@@ -100,6 +100,7 @@ std::string moment_text(Moment moment)
                                "just after a delivery to a share consumer",
                                "before the first record",
                                "just after a segment rolls",
+                               "a few seconds after an acknowledgement",
                                "as in the timeline"};
     return fmt::format("{}{}", moment.startup ? "at startup, " : "",
                        texts[static_cast<std::size_t>(moment.kind)]);

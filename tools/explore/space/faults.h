@@ -76,6 +76,7 @@ struct Moment {
         delivery,  // To a share consumer, which then holds locks.
         idle,      // Consumers wait for the first record.
         roll,      // A follower has copied the first batch of a new segment.
+        later,     // A coordinator has acknowledged writes for a few seconds.
         scripted,  // By the timeline of the file.
     };
     Kind kind{Kind::together};
