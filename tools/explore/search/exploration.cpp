@@ -113,13 +113,11 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
         finding.full = reproduce(
             group.full, with_faults(group.full.scenario, finding.faults, context.space), context);
         ++finding.attempts;
-        auto symptom =
+        auto const symptom =
             find_symptom(finding.full.run, finding.symptom, group.topics, context.outage);
-        // In the full scenario, the same faults can violate another invariant.
-        if (!symptom && finding.symptom.cause && finding.symptom.fails)
-            for (Symptom const& other : symptoms_of(finding.full.run, group.topics, context.outage))
-                if (!symptom && other.fails && other.cause_name() == finding.symptom.cause_name())
-                    symptom = other;
+        if (!finding.other_failure && !(symptom && symptom->fails) &&
+            finding.full.run.outcome == Outcome::violated)
+            finding.other_failure = {finding.full, finding.faults};
         if (symptom) {
             finding.symptom = *symptom;
             finding.confirmed = true;
@@ -202,6 +200,17 @@ bool is_covered_by(Finding const& finding, Finding const& other, Exploration con
         symptom.internal_topic.empty())
         return other.is_searched() && std::ranges::includes(other.classes, finding.classes);
     return std::ranges::includes(all.topics_of(other), topics);
+}
+
+// The full scenario can fail in a way that the reduced one does not.
+void add_other_failures(Exploration& all)
+{
+    for (std::size_t i = 0; i < all.findings.size(); ++i)
+        if (auto const other = std::exchange(all.findings[i].other_failure, std::nullopt);
+            other && std::ranges::none_of(all.findings, [&](Finding const& known) {
+                return known.is_failure() && known.faults.size() <= other->second.size();
+            }))
+            all.add_failures(other->first, other->second);
 }
 
 void remove_repeated_findings(Exploration& all)
@@ -347,6 +356,7 @@ void run_exploration(Exploration& all)
                                   : "the budget ended first; raise --budget or lower --faults");
     for (Coverage const& coverage : all.coverage)
         add_accepted(all.accepted, coverage.accepted);
+    add_other_failures(all);
     remove_repeated_findings(all);
     collect_gaps(all);
     within_budget([&] {

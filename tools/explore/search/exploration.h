@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/exit_code.h"
@@ -33,6 +34,8 @@ struct Finding {
     Faults faults;                  // Timed for the full scenario.
     Faults reduced_faults;
     Reproduction full;
+    // An attempt to confirm it that ended with another failure.
+    std::optional<std::pair<Reproduction, Faults>> other_failure;
     kafka::Scenario reduced;
     bool confirmed{false};
     unsigned attempts{0};  // To confirm it.
@@ -42,7 +45,7 @@ struct Finding {
     std::string reduced_file;
 
     bool is_failure() const { return confirmed && symptom.fails; }
-    // False for the run without faults, and for the timeline of the file.
+    // False if only the full scenario has shown it, as with the timeline of the file.
     bool is_searched() const { return !reduced_faults.empty(); }
 };
 
