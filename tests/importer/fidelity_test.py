@@ -66,7 +66,8 @@ class Allowances(ImportTest):
 class QuorumRacks(ImportTest):
     def racks(self, text, *options):
         cluster = self.imported({"input": text} if text else {}, *options).scenario["cluster"]
-        return cluster["brokers"]["racks"], cluster.get("zookeeper", cluster["controllers"])["racks"]
+        quorum = cluster.get("zookeeper", cluster["controllers"])
+        return cluster["brokers"]["racks"], quorum["racks"]
 
     def test_an_unconstrained_quorum_shares_the_racks_of_the_brokers(self):
         for text in ("", "broker.id=1\nzookeeper.connect=a:1,b:1,c:1\n"):
