@@ -142,7 +142,8 @@ class Results(unittest.TestCase):
 
     def test_a_backlog_that_is_not_checked_gets_a_notice(self):
         for bandwidth, expected in [("100KB/s", ["tiering-unfinished"]), ("100MB/s", [])]:
-            result = run(STEADY, {"/cluster/remoteStore/bandwidth": bandwidth, "/expect": {}})
+            result = run(STEADY, {"/cluster/remoteStore/bandwidth": bandwidth, "/expect": {},
+                                  "/run/maxSettleExtension": "0s"})
             self.assertEqual([one["name"] for one in result.get("notices", [])], expected)
 
 
