@@ -84,8 +84,16 @@ SavedCluster run_again(SavedCluster opened, RunFolderArguments const& arguments)
     if (!opened.cluster->over())
         return opened;
     std::string const digest = opened.cluster->run().digest;
-    if (!saved.complete || digest == saved.digest || (!is_of_this_build(saved) && !saved.served))
+    if (!saved.complete || digest == saved.digest)
         return opened;
+    if (!is_of_this_build(saved)) {
+        if (saved.served)
+            fmt::print(stderr,
+                       "odradek: {}: the digest has changed, and recorded requests do not adapt, "
+                       "so this output can differ from the saved run\n",
+                       saved.scenario_path);
+        return opened;
+    }
     throw UserError{
         ExitCode::nondeterminism, saved.scenario_path,
         fmt::format(
