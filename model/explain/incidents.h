@@ -66,7 +66,7 @@ private:
     };
     struct Replica {
         Offset end{0};
-        Offset local_start{0};
+        Offset contiguous_from{0};  // Compaction or deletion has left no gap from here on.
         Epoch last_epoch{no_epoch};
         std::optional<DiskLoss> loss;            // Until it has caught up again.
         std::map<std::uint32_t, Offset> led_to;  // By client: the end of its last append as leader.
@@ -99,8 +99,8 @@ private:
         BrokerId last_elected{no_broker};  // By the controller; the broker may never have led.
         bool last_known_elected{false};    // In the last unclean election.
         std::optional<LossyElection> lossy_election;
-        Offset compacted_to{0};
-        bool committed_alone{false};  // Only the leader has the last committed records.
+        Epoch deposed_epoch{no_epoch};  // Its leader committed records after an unclean election.
+        bool committed_alone{false};    // Only the leader has the last committed records.
 
         Cause election_cause() const;  // Of the last unclean election.
     };

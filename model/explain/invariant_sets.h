@@ -26,7 +26,8 @@ inline constexpr std::string_view broken_in_tiers =
 inline constexpr std::string_view broken_by_tiered_loss =
     " lost-write unseen sequences-contiguous replicas-identical-after-settle log-start-asked "
     "reset-skips-nothing poll-skip duplicate txn-atomic G1a precommitted-read hanging-transaction "
-    "one-open-transaction lost-processing double-processing ";
+    "one-open-transaction lost-processing double-processing committed-offset-monotonic "
+    "share-group-drains ";
 
 // A transaction has no marker, or the marker of another transaction.
 inline constexpr std::string_view broken_by_wrong_marker =

@@ -1,6 +1,7 @@
 #include "model/explain/incidents.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -24,6 +25,10 @@ constexpr std::string_view bugs_after_disk_loss =
 void LogIncidents::see(check::Fact const& fact)
 {
     now_ = fact.time;
+    auto const allow_gaps = [&](auto const& event, Offset below) {
+        Offset& from = partitions_[event.partition].replicas[event.broker].contiguous_from;
+        from = std::max(from, below);
+    };
     if (auto const* append = get_if<RecordsAppended>(&fact.is)) {
         on_append(*append);
     } else if (auto const* advance = get_if<HighWatermarkAdvanced>(&fact.is)) {
@@ -59,12 +64,11 @@ void LogIncidents::see(check::Fact const& fact)
         on_tail_dropped(deletion->partition, deletion->broker, Offset{0});
         partitions_[deletion->partition].replicas.erase(deletion->broker);
     } else if (auto const* compaction = get_if<LogCompacted>(&fact.is)) {
-        Offset& compacted_to = partitions_[compaction->partition].compacted_to;
-        compacted_to = std::max(compacted_to, compaction->to);
+        allow_gaps(*compaction, compaction->to);
     } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
-        partitions_[segment->partition].replicas[segment->broker].local_start = segment->to;
+        allow_gaps(*segment, segment->to);
     } else if (auto const* tiers = get_if<TieredLogChanged>(&fact.is)) {
-        partitions_[tiers->partition].replicas[tiers->broker].local_start = tiers->local_start;
+        allow_gaps(*tiers, tiers->local_start);
     } else if (auto const* config = get_if<ConfigChanged>(&fact.is)) {
         if (config->key == "min.insync.replicas")
             min_isr_[config->resource] = config->value;
@@ -78,6 +82,8 @@ void LogIncidents::on_append(RecordsAppended const& append)
     RecordBatch const& batch = *append.batch;
     Partition& partition = partitions_[append.partition];
     Replica& replica = partition.replicas[append.broker];
+    if (batch.base_offset > replica.end)
+        replica.contiguous_from = batch.base_offset;
     replica.end = batch.end_offset();
     replica.last_epoch = batch.leader_epoch;
     ++replica.batches[batch.producer_id];
@@ -120,12 +126,13 @@ void LogIncidents::on_high_watermark(HighWatermarkAdvanced const& advance)
              .until = now_});
     if (advance.leader_epoch < partition.unclean_epoch &&
         partition.unclean_epoch <= partition.epoch) {
+        if (std::exchange(partition.deposed_epoch, advance.leader_epoch) == advance.leader_epoch)
+            return;
         add_loss(advance.partition, partition.election_cause(),
                  fmt::format("broker-{} still committed records of {} at {}, after an unclean "
                              "election had replaced it",
                              advance.broker.value, names_.partition(advance.partition),
                              to_string(now_)));
-        partition.unclean_epoch = no_epoch;
     } else if (advance.to > partition.committed) {
         partition.committed = advance.to;
         partition.committed_alone = partition.state.isr.size() == 1;
@@ -265,7 +272,7 @@ void LogIncidents::on_truncation(LogTruncated const& truncation)
     on_tail_dropped(truncation.partition, truncation.broker, truncation.to);
     replica.end = truncation.to;
     if (truncation.to > truncation.from)
-        replica.local_start = truncation.to;
+        replica.contiguous_from = truncation.to;
     reload_producers(truncation.partition, truncation.broker);
 }
 
@@ -297,9 +304,8 @@ void LogIncidents::on_log_end(TopicPartition id, BrokerId broker, Offset end)
 void LogIncidents::find_gap(LogRecovered const& recovery)
 {
     TopicPartition const id = recovery.partition;
-    Offset next =
-        std::max({recovery.log_start, recovery.recovery_point, partitions_[id].compacted_to,
-                  partitions_[id].replicas[recovery.broker].local_start});
+    Offset next = std::max({recovery.log_start, recovery.recovery_point,
+                            partitions_[id].replicas[recovery.broker].contiguous_from});
     Offset resumes = recovery.log_end;
     for (BatchRef const& batch : recovery.batches) {
         if (batch->base_offset > next) {
@@ -388,6 +394,13 @@ void LogIncidents::add_loss(TopicPartition id, std::optional<Cause> const& cause
                       .suspects = suspects,
                       .lossy_topic = names_.topic(id.topic)};
     evidence_.incidents.push_back(incident);
+    // This violation has the time of the consumer's last poll, which can precede the loss.
+    evidence_.incidents.push_back({.cause = cause,
+                                   .evidence = evidence,
+                                   .time = {},
+                                   .invariants = "poll-skip",
+                                   .partition = id,
+                                   .suspects = suspects});
     incident.partition.reset();
     if (names_.topic(id.topic) == transaction_state_topic_name)
         incident.invariants =

@@ -55,13 +55,16 @@ public:
     // `compacted` is null unless the partition was compacted.
     void add(Offset base, RecordBatch const& batch, OffsetRanges const* compacted)
     {
-        if (!batch.kept && is_processed(base.value, batch.record_count)) {
+        bool const replaced =
+            base.value >= start_.reused_from &&
+            !progress_->received_batches.contains({batch.client, batch.first_number});
+        if (!replaced && !batch.kept && is_processed(base.value, batch.record_count)) {
             account_.processed += static_cast<std::uint64_t>(batch.record_count);
             return;
         }
         for (std::int32_t place = 0; place < batch.record_count; ++place) {
             std::int64_t const offset = base.value + batch.offset_delta(place);
-            if (is_processed(offset, 1))
+            if (!replaced && is_processed(offset, 1))
                 ++account_.processed;
             else if (auto const reason = classify(offset, compacted && compacted->has(offset)))
                 ++account_.skipped.at(static_cast<std::size_t>(*reason));

@@ -1,7 +1,6 @@
 #include "model/check/groups/group_progress.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "model/observations/controller.h"
 #include "model/observations/groups.h"
@@ -21,19 +20,6 @@ void forget_skips_from(GroupProgress::Partition& partition, std::int64_t offset)
     partition.truncated_end = std::max(partition.truncated_end, partition.received_to);
     partition.received_to = std::min(partition.received_to, offset);
     partition.committed = std::min(partition.committed, offset);
-}
-
-// A leader that restarts in the same epoch assigns the offsets that it lost a second time.
-void forget_lost_records(GroupProgress::Group& group, BecameLeader const& leader)
-{
-    auto const partition = group.partitions.find(leader.partition);
-    if (partition == group.partitions.end() ||
-        !partition->second.received.contains(leader.leader_epoch))
-        return;
-    OffsetRanges& received = partition->second.received[leader.leader_epoch];
-    std::exchange(received, {}).for_each(0, leader.log_end.value, [&](auto from, auto to) {
-        received.add(from, to);
-    });
 }
 
 }  // namespace
@@ -90,7 +76,10 @@ void GroupProgress::on_poll(RecordsConsumed const& poll)
         return;
     if (partition->received.empty())
         groups_.of_client(poll.client).first_polls.try_emplace(poll.partition.topic, now_.time);
+    bool const reused = poll.to.value > logs_[poll.partition].reused_from;
     for (BatchRef const& batch : poll.batches) {
+        if (reused)
+            partition->received_batches.emplace(batch->client, batch->first_number);
         add_records(partition->received[batch->leader_epoch], *batch, poll.from, poll.to);
         partition->read_undecided |= batch->transactional && !poll.read_committed;
     }
@@ -160,6 +149,8 @@ void GroupProgress::see_log(Observation const& fact)
         // A real consumer can notice a deletion before the operator gets the response.
         std::int64_t& to = logs_[request->partition].requested_to;
         to = request->offset < Offset{0} ? INT64_MAX : std::max(to, request->offset.value);
+    } else if (auto const* recovery = get_if<LogRecovered>(&fact)) {
+        logs_[recovery->partition].restarted.insert(recovery->broker);
     } else if (auto const* change = get_if<PartitionChanged>(&fact)) {
         std::optional<sim::Instant>& created = logs_[change->partition].created;
         created = created.value_or(now_.time);
@@ -167,9 +158,8 @@ void GroupProgress::see_log(Observation const& fact)
         LogStart& log = logs_[leader->partition];
         if (leader->leader_epoch < log.leader_epoch)
             return;
-        if (leader->leader_epoch == log.leader_epoch)
-            groups_.for_each(
-                [&](auto const&, Group& group) { forget_lost_records(group, *leader); });
+        if (log.restarted.erase(leader->broker) != 0 && leader->leader_epoch == log.leader_epoch)
+            log.reused_from = std::min(log.reused_from, leader->log_end.value);
         log.leader_epoch = leader->leader_epoch;
         log.removed_to = std::min(log.removed_to, leader->log_end.value);
     }

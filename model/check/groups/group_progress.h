@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "model/check/clients/readers.h"
@@ -30,6 +31,8 @@ public:
     };
     struct Partition {
         std::map<Epoch, OffsetRanges> received;  // By leader epoch, because offsets can be reused.
+        // From `reused_from` on, also by client and first record number.
+        std::set<std::pair<std::uint32_t, std::uint64_t>> received_batches;
         OffsetRanges processed;
         std::vector<Skip> skips;  // Ascending and disjoint.
         std::int64_t received_to{0};
@@ -56,6 +59,9 @@ public:
         std::int64_t requested_to{0};
         Epoch leader_epoch{no_epoch};
         std::optional<sim::Instant> created;
+        std::set<BrokerId> restarted;
+        // A leader that restarts in the same epoch assigns the offsets that it lost a second time.
+        std::int64_t reused_from{INT64_MAX};
     };
 
     void see(Fact const& fact);

@@ -196,9 +196,11 @@ void TierDetector::attribute(check::Violation const& violation)
     evidence_.incidents.insert(evidence_.incidents.begin(), incident);
     if (lists_name("remote-garbage tiered-offset-lookup tiering-progress", violation.name))
         return;
-    incident.invariants = violation.name == "remote-read-correct"
-                              ? "inconsistent-offsets poll-skip duplicate phantom-read G1a"
-                              : fmt::format("{}{}", broken_by_tiered_loss, broken_in_tiers);
+    incident.invariants =
+        violation.name == "remote-read-correct"
+            ? "inconsistent-offsets poll-skip duplicate phantom-read G1a lost-processing "
+              "double-processing committed-offset-monotonic share-group-drains"
+            : fmt::format("{}{}", broken_by_tiered_loss, broken_in_tiers);
     // Retention that deletes too much leaves an otherwise intact log.
     if (pattern->invariants == "tiered-log-start")
         incident.invariants = "lost-write unseen tiered-durability remote-offset-covered "
