@@ -13,7 +13,7 @@ import cli_test
 from cli_test import Case
 
 DELETED_TOPIC: dict = {
-    "cluster/config/auto.create.topics.enable": False,
+    "cluster/config/auto.create.topics.enable": False, "run/maxSettleExtension": "0s",
     "topics": {"u": {"replicationFactor": 3}},
     "workloads": {"g": {"type": "consumer-group", "group": "g", "topics": ["u"]}},
     "timeline": [
@@ -66,7 +66,7 @@ class Causes(Case):
             "topics/u": {}, "timeline": DELETED_TOPIC["timeline"][:1],
             "workloads/late": {"type": "transform", "group": "g", "topics": ["t"], "to": "u",
                                "start": "15s"},
-            "cluster/config/auto.create.topics.enable": False,
+            "cluster/config/auto.create.topics.enable": False, "run/maxSettleExtension": "0s",
             "workloads/g": {"type": "transform", "group": "g", "topics": ["t"], "to": "u"}})
         self.assertEqual(self.names(*pipeline), {"member-blocked-on-deleted-topic"})
 
