@@ -1,6 +1,7 @@
 #include "model/explain/acceptance.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -150,20 +151,29 @@ void accept_final_states(std::vector<Attribution>& attributions, RunResult& resu
 {
     std::vector<Attribution> const sources = attributions;
     std::erase_if(attributions, [](Attribution const& each) { return !each.violation; });
+    std::set<std::pair<std::string, std::string>> accepted_places;
     for (ExpectationResult& state : result.expectations) {
         auto const found = attribute_final_state(state.name, state.shortfalls, result, sources);
         if (state.held || !found)
             continue;
-        state.held = found->accepted;
-        if (found->accepted)
-            state.detail = fmt::format("not reached, but its cause {} is accepted: {}",
-                                       found->cause.name, state.detail);
         attributions.push_back(*found);
+        if (!found->accepted)
+            continue;
+        state.held = true;
+        state.detail = fmt::format("not reached, but its cause {} is accepted: {}",
+                                   found->cause.name, state.detail);
+        for (ExpectationResult::Shortfall const& place : state.shortfalls)
+            accepted_places.emplace(place.partition, place.group);
     }
-    for (Notice& notice : result.notices)
-        if (auto const found =
-                attribute_final_state(notice.name, notice.shortfalls, result, sources))
-            notice.expected = notice.expected || found->accepted;
+    for (Notice& notice : result.notices) {
+        auto const is_accepted = [&](ExpectationResult::Shortfall const& place) {
+            auto const found = attribute_final_state(notice.name, {place}, result, sources);
+            return found ? found->accepted
+                         : accepted_places.contains({place.partition, place.group});
+        };
+        if (!notice.shortfalls.empty() && std::ranges::all_of(notice.shortfalls, is_accepted))
+            notice.expected = true;
+    }
 }
 
 }  // namespace

@@ -169,6 +169,8 @@ class StorageTest(FlowCase):
         script = "orders(1, 2); time.sleep(50); orders(3); invoices(1, 3)"
         self.assertEqual(self.flow_violations(script), {})
         self.assertIn("order 1, 2", self.notices["flow-inputs-lost"])
+        self.scenario["expect"] = {"allow": [{"cause": "unclean-election", "because": "test"}]}
+        self.passes(script)
 
     def test_deleted_records_still_count(self):
         self.scenario["timeline"] = [

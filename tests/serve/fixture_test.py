@@ -81,6 +81,13 @@ class Fixture(unittest.TestCase):
         self.assertEqual(refused.returncode, 65)
         self.assertIn("lost-write", refused.stderr)
 
+    def test_allow_accepts_only_the_given_cause(self):
+        for cause, code in ("acks-1", 0), ("known-kafka-bugs", 1):
+            with Server(ORDERS, "--allow", cause) as server:
+                lose_a_record(server)
+                self.assertEqual(server.stop()[0], code)
+                self.assertEqual(odradek("replay", server.run_folder()).returncode, code)
+
     def test_a_failure_is_replaced_only_after_its_test_process_has_exited(self):
         with tempfile.TemporaryDirectory() as out:
             def fail(name, *parent):
