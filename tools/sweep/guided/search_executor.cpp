@@ -125,16 +125,31 @@ private:
                kafka::explain::needs_causes(scenario_.expect, trial.result);
     }
 
-    // Runs the scenario exactly as it would be saved, and gives the trial the verdict of that run,
-    // which can accept causes. Returns false if there is no new or shorter finding.
+    bool improves(FailureKind const& kind, std::size_t steps) const
+    {
+        auto const known =
+            confirmed_.find({finding_key(kind.name, kind.first->error), *kind.cause});
+        return known == confirmed_.end() || steps < known->second.finding.steps;
+    }
+
+    // Gives the trial the verdict of a fresh run, which finds causes and can accept them. Returns
+    // false if there is no new or shorter finding.
     bool confirm(kafka::guided::Trial& trial)
     {
         std::uint64_t const run = totals_.counts().runs + 1;
         kafka::Scenario scenario = kafka::guided::scenario_of(scenario_, seed_, trial.steps);
         scenario.name = finding_name(scenario_, seed_, run);
-        std::string const text = kafka::concise_json(scenario);
-        RunRecord const fresh =
-            run_with_causes({read_finding(text), seed_, {}, {}}, options_.run_limit_s);
+        RunRecord fresh =
+            run_with_causes({std::make_shared<kafka::Scenario const>(scenario), seed_, {}, {}},
+                            options_.run_limit_s);
+        // A finding runs again exactly as it will be saved. Writing it costs more than a run.
+        std::string text;
+        if (std::ranges::any_of(failure_kinds_by_cause(fresh), [&](FailureKind const& kind) {
+                return improves(kind, trial.steps.size());
+            })) {
+            text = kafka::concise_json(scenario);
+            fresh = run_with_causes({read_finding(text), seed_, {}, {}}, options_.run_limit_s);
+        }
         add_cause_counts(causes_, count_causes({&fresh}));
         if (check_repeated(trial, fresh, run)) {
             trial.failures.clear();
@@ -169,11 +184,9 @@ private:
     {
         bool improved = false;
         for (FailureKind const& kind : failure_kinds_by_cause(fresh)) {
-            auto const [known, is_new] =
-                confirmed_.try_emplace({finding_key(kind.name, fresh.error), *kind.cause});
-            Confirmed& kept = known->second;
-            if (!is_new && kept.finding.steps <= common.steps)
+            if (!improves(kind, common.steps))
                 continue;
+            Confirmed& kept = confirmed_[{finding_key(kind.name, fresh.error), *kind.cause}];
             improved = true;
             kept = {common, only_of(kind)};
             kept.finding.name = kind.name;
