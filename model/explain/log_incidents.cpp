@@ -314,13 +314,18 @@ void LogIncidents::find_gap(LogRecovered const& recovery)
         }
         next = std::max(next, batch->end_offset());
     }
-    if (next < resumes)
-        add_loss(
-            id,
-            unsafe_setting(id).value_or(Cause{Cause::Kind::known_bug, "recovery-stops-at-a-gap",
-                                              "Log recovery accepts a gap between two segments, so "
-                                              "a replica that lacks records counts as in sync."}),
-            describe(id, recovery.broker, {now_, next, resumes}) + ", but kept a later segment");
+    if (next >= resumes)
+        return;
+    Cause const bug{Cause::Kind::known_bug, "recovery-stops-at-a-gap",
+                    "Log recovery accepts a gap between two segments, so a replica that lacks "
+                    "records counts as in sync."};
+    std::string const evidence =
+        describe(id, recovery.broker, {now_, next, resumes}) + ", but kept a later segment";
+    evidence_.incidents.push_back(
+        {bug, evidence, now_, "offsets-contiguous move-preserves-log", id});
+    // No other replica has the records that this one committed alone.
+    bool const led_last = partitions_[id].leader == recovery.broker;
+    add_loss(id, led_last ? unsafe_setting(id).value_or(bug) : bug, evidence);
 }
 
 // The records of that replica from `from` on do not survive.
