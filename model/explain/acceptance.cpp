@@ -7,6 +7,7 @@
 
 #include "model/catalog/cause_names.h"
 #include "model/cluster/outcome/expectations.h"
+#include "model/explain/detection.h"
 #include "model/explain/invariant_sets.h"
 
 namespace odradek::kafka::explain {
@@ -135,15 +136,10 @@ std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
         matched.emplace_back(std::move(*same)).violation = i;
         replayed.erase(same);
     }
-    std::ranges::copy_if(replayed, std::back_inserter(matched), [](Attribution const& each) {
-        return find_word(known_final_states(), each.invariant) != nullptr;
-    });
+    for (std::string const& name : unreached_states(result))
+        std::ranges::copy_if(replayed, std::back_inserter(matched),
+                             [&](Attribution const& each) { return each.invariant == name; });
     return matched;
-}
-
-bool is_unreached_state(ExpectationResult const& state)
-{
-    return !state.held && !state.shortfalls.empty();
 }
 
 // Replaces the attributions for single groups with one for each explained final state.
@@ -173,6 +169,12 @@ void accept_final_states(std::vector<Attribution>& attributions, RunResult& resu
         };
         if (!notice.shortfalls.empty() && std::ranges::all_of(notice.shortfalls, is_accepted))
             notice.expected = true;
+        if (auto const found =
+                attribute_final_state(notice.name, notice.shortfalls, result, sources)) {
+            notice.what +=
+                fmt::format("; cause: {} ({})", found->cause.name, category_name(found->cause));
+            attributions.push_back(*found);
+        }
     }
 }
 
@@ -180,7 +182,7 @@ void accept_final_states(std::vector<Attribution>& attributions, RunResult& resu
 
 bool needs_causes(Expect const& expect, RunResult const& result)
 {
-    if (std::ranges::any_of(result.expectations, is_unreached_state))
+    if (!unreached_states(result).empty())
         return true;
     return !result.violations.empty() &&
            (!expect.allow_causes.empty() || result.verdict == RunResult::Verdict::violated ||
@@ -195,9 +197,7 @@ std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
 {
     std::vector<std::string> invariants(result.violations.size());
     std::ranges::transform(result.violations, invariants.begin(), &check::Violation::name);
-    for (ExpectationResult const& state : result.expectations)
-        if (is_unreached_state(state))
-            invariants.push_back(state.name);
+    std::ranges::copy(unreached_states(result), std::back_inserter(invariants));
     std::vector<Attribution> attributions =
         match_violations(attribute_violations(run, invariants, interrupted), partitions, result);
     std::vector<Allow> const& entries = run.scenario->expect.allow_causes;

@@ -60,13 +60,12 @@ void finish_detection(Cluster& cluster, FailedRun const& run,
     for (check::Violation const& violation : result.violations)
         detection.violations.push_back({violation, partition_name(violation, cluster.names()),
                                         cluster.verdicts().cases_of(violation)});
-    // A rerun with a fix can explain a final state in the same way.
-    for (ExpectationResult const& state : result.expectations)
-        if (!state.held && !state.shortfalls.empty()) {
-            LocatedViolation& unreached = detection.violations.emplace_back();
-            unreached.violation.name = state.name;
-            unreached.cases.push_back({result.end, 1, {}, {}});
-        }
+    // A rerun with a fix can explain a final state or a missing recovery in the same way.
+    for (std::string const& name : unreached_states(result)) {
+        LocatedViolation& unreached = detection.violations.emplace_back();
+        unreached.violation.name = name;
+        unreached.cases.push_back({result.end, 1, {}, {}});
+    }
 }
 
 bool incident_concerns(Incident const& incident, check::Violation const& violation,
@@ -108,6 +107,18 @@ bool concerns_other_acks(Incident const& incident, std::string const& invariant,
 }
 
 }  // namespace
+
+std::vector<std::string> unreached_states(RunResult const& result)
+{
+    std::vector<std::string> names;
+    for (ExpectationResult const& state : result.expectations)
+        if (!state.held && !state.shortfalls.empty())
+            names.push_back(state.name);
+    for (Notice const& notice : result.notices)
+        if (!notice.expected && !notice.shortfalls.empty())
+            names.push_back(notice.name);
+    return names;
+}
 
 LocatedViolation const* Detection::find(std::string_view invariant,
                                         std::string const& partition) const

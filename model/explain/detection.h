@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/check/verdicts.h"
+#include "model/cluster/result.h"
 #include "model/explain/attribution.h"
 #include "model/explain/incidents.h"
 
@@ -26,6 +27,9 @@ struct Detection {
     // pointer stands for all cases that no incident explains.
     std::vector<Incident const*> incidents_of(LocatedViolation const& found) const;
 };
+
+// The names of the failed final states, and of the notice `not-recovered`.
+std::vector<std::string> unreached_states(RunResult const& result);
 
 // Finds no incidents, and only the first case of each violation.
 Detection detect_violations(FailedRun const& run, std::function<bool()> const& interrupted);

@@ -299,6 +299,10 @@ std::vector<Suspect> suspects_of(Scenario const& scenario)
     for (Switch const& rule : all_switches())
         if (rule.get(scenario.protocol) + 1 < rule.values.size())
             suspects.push_back(switch_suspect(rule, scenario));
+    for (Suspect& suspect : suspects)
+        for (char const* const stall : {"isr-full", "metadata-cache-agrees"})
+            if (lists_name(suspect.invariants, stall))
+                suspect.invariants += " not-recovered";
     if (!tracks_log_directories(scenario) || scenario.external)
         std::erase_if(suspects, [](Suspect const& suspect) {
             return suspect.cause.name == "startup-keeps-current-log";

@@ -100,6 +100,17 @@ class Acceptance(unittest.TestCase):
                            "--set", f"/expect/allow={entries}")
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
 
+    def test_a_missing_recovery_has_a_cause_that_can_be_accepted(self):
+        name = "written-isr-recognized"
+        scenario = json.loads((ROOT / "scenarios/zookeeper/written-and-not-heard.json").read_text())
+        scenario["protocol"] = {name: "off"}
+        del scenario["exhibit"]
+        code, result = run(allowing(scenario), "--seed", 1)
+        self.assertEqual((code, result["notices"][0]["cause"]["name"]), (2, name))
+        for cause, expected in (BUGS, (0, {(name, True): 1})), ("acks-1", (2, {})):
+            code, result = call_json("sweep", allowing(scenario, cause), "--seeds", 1)
+            self.assertEqual((code, counts(result)), expected)
+
     def test_a_replay_has_the_causes_and_verdict_of_the_saved_run(self):
         for causes in [], ["acks-1"]:
             with tempfile.TemporaryDirectory() as folder:

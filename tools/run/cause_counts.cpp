@@ -22,9 +22,12 @@ std::vector<CauseCount> causes_in_run(RunRecord const& run)
         add_cause_counts(counts, {{cause, cause && cause->allowed, {failure}, 1, run.seed}});
     };
     for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{})) {
-        bool const expected = found.violation && run.result.expected[*found.violation];
+        // A notice does not fail a run.
+        bool const fails = found.violation ? !run.result.expected[*found.violation]
+                                           : std::ranges::count(run.result.notices, found.invariant,
+                                                                &kafka::Notice::name) == 0;
         for (kafka::explain::Cause const& cause : found.causes())
-            if (cause.allowed || !expected)
+            if (cause.allowed || fails)
                 add(cause, found.invariant);
     }
     for (FailureKind const& kind : failure_kinds_by_cause(run))

@@ -43,7 +43,7 @@ Kind kind_named(std::string_view name)
     throw std::runtime_error(fmt::format("unknown expectation kind \"{}\"", name));
 }
 
-// Reads the cause of the violation or expectation that was added last.
+// Reads the cause of the violation, expectation or notice that was added last.
 void read_failure_cause(Json const& failure, RunRecord& record)
 {
     if (!failure.contains("cause"))
@@ -223,9 +223,11 @@ void read_times(Json const& json, RunRecord& record)
 
 void read_notices(Json const& json, RunRecord& record)
 {
-    for (Json const& each : json.value("notices", Json::array()))
+    for (Json const& each : json.value("notices", Json::array())) {
         record.result.notices.push_back({each.at("name"), each.at("about"), each.at("what"),
                                          each.at("untried"), each.at("expected")});
+        read_failure_cause(each, record);
+    }
 }
 
 void read_violations(Json const& json, RunRecord& record)
@@ -290,7 +292,7 @@ std::string write_run_line(RunLine const& line, Cost cost)
     json["digest"] = record.result.digest;
     json["endNs"] = record.result.end.ns;
     if (!record.result.notices.empty())
-        json["notices"] = notices_json(record.result);
+        json["notices"] = notices_json(record);
     if (!record.result.violations.empty())
         json["violations"] = violations_json(record);
     write_expectations(json, record);

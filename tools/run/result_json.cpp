@@ -254,15 +254,19 @@ std::string_view kind_name(ExpectationResult::Kind kind)
     return "?";
 }
 
-Json notices_json(RunResult const& result)
+Json notices_json(RunRecord const& run)
 {
     Json list = Json::array();
-    for (kafka::Notice const& notice : result.notices)
+    for (kafka::Notice const& notice : run.result.notices) {
         list.push_back({{"name", notice.name},
                         {"about", notice.about},
                         {"what", notice.what},
                         {"untried", notice.untried},
                         {"expected", notice.expected}});
+        if (auto const* const found =
+                run.causes ? find_cause(*run.causes, notice.name, {}) : nullptr)
+            list.back()["cause"] = cause_json(*found);
+    }
     return list;
 }
 
@@ -309,7 +313,7 @@ Json run_json(RunRecord const& run, std::string const& command)
         json["storageFailure"] = run.storage_failure;
     if (!result.inconclusive_because.empty())
         json["inconclusiveBecause"] = result.inconclusive_because;
-    json["notices"] = notices_json(result);
+    json["notices"] = notices_json(run);
     json["digest"] = result.digest;
     if (run.unreckoned) {
         json["outcomeDigest"] = run.unreckoned->outcome_digest;

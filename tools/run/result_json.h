@@ -21,7 +21,7 @@ nlohmann::ordered_json run_json(RunRecord const& run, std::string const& command
 // Of one run, each with its facts.
 nlohmann::ordered_json violations_json(RunRecord const& run);
 
-nlohmann::ordered_json notices_json(kafka::RunResult const& result);
+nlohmann::ordered_json notices_json(RunRecord const& run);
 
 // Of one run, for its folder: the same object with one variant and one run, as if the scenario.json
 // beside it had been run.

@@ -160,7 +160,7 @@ void name_printed_causes(Report& report, std::optional<sim::Instant> until)
 {
     std::size_t failures = 0;
     for (RunRecord& run : report.runs)
-        if (has_failed(run) && failures++ < failures_in_full)
+        if (has_failed(run) ? failures++ < failures_in_full : &run == report.culprit())
             name_causes(run, {report.sweep->variants[run.variant].scenario, run.seed, until});
 }
 

@@ -187,7 +187,8 @@ nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
 nlohmann::ordered_json cause_json(Attribution const& found)
 {
     nlohmann::ordered_json json = cause_json(found.cause);
-    if (kafka::find_word(kafka::known_final_states(), found.invariant) == nullptr)
+    if (kafka::find_word(kafka::known_final_states(), found.invariant) == nullptr &&
+        kafka::find_word(kafka::known_notices(), found.invariant) == nullptr)
         json["allow"]["violation"] = found.invariant;
     for (kafka::explain::Cause const& other : found.other_causes)
         json["otherCauses"].push_back(cause_json(other));
