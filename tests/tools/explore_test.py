@@ -132,8 +132,8 @@ class Explore(cli_test.Case):
     def test_a_weak_internal_topic_does_not_pass(self):
         self.producer["config"] = {"transactional.id": "shop"}
         self.cluster["config"]["transaction.state.log.min.isr"] = 1
-        result = self.explore(1, "--faults", "2", "--kinds", "replication-cut,power-loss")
-        self.assertIn(["__transaction_state"], [each["topics"] for each in result["findings"]])
+        gaps = self.explore(2, "--faults", "2", "--kinds", "crash")["gaps"]
+        self.assertIn("__transaction_state", gaps[0])
         self.cluster["config"]["transaction.state.log.replication.factor"] = 1
         self.assertIn("1 replica", self.explore(2, *ONE_CRASH)["gaps"][0])
 

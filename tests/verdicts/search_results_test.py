@@ -42,6 +42,15 @@ class SearchResults(unittest.TestCase):
         disk = {"powerLoss": "lose-random-unsynced", "fsync": "200ms"}
         self.scenario["storage"] = {"default": disk}
         self.assertIn("recovery-stops-at-a-gap", self.explore(1, 1, "power-loss")["causes"])
+        del disk["powerLoss"]
+        self.assertIn("segment rolls", str(self.explore(0, 1, "power-loss")["notCovered"]))
+        self.topic["config"] = {"segment.bytes": 1 << 20}
+        self.assertIn("recovery-stops-at-a-gap", self.explore(1, 1, "power-loss")["causes"])
+
+    def test_a_group_that_joins_late_is_no_gap(self):
+        self.add_group()
+        self.allow("known-kafka-bugs")
+        self.explore(0, 1, "network-cut")
 
     def test_a_crash_before_a_share_group_has_stored_its_start(self):
         self.config["share.coordinator.state.topic.num.partitions"] = 1

@@ -277,6 +277,10 @@ std::vector<std::string> not_covered(Exploration const& all)
                     kafka::uses_share_groups(scenario) ? "other " : "", has_roles ? "other " : ""));
     if (all.context.max_faults > 1 && all.context.space.prune)
         items.emplace_back("combinations that begin while clients start, or at a segment roll");
+    if (std::ranges::count(all.context.space.kinds, FaultKind::power_loss) != 0 &&
+        !std::ranges::all_of(all.classes, rolls_during_search, &PartitionClass::reduced))
+        items.emplace_back("a power loss at the moment when a large segment rolls, which can lose "
+                           "records (known Kafka bug recovery-stops-at-a-gap)");
     for (std::string const& item : features_not_covered(scenario))
         items.push_back(item);
     if (ignores_partial_cut_outages(all.context))

@@ -103,12 +103,13 @@ ClassSearch::ClassSearch(Subject const& reduced, Context const& context, Coverag
         add({.kind = acknowledgement, .startup = true});
     if (starts.consumer_lead() >= 1_s)
         add({.kind = idle, .startup = true});
-    if (!loses_writes_at_random(subject_.scenario) || subject_.replicas.size() == 1 ||
+    if (!rolls_during_search(subject_) || subject_.replicas.size() == 1 ||
         std::ranges::count(context_.space.kinds, FaultKind::power_loss) == 0)
         return;
-    for (unsigned sample = 0; sample < roll_samples; ++sample)
+    unsigned const samples = loses_writes_at_random(subject_.scenario) ? roll_samples : 2;
+    for (unsigned sample = 0; sample < samples; ++sample)
         if (!add({.kind = roll, .sample = sample}))
-            coverage_.gap = "no segment rolls before a power loss; declare the topic in `topics`";
+            coverage_.gap = "no segment rolls before a power loss";
 }
 
 std::vector<ClassSearch::Branch> ClassSearch::plan(BranchPoint const& point)
@@ -143,7 +144,11 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
         }
         Trial trial = prefixes.at(duration);
         trial.extend(std::move(scenario));
-        RunRecord const result = trial.finish();
+        RunRecord result = trial.finish();
+        // A group that starts at the latest offset may join only after the producers have stopped.
+        if (branch.faults.front().moment.startup)
+            for (kafka::Notice& notice : result.result.notices)
+                notice.expected = notice.expected || notice.name == "nothing-received";
         branch.symptoms =
             symptoms_of(result, {subject_.topic}, outage_limit_for(branch.faults, context_.outage));
         if (!subject_.client_topic.empty())  // The class of the clients' topic reports the rest.

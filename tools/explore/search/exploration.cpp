@@ -92,6 +92,20 @@ void check_without_faults(Exploration& all, RunRecord const& run)
     all.add_failures({all.baseline.scenario, run}, {});
 }
 
+std::set<std::string> user_topics(Placement const& placement)
+{
+    std::set<std::string> topics;
+    for (auto const& [topic, partitions] : placement.topics)
+        topics.insert(topic);
+    return topics;
+}
+
+bool loses_records(RunRecord const& run, Exploration const& all)
+{
+    return std::ranges::count(symptoms_of(run, user_topics(all.placement), all.context.outage),
+                              Category::loss, &Symptom::category) != 0;
+}
+
 void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
                      Exploration const& all)
 {
@@ -115,8 +129,8 @@ void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
         ++finding.attempts;
         auto const symptom =
             find_symptom(finding.full.run, finding.symptom, group.topics, context.outage);
-        if (!finding.other_failure && !(symptom && symptom->fails) &&
-            finding.full.run.outcome == Outcome::violated)
+        if (finding.full.run.outcome == Outcome::violated &&
+            (!finding.other_failure || loses_records(finding.full.run, all)))
             finding.other_failure = {finding.full, finding.faults};
         if (symptom) {
             finding.symptom = *symptom;
@@ -208,7 +222,9 @@ void add_other_failures(Exploration& all)
     for (std::size_t i = 0; i < all.findings.size(); ++i)
         if (auto const other = std::exchange(all.findings[i].other_failure, std::nullopt);
             other && std::ranges::none_of(all.findings, [&](Finding const& known) {
-                return known.is_failure() && known.faults.size() <= other->second.size();
+                return known.is_failure() && known.faults.size() <= other->second.size() &&
+                       (known.symptom.category == Category::loss ||
+                        !loses_records(other->first.run, all));
             }))
             all.add_failures(other->first, other->second);
 }
@@ -272,10 +288,7 @@ bool within_budget(std::function<void()> const& work)
 void Exploration::add_failures(Reproduction const& full, Faults const& faults)
 {
     add_accepted(accepted, accepted_in(full.run));
-    std::set<std::string> topics;
-    for (auto const& [topic, partitions] : placement.topics)
-        topics.insert(topic);
-    for (Symptom const& symptom : symptoms_of(full.run, topics, context.outage))
+    for (Symptom const& symptom : symptoms_of(full.run, user_topics(placement), context.outage))
         if (symptom.fails) {
             Finding& finding = findings.emplace_back();
             finding.symptom = symptom;

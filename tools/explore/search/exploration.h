@@ -34,7 +34,7 @@ struct Finding {
     Faults faults;                  // Timed for the full scenario.
     Faults reduced_faults;
     Reproduction full;
-    // An attempt to confirm it that ended with another failure.
+    // An attempt to confirm it that failed, perhaps in another way.
     std::optional<std::pair<Reproduction, Faults>> other_failure;
     kafka::Scenario reduced;
     bool confirmed{false};

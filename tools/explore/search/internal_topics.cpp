@@ -77,6 +77,13 @@ std::map<std::string, Subject> coordinator_partitions(Exploration const& all,
     return subjects;
 }
 
+bool accepts_weakness(kafka::Expect const& expect, std::string const& topic)
+{
+    return std::ranges::any_of(expect.allow_causes, [&](kafka::Allow const& entry) {
+        return internal_topic_of_cause(entry.cause) == topic;
+    });
+}
+
 }  // namespace
 
 void add_internal_topics(Exploration& all)
@@ -99,6 +106,8 @@ void add_internal_topics(Exploration& all)
             Subject const reduced = reduce(full);
             all.classes.push_back({durability_text(reduced), {topic}, 1, full, reduced});
         }
+        if (accepts_weakness(all.baseline.scenario.expect, topic))
+            continue;
         std::size_t const copies = internal.partitions.front().size();
         std::size_t const advised = std::max<std::size_t>(needed + 1, 3);
         if (copies <= needed)
@@ -108,10 +117,9 @@ void add_internal_topics(Exploration& all)
                     ? fmt::format("give it {}", std::min(advised, static_cast<std::size_t>(
                                                                       cluster.brokers.count)))
                     : "more replicas need more brokers"));
-        else if (subjects.empty())
+        else if (subjects.empty() || topic == "__transaction_state")  // Its losses rarely show.
             all.gaps.push_back(
-                fmt::format("{} is not searched, and may lose data with {}; {}", topic,
-                            counted(tolerated + 1, "fault"),
+                fmt::format("{} may lose data with {}; {}", topic, counted(tolerated + 1, "fault"),
                             std::cmp_less(internal.min_isr, needed)
                                 ? fmt::format("raise its min.insync.replicas to {}", needed)
                                 : "spread it over more racks"));

@@ -31,14 +31,8 @@ std::string internal_topic_behind(Symptom const& symptom, kafka::check::Violatio
 {
     if (is_kafka_topic(topic_of_partition(partition)))
         return topic_of_partition(partition);
-    std::string const cause = symptom.cause_name();
-    for (auto const& [prefix, topic] : {std::pair{"offsets", "__consumer_offsets"},
-                                        {"transaction-state", "__transaction_state"},
-                                        {"share-state", "__share_group_state"},
-                                        {"remote-metadata", "__remote_log_metadata"}})
-        for (std::string const setting : {"-replication-factor-1", "-min-insync-replicas-1"})
-            if (cause == prefix + setting)
-                return topic;
+    if (std::string topic = internal_topic_of_cause(symptom.cause_name()); !topic.empty())
+        return topic;
     bool const lost_commit = violation.name == "committed-offset-monotonic" && symptom.cause &&
                              !is_known_bug(*symptom.cause);
     return lost_commit ? "__consumer_offsets" : "";
@@ -108,6 +102,18 @@ void add_failed_sends(std::vector<Symptom>& symptoms, kafka::RunResult const& re
 
 }  // namespace
 
+std::string internal_topic_of_cause(std::string const& cause)
+{
+    for (auto const& [prefix, topic] : {std::pair{"offsets", "__consumer_offsets"},
+                                        {"transaction-state", "__transaction_state"},
+                                        {"share-state", "__share_group_state"},
+                                        {"remote-metadata", "__remote_log_metadata"}})
+        for (std::string const setting : {"-replication-factor-1", "-min-insync-replicas-1"})
+            if (cause == prefix + setting)
+                return topic;
+    return {};
+}
+
 std::string topic_of_partition(std::string const& partition)
 {
     return partition.substr(0, partition.rfind('-'));
@@ -168,14 +174,17 @@ std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> con
         if (auto const* const cause = find_cause(run, expectation))
             symptoms.back().cause = *cause;
     }
-    add_failed_sends(symptoms, run.result, limit);
+    // Beside a violation or an outage, failed sends are no finding of their own.
+    if (limit.forbids_failed_sends || (!has_violation && partition.empty()))
+        add_failed_sends(symptoms, run.result, limit);
     return symptoms;
 }
 
 std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
                                     std::set<std::string> const& topics, OutageLimit limit)
 {
-    std::vector<Symptom> const symptoms = symptoms_of(run, topics, limit);
+    std::vector<Symptom> symptoms = symptoms_of(run, topics, limit);
+    add_failed_sends(symptoms, run.result, limit);
     for (Symptom const& symptom : symptoms)
         if (symptom.same_as(wanted))
             return symptom;

@@ -42,13 +42,23 @@ bool keeps_less_locally(kafka::TopicConfig const& config)
                                         config.local_retention_size() != config.retention_bytes);
 }
 
+// The reduced traffic would never fill a segment that the real traffic does.
 void accelerate_rolling(Baseline& baseline)
 {
-    for (kafka::Topic& topic : baseline.scenario.topics)
-        if (!is_kafka_topic(topic.name))
-            topic.config["segment.ms"] = std::to_string(
-                std::min(effective_config(topic, baseline.scenario)->segment, roll_interval).ms());
-    baseline.changes.emplace_back("segments roll within seconds");
+    constexpr std::int64_t small_segment_bytes = std::int64_t{128} << 20;
+    kafka::Scenario& scenario = baseline.scenario;
+    bool changed = false;
+    for (kafka::Topic& topic : scenario.topics) {
+        auto const config = effective_config(topic, scenario);
+        if (!is_kafka_topic(topic.name) && config->segment > roll_interval &&
+            (config->segment < scenario.run.duration ||
+             config->segment_bytes <= small_segment_bytes || loses_writes_at_random(scenario))) {
+            topic.config["segment.ms"] = std::to_string(roll_interval.ms());
+            changed = true;
+        }
+    }
+    if (changed)
+        baseline.changes.emplace_back("segments roll within seconds");
 }
 
 // With production settings, a search would end long before the first upload.
@@ -108,6 +118,14 @@ void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
         config.erase(key);
 }
 
+bool rolls_during_search(Subject const& subject)
+{
+    auto const topic =
+        std::ranges::find(subject.scenario.topics, subject.topic, &kafka::Topic::name);
+    return topic != subject.scenario.topics.end() &&
+           effective_config(*topic, subject.scenario)->segment <= roll_interval;
+}
+
 bool loses_writes_at_random(kafka::Scenario const& scenario)
 {
     auto const is_random = [](kafka::DiskSettings const& disk) {
@@ -123,8 +141,7 @@ bool loses_writes_at_random(kafka::Scenario const& scenario)
 
 void prepare_features(Baseline& baseline)
 {
-    if (loses_writes_at_random(baseline.scenario))
-        accelerate_rolling(baseline);
+    accelerate_rolling(baseline);
     if (kafka::uses_tiered_storage(baseline.scenario))
         accelerate_tiering(baseline);
     if (!kafka::uses_share_groups(baseline.scenario))
