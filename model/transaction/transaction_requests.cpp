@@ -132,8 +132,9 @@ void TransactionCoordinator::fence(CoordinatorContext const& at, Entry& entry,
     if (take) {
         transaction.is.producer_epoch = transaction.fencing_epoch();
         transaction.is.last_producer_epoch = -1;
-        tell_state(at, entry, transaction, TransactionState::prepare_epoch_fence, transaction.is);
     }
+    if (bump)
+        tell_state(at, entry, transaction, TransactionState::prepare_epoch_fence, transaction.is);
     TransactionEnd const end{.producer_id = transaction.is.producer_id,
                              .producer_epoch = transaction.is.producer_epoch,
                              .commit = false,
