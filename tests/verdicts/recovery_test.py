@@ -1,8 +1,9 @@
 """A run waits for Kafka's timeouts, and passes only if it recovered and had something to check."""
 
+import json
 import unittest
 
-from launcher import call, call_json, main
+from launcher import ROOT, call, call_json, main
 
 SECOND = 10**9
 PRODUCER = {"type": "producer", "topic": "t", "rate": "5/s", "start": "3s"}
@@ -94,6 +95,12 @@ class SettleExtension(RunCase):
     def test_a_rolling_restart_that_a_fault_delayed_finishes(self):
         case = scenario(step("15s", "rolling-restart"), step("16s", "isolate", "broker:1", "13s"))
         self.assertNotIn("step-unfinished", notices(self.needs_extension(case)))
+
+    def test_a_broker_that_hangs_by_an_accepted_bug_is_no_further_problem(self):
+        case = json.loads((ROOT / "scenarios/kraft/registration-of-a-former-life.json").read_text())
+        del case["exhibit"], case["protocol"]
+        case["expect"] = {"allow": [{"cause": "known-kafka-bugs", "because": "a Kafka bug"}]}
+        self.assertEqual(self.ends_with(0, case)["outcome"], "expected")
 
     def test_the_transaction_of_a_dead_producer_times_out(self):
         producer = {**PRODUCER, "config": {"transactional.id": "x"}, "onCrash": "stay-dead",

@@ -141,6 +141,12 @@ void Notices::notice_refusals()
 
 void Notices::notice_unfinished_steps()
 {
+    // A restart waits for in-sync replicas, so it shares the cause of those that are still missing.
+    for (Notice& restart : notices_)
+        if (restart.name == "step-unfinished" && restart.untried && !cluster_.scenario.external)
+            for (PartitionResult const& partition : result_.partitions)
+                if (partition.controller.isr.size() < partition.controller.replicas.size())
+                    restart.shortfalls.push_back({partition.name, {}});
     for (NodeId const node : cluster_.roster.servers())
         if (past_.steps.processes[node].stopping && cluster_.engine.running(node))
             notice(

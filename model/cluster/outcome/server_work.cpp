@@ -104,14 +104,25 @@ void ServerInspection::inspect_broker(NodeId node)
     std::string const& name = cluster_.name(node);
     Broker const& broker = *cluster_.engine.process(node).as<Broker>();
     BrokerRegistration const* const registration = cluster_.image().broker(broker.id());
+    // If partitions show the outage, they report it, because causes are found by partition.
+    auto const outage_kind = [&] {
+        bool is_missed = false;
+        cluster_.image().for_each_partition(
+            [&](TopicPartition, PartitionRegistration const& state) {
+                is_missed = is_missed ||
+                            (state.has_replica(broker.id()) && !contains(state.isr, broker.id()) &&
+                             !contains(state.adding, broker.id()));
+            });
+        return is_missed ? Kind::background : Kind::outage;
+    };
     if (!cluster_.engine.running(node) || !broker.serves()) {
         // Log recovery has no timeout, so disk activity counts as progress.
-        add(Kind::outage, name + " is not serving requests");
+        add(outage_kind(), name + " is not serving requests");
         work_.back().progress = cluster_.engine.disk(cluster_.engine.host_of(node)).busy().ns;
         return;
     }
     if (registration != nullptr && registration->fenced)
-        add(Kind::outage, name + " is fenced");
+        add(outage_kind(), name + " is fenced");
     inspect_coordinators(broker, name);
 }
 
