@@ -168,10 +168,11 @@ class OtherCauses(unittest.TestCase):
                          {("design", "missing-group-is-fatal")})
 
     def test_a_gap_in_a_compacted_log(self):
-        given = scenario([step(15.05, "power-loss", "broker:1", 15)],
+        slow = {**step(11, "disk", "broker:1", 5), "with": {"fsync": "3s"}}
+        given = scenario([slow, step(15.05, "power-loss", "broker:1", 15)],
                          {"leader.imbalance.check.interval.seconds": 20},
                          {"cleanup.policy": "compact", "segment.ms": 2000})
-        given["storage"] = {"default": {"fsync": "2s", "powerLoss": "lose-random-unsynced"}}
+        given["storage"] = {"default": {"powerLoss": "lose-random-unsynced"}}
         given["workloads"] = {
             "p": {**given["workloads"]["p"], "key": {"gen": "sequence", "cardinality": 1000}}}
         runs = call_json("run", given, "--seeds", "1..6", "--jobs", "1")[1]["variants"][0]["runs"]
