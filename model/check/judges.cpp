@@ -194,6 +194,8 @@ void Judges::see(Fact const& fact, Names const& names)
     bench_->isr.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->clients.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->storage.see(fact, names, bench_->verdicts);
+    if (auto const* cut = get_if<LogTruncated>(&fact.is))
+        bench_->storage.truncated(*cut, bench_->removals.of(cut->partition));
     bench_->transactions.see(fact, names, bench_->verdicts);
     bench_->open_transactions.see(fact, bench_->ledger, names, bench_->verdicts);
     bench_->fencing.see(fact, names, bench_->verdicts);

@@ -24,6 +24,8 @@ void DeletionIncidents::see(check::Fact const& fact)
         on_deletion(fact.time, *deletion);
     else if (auto const* fenced = get_if<BrokerFenced>(&fact.is))
         last_fenced_[fenced->broker] = fact.time;
+    else if (auto const* failed = get_if<RecordsFailed>(&fact.is); failed && !failed->definite)
+        partitions_[failed->partition].given_up[failed->client] = fact.time;
     else
         track_log_start(fact);
 }
@@ -108,7 +110,25 @@ void DeletionIncidents::on_append(sim::Instant time, RecordsAppended const& appe
         batch.leader_epoch < partition.epoch)
         return;
     auto const [first, is_new] = partition.written.try_emplace(
-        check::BatchIdentity(batch), Written{batch.end_offset(), batch.producer_epoch});
+        check::BatchIdentity(batch), Written{batch.end_offset(), batch.producer_epoch, time});
+    if (auto const failure = partition.given_up.find(batch.client);
+        first->second.producer_epoch < batch.producer_epoch &&
+        failure != partition.given_up.end() && failure->second >= first->second.time)
+        evidence_.incidents.push_back(
+            {.cause =
+                 Cause{Cause::Kind::known_bug, "expired-batch-bumps-epoch",
+                       "When a request fails after a batch's delivery.timeout.ms, an idempotent "
+                       "producer bumps its epoch and renumbers the later batches, although they "
+                       "may have been written. Simulated only; not confirmed with a real client."},
+             .evidence = fmt::format(
+                 "{} gave up a batch at {}, and then sent the batch at offset {} again in epoch {}",
+                 names_.client(batch.client), to_string(failure->second),
+                 first->second.end.value - 1, batch.producer_epoch),
+             .time = time,
+             .invariants = "duplicate nonmonotonic-send",
+             .partition = append.partition,
+             .client = batch.client,
+             .suspects = "bump-waits-for-earlier"});
     Offset const rebuilt_from = partition.replicas[append.broker].rebuilt_from;
     if (is_new || first->second.end > rebuilt_from ||
         first->second.producer_epoch != batch.producer_epoch)

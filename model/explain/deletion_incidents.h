@@ -34,10 +34,12 @@ private:
     struct Written {
         Offset end;
         std::int16_t producer_epoch{0};
+        sim::Instant time;
     };
     struct Partition {
         std::map<BrokerId, Replica> replicas;
         std::map<check::BatchIdentity, Written> written;  // Without truncated batches.
+        std::map<std::uint32_t, sim::Instant> given_up;   // By client: its last unknown outcome.
         Epoch epoch{no_epoch};
         std::optional<BecameLeader> leader;
     };

@@ -74,7 +74,7 @@ def empty_cluster(rng, seed, duration, zookeeper):
             "seed": seed,
             "duration": f"{duration}s",
             "settle": "120s",
-            "maxEvents": 1_000_000,
+            "maxEvents": 5_000_000,
         },
         "cluster": {
             "controllers": controllers,

@@ -46,6 +46,8 @@ def committed_offsets(run, data):
 
 def check_share_states(run, workload, offsets):
     """Compare the state of each record with the one that the workload's rules lead to."""
+    if not offsets and "shareGroups" not in run:
+        return  # The topic was deleted before the group was assigned to it.
     report = run["shareGroups"]
     poison = next((rule for rule in workload["rules"] if "every" in rule), None)
     rows = {

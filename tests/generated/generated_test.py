@@ -28,6 +28,9 @@ from loss import check_loss, expected_ranges, read_sends
 from mixed_cases import mixed_case
 from probe import check_outage, probe_case
 
+# These seeds once showed a wrong account, a false alarm or a missing cause. Every run adds them.
+REGRESSIONS = (314, 759, 1015)
+FEATURE_REGRESSIONS = (334, 630, 21215, 21293, 21938)
 SCRATCH = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 
 
@@ -149,15 +152,17 @@ def main():
         return 0
     if not arguments.program:
         parser.error("the program is required")
+    regressions = FEATURE_REGRESSIONS if arguments.features else REGRESSIONS
+    seeds = sorted({*arguments.seeds, *regressions})
     failed, totals = 0, Counter()
     with ProcessPoolExecutor(arguments.jobs) as pool:
         check = partial(run_seed, arguments.program, generator)
-        for has_failed, counts in pool.map(check, arguments.seeds):
+        for has_failed, counts in pool.map(check, seeds):
             failed += has_failed
             totals.update(counts)
     for name, count in sorted(totals.items()):
         print(f"{name}: {count}")
-    print(f"{len(arguments.seeds) - failed} passed, {failed} failed")
+    print(f"{len(seeds) - failed} passed, {failed} failed")
     return int(failed > 0)
 
 

@@ -55,8 +55,10 @@ public:
     // `compacted` is null unless the partition was compacted.
     void add(Offset base, RecordBatch const& batch, OffsetRanges const* compacted)
     {
+        auto const last = progress_->last_batches.find(batch.client);
         bool const replaced =
             base.value >= start_.reused_from &&
+            (last == progress_->last_batches.end() || batch.first_number > last->second) &&
             !progress_->received_batches.contains({batch.client, batch.first_number});
         if (!replaced && !batch.kept && is_processed(base.value, batch.record_count)) {
             account_.processed += static_cast<std::uint64_t>(batch.record_count);

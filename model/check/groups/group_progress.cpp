@@ -80,6 +80,8 @@ void GroupProgress::on_poll(RecordsConsumed const& poll)
     for (BatchRef const& batch : poll.batches) {
         if (reused)
             partition->received_batches.emplace(batch->client, batch->first_number);
+        else if (auto& last = partition->last_batches[batch->client]; last < batch->first_number)
+            last = batch->first_number;
         add_records(partition->received[batch->leader_epoch], *batch, poll.from, poll.to);
         partition->read_undecided |= batch->transactional && !poll.read_committed;
     }
@@ -158,7 +160,9 @@ void GroupProgress::see_log(Observation const& fact)
         LogStart& log = logs_[leader->partition];
         if (leader->leader_epoch < log.leader_epoch)
             return;
-        if (log.restarted.erase(leader->broker) != 0 && leader->leader_epoch == log.leader_epoch)
+        if ((log.restarted.erase(leader->broker) != 0 &&
+             leader->leader_epoch == log.leader_epoch) ||
+            leader->log_end.value < log.removed_to)
             log.reused_from = std::min(log.reused_from, leader->log_end.value);
         log.leader_epoch = leader->leader_epoch;
         log.removed_to = std::min(log.removed_to, leader->log_end.value);

@@ -33,6 +33,7 @@ public:
         std::map<Epoch, OffsetRanges> received;  // By leader epoch, because offsets can be reused.
         // From `reused_from` on, also by client and first record number.
         std::set<std::pair<std::uint32_t, std::uint64_t>> received_batches;
+        std::map<std::uint32_t, std::uint64_t> last_batches;  // Before that, the last of each.
         OffsetRanges processed;
         std::vector<Skip> skips;  // Ascending and disjoint.
         std::int64_t received_to{0};
@@ -60,7 +61,7 @@ public:
         Epoch leader_epoch{no_epoch};
         std::optional<sim::Instant> created;
         std::set<BrokerId> restarted;
-        // A leader that restarts in the same epoch assigns the offsets that it lost a second time.
+        // Offsets are reused in the same epoch, or below the log start, where epochs do not help.
         std::int64_t reused_from{INT64_MAX};
     };
 

@@ -25,10 +25,6 @@ void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
             durable.end = flushed->end;
             durable.at = {fact.time, fact.event};
         }
-    } else if (auto const* cut = get_if<LogTruncated>(&fact.is)) {
-        Durable& durable = durable_[{cut->broker, cut->partition}];
-        durable.end = std::min(durable.end, cut->to);
-        durable.cut = std::min(durable.cut.value_or(cut->to), cut->to);
     } else if (auto const* gone = get_if<ReplicaDeleted>(&fact.is)) {
         durable_.erase({gone->broker, gone->partition});
         refused_.erase({gone->broker, gone->partition});
@@ -61,6 +57,20 @@ void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     } else if (auto const* leader = get_if<BecameLeader>(&fact.is)) {
         see_role(*leader);
     }
+}
+
+// After a truncation into a gap that compaction left, the files end at the last record before it.
+void StorageLaws::truncated(LogTruncated const& cut, OffsetRanges const& removed)
+{
+    Offset end = cut.to;
+    if (cut.to < cut.from)
+        removed.for_each(0, cut.to.value, [&](std::int64_t from, std::int64_t to) {
+            if (to == cut.to.value)
+                end = Offset{from};
+        });
+    Durable& durable = durable_[{cut.broker, cut.partition}];
+    durable.end = std::min(durable.end, end);
+    durable.cut = std::min(durable.cut.value_or(end), end);
 }
 
 void StorageLaws::recovered(Fact const& fact, LogRecovered const& log, Names const& names,

@@ -14,6 +14,7 @@ namespace odradek::kafka::check {
 class StorageLaws {
 public:
     void see(Fact const& fact, Names const& names, Verdicts& verdicts);
+    void truncated(LogTruncated const& cut, OffsetRanges const& removed);
     void finish(ClusterEnd const& end, Names const& names, Verdicts& verdicts) const;
 
 private:
