@@ -29,7 +29,7 @@ from mixed_cases import mixed_case
 from probe import check_outage, probe_case
 
 # These seeds once showed a wrong account, a false alarm or a missing cause. Every run adds them.
-REGRESSIONS = (314, 759, 1015)
+REGRESSIONS = (314, 759, 1015, 20861)
 FEATURE_REGRESSIONS = (334, 630, 21215, 21293, 21938)
 SCRATCH = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 

@@ -124,7 +124,12 @@ void ClientHistory::Hearing::see(Fact const& fact)
             ledger.as_logged(acknowledged->batch, acknowledged->partition, send->offset);
         if (logged->record_count == send->batch->record_count)
             send->batch = logged;
-        if (acknowledged->batch->transactional)
+        // An abort without an EndTxn request does not wait for the batches in flight.
+        if (acknowledged->batch->transactional &&
+            send->sent.time < history.aborted_at_[acknowledged->client]) {
+            send->outcome = Outcome::unknown;
+            partition.account.sends.mark(send->identity, marks::aborted);
+        } else if (acknowledged->batch->transactional)
             history.undecided_[acknowledged->client].push_back(
                 {acknowledged->partition, send->identity});
         else if (acknowledged->base_offset != no_offset)
@@ -142,6 +147,8 @@ void ClientHistory::Hearing::see(Fact const& fact)
         send->settled = now;
         send->outcome = failed->definite ? Outcome::failed : Outcome::unknown;
     } else if (auto const* ended = get_if<TransactionEnded>(&fact.is)) {
+        if (ended->outcome == TransactionOutcome::aborted)
+            history.aborted_at_[ended->client] = fact.time;
         decide(ended->client, ended->outcome);
     } else if (auto const* consumed = get_if<RecordsConsumed>(&fact.is)) {
         Partition& partition = history.partitions_[consumed->partition];

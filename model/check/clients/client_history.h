@@ -101,6 +101,7 @@ private:
 
     ByPartition<Partition> partitions_;
     std::map<std::uint32_t, std::vector<Acknowledged>> undecided_;  // In open transactions.
+    std::map<std::uint32_t, sim::Instant> aborted_at_;  // By client: its last abort.
     std::map<TopicId, Moment> deleted_;
     RecordAccount account_;
 };
