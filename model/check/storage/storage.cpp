@@ -21,7 +21,7 @@ void StorageLaws::see(Fact const& fact, Names const& names, Verdicts& verdicts)
     };
     if (auto const* flushed = get_if<LogFlushed>(&fact.is)) {
         Durable& durable = durable_[{flushed->broker, flushed->partition}];
-        if (flushed->end > durable.end) {
+        if (flushed->end > durable.end && flushed->end != durable.gap_end) {
             durable.end = flushed->end;
             durable.at = {fact.time, fact.event};
         }
@@ -69,6 +69,7 @@ void StorageLaws::truncated(LogTruncated const& cut, OffsetRanges const& removed
                 end = Offset{from};
         });
     Durable& durable = durable_[{cut.broker, cut.partition}];
+    durable.gap_end = end < cut.to ? cut.to : no_offset;
     durable.end = std::min(durable.end, end);
     durable.cut = std::min(durable.cut.value_or(end), end);
 }

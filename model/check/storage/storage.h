@@ -25,6 +25,7 @@ private:
         // The lowest place it was cut to in this life: a power loss may find the checkpoint of
         // before, and the cut.
         std::optional<Offset> cut{};
+        Offset gap_end{no_offset};  // A log end offset that no file records.
     };
     void recovered(Fact const& fact, LogRecovered const& log, Names const& names,
                    Verdicts& verdicts);
