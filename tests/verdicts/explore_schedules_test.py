@@ -55,6 +55,8 @@ def add_clients(rng, scenario, features):
     if "transform" in features:
         scenario["topics"]["out"] = {"replicationFactor": 3}
         workloads["x"] = reader | {"type": "transform", "group": "x", "to": "out"}
+        if scenario["run"]["seed"] % 3:
+            workloads["x"]["consumerConfig"] = {"auto.offset.reset": "earliest"}
 
 
 def add_storage(rng, scenario, features):

@@ -70,6 +70,14 @@ class SearchResults(unittest.TestCase):
         (finding,) = failures(self.explore(1, 2, "crash", "--no-failed-sends"))
         self.assertEqual([fault["durationNs"] for fault in finding["faults"]], [150e9] * 2)
 
+    def test_a_transform_that_starts_at_the_latest_offset_is_a_gap(self):
+        self.scenario["topics"]["out"] = self.topic
+        transform = {"type": "transform", "group": "x", "topics": ["t"], "to": "out"}
+        self.scenario["workloads"]["x"] = transform
+        self.assertIn("offset-reset", self.explore(2, 1, "crash")["gaps"][0])
+        self.allow("offset-reset")
+        self.explore(0, 1, "crash")
+
     def test_failed_sends(self):
         self.producer.update(rate="50/s", config={"retries": 0, "enable.idempotence": False})
         (finding,) = self.explore(0, 1, "pause")["findings"]

@@ -145,10 +145,11 @@ void ClassSearch::run(std::vector<Branch>& branches, std::atomic<bool> const& st
         Trial trial = prefixes.at(duration);
         trial.extend(std::move(scenario));
         RunRecord result = trial.finish();
-        // A group that starts at the latest offset may join only after the producers have stopped.
+        // A fault at startup can delay a client until the short traffic has ended.
         if (branch.faults.front().moment.startup)
             for (kafka::Notice& notice : result.result.notices)
-                notice.expected = notice.expected || notice.name == "nothing-received";
+                notice.expected = notice.expected || notice.name == "nothing-received" ||
+                                  notice.name == "workload-not-started";
         branch.symptoms =
             symptoms_of(result, {subject_.topic}, outage_limit_for(branch.faults, context_.outage));
         if (!subject_.client_topic.empty())  // The class of the clients' topic reports the rest.

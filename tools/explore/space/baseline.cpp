@@ -97,6 +97,24 @@ void require_durability(Baseline& baseline)
             "lost records fail the search, unless expect.allow names their cause");
 }
 
+// An abort before the first commit makes the consumer reset its position again.
+void check_transform_starts(Baseline& baseline)
+{
+    kafka::Scenario const& scenario = baseline.scenario;
+    if (std::ranges::count(scenario.expect.allow_causes, "offset-reset", &kafka::Allow::cause) !=
+            0 ||
+        std::ranges::count(scenario.expect.allow, "lost-processing", &kafka::Allow::violation) != 0)
+        return;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
+            if (auto const reset = transform->consumer_config.find("auto.offset.reset");
+                reset == transform->consumer_config.end() || reset->second == "latest")
+                baseline.gaps.push_back(fmt::format(
+                    "a fault before the first commit of {} can skip records, and is not searched; "
+                    "set auto.offset.reset=earliest, or allow the cause offset-reset",
+                    workload.name));
+}
+
 // Only the longest outage of a partition means the same in a reduced scenario.
 bool survives_reduction(kafka::MetricBound const& bound, kafka::Scenario const& scenario)
 {
@@ -144,6 +162,7 @@ Baseline make_baseline(kafka::Scenario scenario)
     remove_own_faults(baseline);
     keep_clients_running(baseline);
     require_durability(baseline);
+    check_transform_starts(baseline);
     select_bounds(baseline);
     prepare_features(baseline);
     kafka::Run& run = baseline.scenario.run;
