@@ -20,6 +20,7 @@ constexpr std::string_view causes_without_switch[] = {
     "deleted-topic-leaks-segments",
     "deletion-hides-divergence",
     "deletion-retry-waits-for-retention",
+    "expired-batch-bumps-epoch",
     "fenced-replica-misses-deletion",
     "former-leader-expires-segments",
     "former-member-commits",

@@ -39,7 +39,8 @@ bool blocks_state(check::Violation const& violation, std::string const& partitio
 {
     if (std::ranges::none_of(blocked_states, [&](BlockedStates const& row) {
             return lists_name(row.invariants, violation.name) &&
-                   (state == "not-recovered" || lists_name(row.states, state));
+                   (lists_name("not-recovered step-unfinished", state) ||
+                    lists_name(row.states, state));
         }))
         return false;
     if (violation.name.find("group-") == std::string::npos)
