@@ -55,7 +55,7 @@ std::string healthy_leader_of(WrittenTopic const& topic, ClusterPlan const& plan
     for (std::vector<std::int32_t> const& replicas : topic.assignment)
         if (!plan.failed_brokers.contains(replicas.front()))
             return fmt::format("broker:{}", replicas.front());
-    return fmt::format("leader:{}-0", topic.name);
+    return fmt::format("preferred:{}-0", topic.name);
 }
 
 // A commented step stops the brokers that have already failed.
