@@ -50,7 +50,7 @@ struct Cluster::Parts {
     ServerIncidents incidents;
     Saturation saturation;
     SettleExtension extension;
-    sim::Instant last_restart;  // When a clean or rolling restart last had a server down.
+    sim::Instant last_restart;       // When a clean or rolling restart last had a server down.
     std::uint64_t metadata_turn{1};  // Another one whenever the controllers may know more or less.
     std::optional<NodeId> decider;   // The active controller, as it was seen last.
     Offset facts_until{0};   // Of the metadata log: what stands before it was stated already.

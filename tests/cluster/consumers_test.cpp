@@ -40,7 +40,7 @@ TEST_CASE(
                 {"/cluster/config/auto.create.topics.enable=false",
                  R"(/timeline=[{ "at": "20s", "do": "delete-topic", "with": { "topic": "orders" } },
                                { "at": ")" +
-                 again + R"(", "do": "create-topic", "with": { "topic": "orders" } }])"}));
+                     again + R"(", "do": "create-topic", "with": { "topic": "orders" } }])"}));
             cluster.run_until(20);
             std::uint64_t const fetches = cluster.reader("billing[0]").statistics().fetches;
             std::uint64_t const before = read_by(cluster);
