@@ -40,12 +40,15 @@ def consumer_case(seed):
         "replicationFactor": 3,
         "config": {"min.insync.replicas": 2},
     }
-    config = {
+    config: dict = {
         "auto.offset.reset": rng.one("earliest", "latest", "latest"),
         "isolation.level": "read_committed",
     }
     modern = scenario["run"]["kafka"] != "3.9" and rng.percent(40)
-    config |= {"group.protocol": "consumer"} if modern else {"session.timeout.ms": 7000}
+    if modern:
+        config["group.protocol"] = "consumer"
+    else:
+        config["session.timeout.ms"] = 7000
     group = {
         "type": "consumer-group",
         "group": "audit",

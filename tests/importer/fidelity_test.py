@@ -159,8 +159,9 @@ class PropertiesFiles(ImportTest):
 
     def test_a_replaced_file_is_not_stock(self):
         start = "kafka-server-start.sh config/server.properties"
-        for service in ({"command": start, "volumes": ["./conf:/opt/kafka/config"]},
-                        {"command": f"cp /x config/server.properties && {start}"}):
+        cases: list = [{"command": start, "volumes": ["./conf:/opt/kafka/config"]},
+                       {"command": f"cp /x config/server.properties && {start}"}]
+        for service in cases:
             self.assert_refused(compose(image="apache/kafka:4.1.0", **service), "process.roles")
 
 

@@ -102,7 +102,8 @@ class Causes(Case):
         self.assertEqual(self.names(*scenario({"timeline": outage})), {"data-lost-on-disk"})
 
     def test_a_replaced_disk_explains_the_outage_and_the_next_election_explains_the_loss(self):
-        parts = {"run/kafka": "4.4", "topics/t/config": {"min.insync.replicas": 2}, "timeline": [
+        parts: dict = {"run/kafka": "4.4", "topics/t/config": {"min.insync.replicas": 2},
+                       "timeline": [
             {"at": "5s", "do": "crash", "target": ["broker:2", "broker:3"], "for": "15s"},
             {"at": "17s", "do": "disk-wipe", "target": "broker:1", "for": "5s"}]}
         self.assertEqual(self.names(*scenario(parts)), {"last-leader-disk-replaced"})

@@ -77,8 +77,9 @@ class Acceptance(unittest.TestCase):
         self.assertEqual(failing_causes(allowing(BOTH, BUGS, "acks-1")), set())
 
     def test_topic_violation_and_max_narrow_an_entry(self):
-        for limits, code in [({"topic": "t", "max": 1000}, 0), ({"topic": "u"}, 1),
-                             ({"violation": "duplicate"}, 1), ({"max": 1}, 1)]:
+        cases: list = [({"topic": "t", "max": 1000}, 0), ({"topic": "u"}, 1),
+                       ({"violation": "duplicate"}, 1), ({"max": 1}, 1)]
+        for limits, code in cases:
             for command in "run", "sweep":
                 done = call(command, allowing(WEAK_ACKS, "acks-1", **limits))
                 self.assertEqual(done.returncode, code, (command, limits))
@@ -112,7 +113,7 @@ class Acceptance(unittest.TestCase):
             self.assertEqual((code, counts(result)), expected)
 
     def test_a_replay_has_the_causes_and_verdict_of_the_saved_run(self):
-        for causes in [], ["acks-1"]:
+        for causes in list[str](), ["acks-1"]:
             with tempfile.TemporaryDirectory() as folder:
                 code, saved = run(allowing(WEAK_ACKS, *causes), "--out", folder)
                 done = odradek("replay", f"{folder}/case/-/1", "--format", "json")
@@ -120,8 +121,9 @@ class Acceptance(unittest.TestCase):
             self.assertEqual((done.returncode, replayed["violations"]), (code, saved["violations"]))
 
     def test_invalid_entries_are_rejected_with_a_remedy(self):
-        for entry, remedy in [({"cause": "known-kafka-bug"}, BUGS), ({}, '"cause"'),
-                              ({"cause": BUGS, "violation": "step-refused"}, "notice")]:
+        cases: list = [({"cause": "known-kafka-bug"}, BUGS), ({}, '"cause"'),
+                       ({"cause": BUGS, "violation": "step-refused"}, "notice")]
+        for entry, remedy in cases:
             done = call("validate", {**LOG_GAP, "expect": {"allow": [{**entry, "because": "x"}]}})
             self.assertEqual(done.returncode, 65)
             self.assertIn(remedy, done.stdout)
@@ -175,7 +177,7 @@ class Sweeps(unittest.TestCase):
         self.assertGreater(counts(result)["acks-1", True], 1)
 
     def test_the_summary_fits_one_screen_with_one_line_for_each_notice(self):
-        scenario = {**allowing(WEAK_ACKS), "chaos": {"profile": "moderate"}}
+        scenario: dict = {**allowing(WEAK_ACKS), "chaos": {"profile": "moderate"}}
         for name in "ab":
             scenario["workloads"][name] = {"type": "consumer-group", "group": name, "topics": ["t"]}
         text = call("sweep", scenario, "--seeds", 8, "--keep-going").stdout

@@ -18,7 +18,8 @@ GUIDED_RUNS = os.environ.get("GATE_GUIDED_RUNS", "6")
 CLUSTERS = ROOT / "tests/verdicts/clusters"
 GUIDE = (ROOT / "tools/manual/guides/ci.md").read_text().splitlines()
 SWEEP, EXPLORE = (shlex.split(line)[1:] for line in GUIDE
-                  if line.startswith(("odradek sweep cluster.json", "odradek explore cluster.json")))
+                  if line.startswith(
+                      ("odradek sweep cluster.json", "odradek explore cluster.json")))
 
 GENERATED = [
     "",

@@ -5,10 +5,10 @@ import unittest
 
 from launcher import call, call_json, main
 
-PRODUCER = {"type": "producer", "topic": "t", "rate": "5/s", "start": "5s"}
-TRANSACTIONAL = {**PRODUCER, "transactions": {"records": 10},
+PRODUCER: dict = {"type": "producer", "topic": "t", "rate": "5/s", "start": "5s"}
+TRANSACTIONAL: dict = {**PRODUCER, "transactions": {"records": 10},
                  "config": {"transactional.id": "x", "max.block.ms": 3000}}
-GROUP = {"type": "consumer-group", "group": "g", "topics": ["t"],
+GROUP: dict = {"type": "consumer-group", "group": "g", "topics": ["t"],
          "config": {"auto.offset.reset": "earliest"}}
 POSIX = ("--backend", "posix", "--data", "files")
 

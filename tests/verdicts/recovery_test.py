@@ -6,10 +6,10 @@ import unittest
 from launcher import ROOT, call, call_json, main
 
 SECOND = 10**9
-PRODUCER = {"type": "producer", "topic": "t", "rate": "5/s", "start": "3s"}
-GROUP = {"type": "consumer-group", "group": "g", "topics": ["t"], "start": "3s",
+PRODUCER: dict = {"type": "producer", "topic": "t", "rate": "5/s", "start": "3s"}
+GROUP: dict = {"type": "consumer-group", "group": "g", "topics": ["t"], "start": "3s",
          "config": {"auto.offset.reset": "earliest"}}
-TOPIC = {"assignment": {"0": [1, 2, 3]}, "config": {"min.insync.replicas": 2}}
+TOPIC: dict = {"assignment": {"0": [1, 2, 3]}, "config": {"min.insync.replicas": 2}}
 NO_EXTENSION = ("--set", "/run/maxSettleExtension=0s")
 
 

@@ -138,7 +138,7 @@ class Settings(unittest.TestCase):
 
     def test_producers_that_share_a_transactional_id(self):
         given = scenario([])
-        producer = {**given["workloads"]["p"], "config": {"transactional.id": "same"},
+        producer: dict = {**given["workloads"]["p"], "config": {"transactional.id": "same"},
                     "rate": "1/s", "transactions": {"records": 100, "within": "500ms"}}
         given["workloads"] = {"p": producer, "q": {**producer, "start": "12300ms"}}
         self.assert_setting(given, "shared-transactional-id")
