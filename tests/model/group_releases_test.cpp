@@ -27,8 +27,8 @@ TEST_CASE("the initial epochs are stored if the first member does not raise them
     auto request = members.joining("a");
     request.wish = test::wish_of({.topic_regex = "ord.*"});
     std::int32_t const epoch = members.tell(request).member_epoch;
-    CHECK(epoch >= 1);
-    CHECK(members.group().epoch() == epoch);
+    CHECK(epoch == 1);
+    CHECK(members.group().epoch() == 2);  // Resolving the expression raised the stored epoch.
     CHECK(members.group().assignment_epoch() == epoch);
 }
 
@@ -38,10 +38,11 @@ TEST_CASE("dropping a regular expression bumps the group epoch")
     auto request = members.joining("a");
     request.wish = test::wish_of({.topics = {{"orders"}}, .topic_regex = "ord.*"});
     std::int32_t const epoch = members.tell(request).member_epoch;
+    std::int32_t const resolved = members.group().epoch();
     request = members.beating("a", epoch);
     request.wish = test::wish_of({.topic_regex = ""});
     members.tell(request);
-    CHECK(members.group().epoch() == epoch + 1);
+    CHECK(members.group().epoch() == resolved + 1);
 }
 
 TEST_CASE("since 4.4, an empty consumer group counts as assigned")
