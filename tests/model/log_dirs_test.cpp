@@ -277,9 +277,16 @@ TEST_CASE("a directory of which a last flush failed is not called clean, the oth
         CHECK_FALSE(broker.manager.closed());
         broker.manager.on_flushed(broker.env, broker.log(part(0)).segments().back().file(),
                                   broker.out);
+        // The last flush of a log is that of its producer snapshot.
+        auto const snapshot = [&broker](int index) {
+            Log const& log = broker.log(part(index));
+            return broker.disk.find(fmt::format("{}/{:020}.snapshot", log.path(), log.end().value))
+                .value();
+        };
+        broker.manager.on_flushed(broker.env, snapshot(0), broker.out);
         CHECK_FALSE(broker.manager.closed());
-        broker.manager.on_disk_error(broker.env, 1, broker.log(part(1)).segments().back().file(),
-                                     sim::DiskError::flush_failed, broker.out);
+        broker.manager.on_disk_error(broker.env, 1, snapshot(1), sim::DiskError::flush_failed,
+                                     broker.out);
         CHECK(broker.manager.closed());
         broker.out.clear();
         broker.manager.write_clean_shutdown(broker.env, broker.out);

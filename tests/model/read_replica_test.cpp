@@ -87,7 +87,9 @@ TEST_CASE("a consumer reads in its rack: the leader first, then who has the most
 
 TEST_CASE("a fetch session repeats the preferred replica of an unchanged partition")
 {
-    Leader leader;
+    BrokerConfig config = rack_aware();
+    config.max_incremental_fetch_session_cache_slots = 1;
+    Leader leader({}, config);
     FetchRequest request = Leader::fetch_request({.replica = -1, .from = 3, .max_wait = {}});
     request.rack = std::string{"b"};
     for (std::int32_t const epoch : {0, 1, 2}) {
@@ -118,7 +120,9 @@ TEST_CASE(
 {
     Leader plain({}, broker_config());
     CHECK(plain.consume(0, "b").batches.size() == 1);
-    Leader leader;
+    BrokerConfig config = rack_aware();
+    config.max_incremental_fetch_session_cache_slots = 1;
+    Leader leader({}, config);
     FetchRequest request = Leader::fetch_request({.replica = 2, .from = 0, .max_wait = {}});
     request.rack = "b";
     CHECK(get<FetchResponse>(*leader.reply_to(leader.fetch(request)).message)

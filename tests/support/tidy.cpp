@@ -211,6 +211,7 @@ std::vector<Home> const& homes()
         {"zlib.h", {"model/record_bytes/codec_"}, false, codecs_live},
         {"snappy.h", {"model/record_bytes/codec_"}, false, codecs_live},
         {"lz4.h", {"model/record_bytes/codec_"}, false, codecs_live},
+        {"lz4hc.h", {"model/record_bytes/codec_"}, false, codecs_live},
         {"lz4frame.h", {"model/record_bytes/codec_"}, false, codecs_live},
         {"zstd.h", {"model/record_bytes/codec_"}, false, codecs_live},
         {"re2/",

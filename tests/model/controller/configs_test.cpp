@@ -47,15 +47,17 @@ TEST_CASE("controller: a group is configured within what the servers allow (KAFK
     std::string const heartbeat = "consumer.heartbeat.interval.ms";
     CHECK(set(session, "50000").error == Error::none);
     CHECK(cluster.controller.image().configs("group billing") == ConfigMap{{session, "50000"}});
-    CHECK(set(session, "44999").message == "consumer.session.timeout.ms (44999) is less than "
-                                           "group.consumer.min.session.timeout.ms (45000)");
-    CHECK(set(heartbeat, "15001").message == "consumer.heartbeat.interval.ms (15001) is more than "
-                                             "group.consumer.max.heartbeat.interval.ms (15000)");
+    CHECK(set(session, "44999").message ==
+          "consumer.session.timeout.ms must be greater than or equal to "
+          "group.consumer.min.session.timeout.ms");
+    CHECK(set(heartbeat, "15001").message ==
+          "consumer.heartbeat.interval.ms must be less than or equal to "
+          "group.consumer.max.heartbeat.interval.ms");
     CHECK(set(heartbeat, "soon").error == Error::invalid_config);
     CHECK(set("session.timeout.ms", "50000").message ==
           "Unknown group config name: session.timeout.ms");
     CHECK(set("streams.session.timeout.ms", "50000").message ==
-          "streams.session.timeout.ms is not simulated yet (streams groups: KIP-1071, Kafka 4.2)");
+          "Odradek does not simulate streams.session.timeout.ms=50000; remove this setting.");
     CHECK(cluster.configure("group ", {session, ConfigOperation::set, "50000"}).message ==
           "Default group resources are not allowed.");
     CHECK(cluster.controller.image().configs("group billing").size() == 1);
