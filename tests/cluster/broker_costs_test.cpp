@@ -19,8 +19,8 @@ TEST_CASE("the partial batch at the end of a fetch counts for the consumer's quo
 {
     auto const consumed = [](int limit) {
         ModelCluster cluster(
-            {"/run/duration=89s", "/run/settle=1s", R"(/cluster/brokers={"count": 1})",
-             R"(/topics/orders={"partitions": 4})",
+            {"/run/duration=89s", "/run/settle=1s", "/run/maxSettleExtension=0s",
+             R"(/cluster/brokers={"count": 1})", R"(/topics/orders={"partitions": 4})",
              R"(/workloads/payments={"type": "producer", "topic": "orders", "rate": "10/s",
                 "start": "5s", "stop": "15s", "value": {"size": 900000},
                 "key": {"gen": "uniform", "cardinality": 100000}})",
