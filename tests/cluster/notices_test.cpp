@@ -205,6 +205,7 @@ TEST_CASE("what was sent and has no outcome when the run ends is a sum of its ow
         run_with({R"(/workloads/payments={ "type": "producer", "topic": "orders", "rate": "2000/s",
                  "start": "5s", "value": { "size": 1000 },
                  "config": { "acks": "all", "buffer.memory": 536870912 } })",
+                  "/run/maxSettleExtension=0s",
                   R"(/network={ "links": [{ "between": ["client:payments[0]", "brokers"],
                                        "is": { "bandwidth": "3Mbit/s", "latency": "40ms" } }] })"});
     for (ClientResult const& client : result.clients) {
