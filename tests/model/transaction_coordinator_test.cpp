@@ -402,7 +402,7 @@ TEST_CASE("a transaction that is open for too long is aborted")
     transactions.now = transactions.now + 2_s;
     transactions.coordinator.on_timer(transactions.at(), timer(TimerKind::transaction_abort));
     // It is a fact when it is written; until then the step is known that has decided it.
-    REQUIRE(transactions.out.notes().size() == 1);
+    REQUIRE(transactions.out.notes().size() == 2);  // The decision and the fence.
     sim::Note const decision = transactions.out.notes().front();
     CHECK(
         decision.plain ==
