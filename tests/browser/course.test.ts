@@ -78,7 +78,7 @@ test('the lost and duplicated invoices of a pipeline are in view', async () => {
   await page.goto(new URL('/07-once', address).href);
   const table = page.locator('.tables table').first();
   const printed = await page.locator('.lesson pre').first().innerText();
-  for (const count of [/(\d+)\s+are\s+missing/, /(\d+)\s+are\s+duplicated/]) {
+  for (const count of [/at-most-once\s+\w+\s+0\s+(\d+)/, /at-least-once\s+ok\s+0\s+0\s+(\d+)/]) {
     const name = new RegExp(`\\b${count.exec(printed)?.[1] ?? 'none'}\\b`);
     const cell = await table.getByRole('cell', { name }).first().boundingBox();
     expect(cell && cell.x + cell.width).toBeLessThan(1440);
