@@ -48,7 +48,7 @@ if jumbo and cxx.get_id() == 'gcc'
   # other builds: tools that read their commands with clang do not know the option.
   jumbo_args += cxx.get_supported_arguments('-mstringop-strategy=libcall')
 endif
-one_file = files('tools/components/one_file.cpp.in')
+one_file = files('tools/scripts/one_file.cpp.in')
 
 # For sim/ and model/, where tools/optimize builds. What was counted lies in the build directory.
 profile = get_option('profile')

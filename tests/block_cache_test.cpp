@@ -1,4 +1,4 @@
-// The program's operator new and delete (tools/block_cache.cpp), linked into this one.
+// The program's operator new and delete (tools/cli/host/block_cache.cpp), linked into this one.
 #include <algorithm>
 #include <array>
 #include <cstddef>

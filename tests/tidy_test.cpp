@@ -14,7 +14,7 @@
 
 #include <fmt/format.h>
 
-#include "model/catalog/laws.h"
+#include "model/base/catalog/laws.h"
 
 namespace odradek::tests::tidy_test {
 
@@ -145,17 +145,17 @@ TEST_CASE("includes go downward only")
     judge(
         {
             {"sim/disk/disk.cpp", "#include \"sim/time.h\"", ""},
-            {"sim/disk/disk.cpp", "#include \"model/protocol/types.h\"", "sim includes model"},
+            {"sim/disk/disk.cpp", "#include \"model/base/protocol/types.h\"", "sim includes model"},
             {"sim/disk/disk.cpp", "#include \"tools/run.h\"", "sim includes tools"},
-            {"sim/disk/disk.cpp", "// #include \"model/protocol/types.h\"", ""},
+            {"sim/disk/disk.cpp", "// #include \"model/base/protocol/types.h\"", ""},
             {"sim/disk/disk.cpp", "#include \"time.h\"", "is not under sim/"},
-            {"model/protocol/types.h", "#include \"sim/time.h\"", ""},
-            {"model/protocol/types.h", "#include \"tools/run.h\"", "model includes tools"},
-            {"model/protocol/types.h", "#include \"tests/support/world.h\"",
+            {"model/base/protocol/types.h", "#include \"sim/time.h\"", ""},
+            {"model/base/protocol/types.h", "#include \"tools/run.h\"", "model includes tools"},
+            {"model/base/protocol/types.h", "#include \"tests/support/world.h\"",
              "model includes tests"},
-            {"tools/run/run.cpp", "#include \"model/cluster.h\"", ""},
-            {"tools/run/run.cpp", "#include \"tests/support/world.h\"", "tools includes tests"},
-            {"tests/model/log_test.cpp", "#include \"model/log/log.h\"", ""},
+            {"tools/cli/commands/run/run.cpp", "#include \"model/cluster.h\"", ""},
+            {"tools/cli/commands/run/run.cpp", "#include \"tests/support/world.h\"", "tools includes tests"},
+            {"tests/model/log_test.cpp", "#include \"model/kafka/log/log.h\"", ""},
         },
         tidy::check_include_directions);
 }
@@ -164,31 +164,31 @@ TEST_CASE("inside model, a part includes only parts below it")
 {
     judge(
         {
-            {"model/record/record.h", "#include \"model/protocol/types.h\"", ""},
-            {"model/protocol/types.h", "#include \"model/record/record.h\"",
+            {"model/base/record/record.h", "#include \"model/base/protocol/types.h\"", ""},
+            {"model/base/protocol/types.h", "#include \"model/base/record/record.h\"",
              "protocol includes record"},
-            {"model/messages/fetch.h", "#include \"model/record/record.h\"", ""},
-            {"model/messages/fetch.h", "#include \"model/log/log.h\"", "messages includes log"},
-            {"model/log/log.cpp", "#include \"model/log/segment.h\"", ""},
-            {"model/replica/leader.cpp", "#include \"model/log/log.h\"", ""},
-            {"model/metadata/image.h", "#include \"model/broker.h\"", "metadata includes broker"},
-            {"model/controller/controller.cpp", "#include \"model/metadata/image.h\"", ""},
-            {"model/broker.cpp", "#include \"model/replica/leader.h\"", ""},
-            {"model/broker/routes.cpp", "#include \"model/controller/controller.h\"", ""},
+            {"model/base/messages/fetch.h", "#include \"model/base/record/record.h\"", ""},
+            {"model/base/messages/fetch.h", "#include \"model/kafka/log/log.h\"", "messages includes log"},
+            {"model/kafka/log/log.cpp", "#include \"model/kafka/log/segment.h\"", ""},
+            {"model/kafka/replica/leader.cpp", "#include \"model/kafka/log/log.h\"", ""},
+            {"model/kafka/metadata/image.h", "#include \"model/broker.h\"", "metadata includes broker"},
+            {"model/kafka/controller/controller.cpp", "#include \"model/kafka/metadata/image.h\"", ""},
+            {"model/broker.cpp", "#include \"model/kafka/replica/leader.h\"", ""},
+            {"model/kafka/broker/routes.cpp", "#include \"model/kafka/controller/controller.h\"", ""},
             {"model/broker.cpp", "#include \"model/cluster.h\"", "broker includes cluster"},
             {"model/cluster.cpp", "#include \"model/scenario/scenario.h\"", ""},
             {"model/scenario_json.cpp", "#include \"model/cluster.h\"",
              "scenario includes cluster"},
-            {"model/config_table.cpp", "#include \"model/versions/version.h\"", ""},
-            {"model/messages/alter_partition.h", "#include \"model/metadata/records.h\"", ""},
-            {"model/messages/fetch.h", "#include \"model/metadata/image.h\"",
+            {"model/config_table.cpp", "#include \"model/base/versions/version.h\"", ""},
+            {"model/base/messages/alter_partition.h", "#include \"model/base/metadata/records.h\"", ""},
+            {"model/base/messages/fetch.h", "#include \"model/kafka/metadata/image.h\"",
              "messages includes metadata"},
-            {"model/check/history.h", "#include \"model/cluster/names.h\"", ""},
+            {"model/check/history.h", "#include \"model/base/process/names.h\"", ""},
             {"model/check/history.h", "#include \"model/cluster/process.h\"",
              "check includes cluster"},
-            {"model/cluster/names.h", "#include \"model/cluster/process.h\"",
+            {"model/base/process/names.h", "#include \"model/cluster/process.h\"",
              "cluster/names includes cluster"},
-            {"model/gadget.h", "#include \"model/protocol/types.h\"",
+            {"model/gadget.h", "#include \"model/base/protocol/types.h\"",
              "gadget.h:0: has no place in the order"},
         },
         tidy::check_include_directions);
@@ -198,17 +198,17 @@ TEST_CASE("no role includes another role, and no role knows its judges")
 {
     judge(
         {
-            {"model/replica/leader.cpp", "#include \"model/replica/isr.h\"", ""},
-            {"model/client/producer/producer.cpp", "#include \"model/replica/leader.h\"",
+            {"model/kafka/replica/leader.cpp", "#include \"model/kafka/replica/isr.h\"", ""},
+            {"model/client/producer/producer.cpp", "#include \"model/kafka/replica/leader.h\"",
              "role client includes role replica"},
-            {"model/controller/controller.cpp", "#include \"model/group/group.h\"",
+            {"model/kafka/controller/controller.cpp", "#include \"model/kafka/group/group.h\"",
              "role controller includes role group"},
-            {"model/replica/leader.cpp", "#include \"model/check/laws.h\"",
+            {"model/kafka/replica/leader.cpp", "#include \"model/check/laws.h\"",
              "replica includes check"},
             {"model/broker.cpp", "#include \"model/check/laws.h\"", "broker includes check"},
             {"model/cluster.cpp", "#include \"model/check/laws.h\"", ""},
-            {"model/check/durability.cpp", "#include \"model/log/log.h\"", ""},
-            {"tools/run/run.cpp", "#include \"model/check/laws.h\"", ""},
+            {"model/check/durability.cpp", "#include \"model/kafka/log/log.h\"", ""},
+            {"tools/cli/commands/run/run.cpp", "#include \"model/check/laws.h\"", ""},
         },
         tidy::check_include_directions);
 }
@@ -224,8 +224,8 @@ TEST_CASE("each package has one home")
             {"model/scenario/scenario.h", "#include <nlohmann/json_fwd.hpp>", ""},
             {"model/scenario/scenario.h", "#include <nlohmann/json.hpp>", "json_fwd.hpp"},
             {"model/broker.cpp", "#include <nlohmann/json.hpp>", "not at home"},
-            {"tools/run/run.cpp", "#include <nlohmann/json.hpp>", ""},
-            {"tools/main.cpp", "#include <CLI/CLI.hpp>", ""},
+            {"tools/cli/commands/run/run.cpp", "#include <nlohmann/json.hpp>", ""},
+            {"tools/cli/app/main.cpp", "#include <CLI/CLI.hpp>", ""},
             {"model/cluster.cpp", "#include <CLI/CLI.hpp>", "not at home"},
             {"tests/sim/time_test.cpp", "#include <doctest/doctest.h>", ""},
             {"tests/support/world.h", "#include <doctest/doctest.h>", "not at home"},
@@ -240,8 +240,8 @@ TEST_CASE("each package has one home")
             {"sim/engine/queue.cpp", "#include <vector>", ""},
             {"sim/engine/queue.cpp", "#include <random>", "keyed dice"},
             {"model/broker.cpp", "#include <chrono>", "sim::Instant"},
-            {"tools/run/run.cpp", "#include <chrono>", ""},
-            {"tools/run/run.cpp", "#include <unistd.h>", ""},
+            {"tools/cli/commands/run/run.cpp", "#include <chrono>", ""},
+            {"tools/cli/commands/run/run.cpp", "#include <unistd.h>", ""},
             {"sim/disk/disk.cpp", "#include <unistd.h>", "the system is for tools"},
             {"model/a.cpp", "#include <fmt/core.h>", "include <fmt/format.h>"},
         },
@@ -267,7 +267,7 @@ TEST_CASE("what would make two runs differ is banned by name")
             {"model/a.cpp", "std::hash<int>{}(1);", "std::hash"},
             {"tools/a.cpp", "thread_local int depth = 0;", "thread_local"},
             {"tests/a.cpp", "std::this_thread::sleep_for(1ms);", "sleep_for"},
-            {"model/replica/a.cpp", "double lag = 0;", "double in model"},
+            {"model/kafka/replica/a.cpp", "double lag = 0;", "double in model"},
             {"sim/a.h", "constexpr float ratio{1};", "float in sim"},
             {"model/report.cpp", "double mean = 0;", ""},
             {"model/client/producer/perf_report.cpp", "double mean = 0;", ""},
@@ -389,8 +389,8 @@ TEST_CASE("a source or a scenario that no meson.build lists is found")
 TEST_CASE("a page's links and paths are found")
 {
     using Targets = std::set<std::string>;
-    CHECK(tidy::pointed_at("see [sim](sim/README.md) and `model/log/log.h`, `log_end`") ==
-          Targets{"sim/README.md", "model/log/log.h"});
+    CHECK(tidy::pointed_at("see [sim](sim/README.md) and `model/kafka/log/log.h`, `log_end`") ==
+          Targets{"sim/README.md", "model/kafka/log/log.h"});
     CHECK(tidy::pointed_at("[a](https://example.org) `sim/*.h` [b](#below) `tests`").empty());
     CHECK(tidy::pointed_at("[License](LICENSE)") == Targets{"LICENSE"});
 }
@@ -405,13 +405,13 @@ TEST_CASE("a server role cannot ask where a client comes from")
 {
     judge(
         {
-            {"model/group/a.cpp", "if (member.wants.external)", "follow Kafka for every client"},
-            {"model/controller/a.cpp", "if (options.is_external())", "external in a server role"},
-            {"model/replica/a.cpp", "if (batch.synthetic())", "synthetic"},
-            {"model/messages/a.h", "struct ExternalFetch;", "External"},
-            {"model/broker/a.cpp", "#include \"model/external/setup.h\"", "external"},
-            {"model/group/a.cpp", "if (is_before(message.version, 4))  // external", ""},
-            {"model/wire/a.cpp", "if (scenario.external)", ""},
+            {"model/kafka/group/a.cpp", "if (member.wants.external)", "follow Kafka for every client"},
+            {"model/kafka/controller/a.cpp", "if (options.is_external())", "external in a server role"},
+            {"model/kafka/replica/a.cpp", "if (batch.synthetic())", "synthetic"},
+            {"model/base/messages/a.h", "struct ExternalFetch;", "External"},
+            {"model/kafka/broker/a.cpp", "#include \"model/base/external/setup.h\"", "external"},
+            {"model/kafka/group/a.cpp", "if (is_before(message.version, 4))  // external", ""},
+            {"model/serving/wire/a.cpp", "if (scenario.external)", ""},
         },
         tidy::check_client_origin);
     hold_for_cpp(tidy::check_client_origin);
@@ -467,8 +467,8 @@ TEST_CASE("the house: every law that is declared has a judge")
 {
     std::string judges;
     for (auto const& [path, source] : tree())
-        if (source.is_in("model/check") || source.is_in("model/wire/application") ||
-            source.is_in("model/wire/programs"))
+        if (source.is_in("model/check") || source.is_in("model/serving/application") ||
+            source.is_in("model/serving/programs"))
             for (std::string const& line : source.lines)
                 judges += line;
     for (kafka::Law const& law : kafka::laws) {
@@ -484,7 +484,7 @@ TEST_CASE("the house: a fact's name is declared once among all words")
 {
     std::map<std::string, std::string> known;
     for (auto const& [path, source] : tree())
-        if (source.is_in("model/words") && source.is_header())
+        if (source.is_in("model/base/words") && source.is_header())
             for (std::string const& line : source.code)
                 for (std::string const start : {"struct ", "enum class "})
                     if (line.starts_with(start) && !line.ends_with(";")) {

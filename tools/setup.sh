@@ -270,12 +270,12 @@ has_java() {
 # need_page: the packages with which the page of reports is built and tested, as its lock file names
 # them.
 need_page() {
-  page=$root/tools/report/page
+  page=$root/tools/cli/report/page
   mkdir -p "$root/build"
   # npm writes this file last.
   [ -n "$(find "$page/node_modules/.package-lock.json" -newer "$page/package-lock.json" \
     -newer "$page/package.json" 2>/dev/null)" ] || {
-    say 'installing the packages of tools/report/page with npm'
+    say 'installing the packages of tools/cli/report/page with npm'
     (cd "$page" && logged "$root/build/npm.log" npm ci --ignore-scripts --no-audit --no-fund)
   }
 }

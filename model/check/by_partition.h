@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "model/protocol/types.h"
+#include "model/base/protocol/types.h"
 #include "sim/containers/numbered.h"
 #include "sim/ensure.h"
 

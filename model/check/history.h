@@ -11,12 +11,12 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/observation.h"
+#include "model/base/observations/transactions.h"
+#include "model/base/process/names.h"
+#include "model/base/protocol/types.h"
 #include "model/check/offset_ranges.h"
-#include "model/cluster/names.h"
-#include "model/metadata/image.h"
-#include "model/observations/observation.h"
-#include "model/observations/transactions.h"
-#include "model/protocol/types.h"
+#include "model/kafka/metadata/image.h"
 #include "sim/containers/long_list.h"
 #include "sim/property.h"
 #include "sim/time.h"

@@ -4,6 +4,11 @@
 #include <optional>
 #include <utility>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/quorum.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/observations/wire.h"
+#include "model/base/observations/zookeeper.h"
 #include "model/check/clients/client_history.h"
 #include "model/check/clients/key_order.h"
 #include "model/check/clients/polls.h"
@@ -33,11 +38,6 @@
 #include "model/check/transactions/transactions.h"
 #include "model/check/transactions/transformations.h"
 #include "model/check/verdicts.h"
-#include "model/observations/clients.h"
-#include "model/observations/quorum.h"
-#include "model/observations/replicas.h"
-#include "model/observations/wire.h"
-#include "model/observations/zookeeper.h"
 
 namespace odradek::kafka::check {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <map>
 
-#include "model/record/record.h"
+#include "model/base/record/record.h"
 
 namespace odradek::kafka::check {
 

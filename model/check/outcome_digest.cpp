@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/any.h"
+#include "model/base/observations/any.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::kafka::check {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/catalog/laws.h"
+#include "model/base/catalog/laws.h"
 #include "model/check/history.h"
 
 namespace odradek::kafka::check {

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "model/messages/metadata.h"
-#include "model/messages/produce.h"
-#include "model/protocol/types.h"
-#include "model/words/topic_names.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/messages/produce.h"
+#include "model/base/protocol/types.h"
+#include "model/base/words/topic_names.h"
 
 namespace odradek::kafka {
 

@@ -1,9 +1,9 @@
 // The endpoint of an external client on the simulated network. The ExternalGateway keeps its state.
 #pragma once
 
-#include "model/messages/wire_frame.h"
-#include "model/network/channel_event.h"
-#include "model/observations/wire.h"
+#include "model/base/messages/wire_frame.h"
+#include "model/base/network/channel_event.h"
+#include "model/base/observations/wire.h"
 
 namespace odradek::kafka {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "model/observations/clients.h"
-#include "model/protocol/transaction_state.h"
-#include "model/words/client.h"
+#include "model/base/observations/clients.h"
+#include "model/base/protocol/transaction_state.h"
+#include "model/base/words/client.h"
 
 namespace odradek::kafka {
 

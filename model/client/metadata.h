@@ -9,13 +9,13 @@
 #include <string>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/messages/produce.h"
+#include "model/base/network/network_client.h"
+#include "model/base/process/out.h"
+#include "model/base/protocol/transaction_state.h"
 #include "model/client/cluster_view.h"
-#include "model/config/client_config.h"
-#include "model/messages/metadata.h"
-#include "model/messages/produce.h"
-#include "model/network/network_client.h"
-#include "model/process/out.h"
-#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "model/config/client_config.h"
-#include "model/process/extension_process.h"
+#include "model/base/config/client_config.h"
+#include "model/base/process/extension_process.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "model/observations/groups.h"
-#include "model/process/owners.h"
+#include "model/base/observations/groups.h"
+#include "model/base/process/owners.h"
 
 namespace odradek::kafka {
 

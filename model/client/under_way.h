@@ -25,12 +25,12 @@
 #include <variant>
 #include <vector>
 
-#include "model/messages/fetch.h"
-#include "model/messages/produce.h"
-#include "model/network/channel_event.h"
-#include "model/network/network_client.h"
-#include "model/process/message.h"
-#include "model/process/out.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/network/channel_event.h"
+#include "model/base/network/network_client.h"
+#include "model/base/process/message.h"
+#include "model/base/process/out.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

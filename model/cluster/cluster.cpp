@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/external/setup.h"
 #include "model/check/history/operations.h"
 #include "model/cluster/action_wiring.h"
 #include "model/cluster/external/initial_state.h"
@@ -14,7 +15,6 @@
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/replica_moves.h"
 #include "model/cluster/ticks.h"
-#include "model/external/setup.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {

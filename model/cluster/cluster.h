@@ -4,7 +4,7 @@
 //
 // A run has two phases. Until `duration` the timeline and chaos do what they like and nothing false
 // may be said; then everything is healed, and within `settle` everything must be well again.
-// With programs, a drain phase lies between the two (model/wire/programs/program_phases.h).
+// With programs, a drain phase lies between the two (model/serving/programs/program_phases.h).
 #pragma once
 
 #include <cstdint>
@@ -16,16 +16,16 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/external/program_event.h"
+#include "model/base/process/names.h"
 #include "model/check/judges.h"
 #include "model/client/admin/admin.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/docket.h"
 #include "model/cluster/engine.h"
 #include "model/cluster/external/gateway.h"
-#include "model/cluster/names.h"
 #include "model/cluster/result.h"
 #include "model/cluster/roster.h"
-#include "model/external/program_event.h"
 #include "model/scenario/scenario.h"
 #include "sim/containers/boxed.h"
 #include "sim/containers/cloned.h"

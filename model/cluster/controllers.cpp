@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "model/cluster/process.h"
-#include "model/controller/features.h"
-#include "model/metadata/supported_features.h"
+#include "model/kafka/controller/features.h"
+#include "model/kafka/metadata/supported_features.h"
 
 namespace odradek::kafka {
 

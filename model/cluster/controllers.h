@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/quorum/describe_quorum.h"
 #include "model/cluster/engine.h"
 #include "model/cluster/roster.h"
-#include "model/messages/describe_quorum.h"
-#include "model/metadata/image.h"
+#include "model/kafka/metadata/image.h"
 
 namespace odradek::kafka {
 

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/config/values.h"
 #include "model/cluster/process.h"
-#include "model/config/values.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {

@@ -1,4 +1,4 @@
-// Notices for runs that meet a difference from Kafka (model/differences.md), or in which clients
+// Notices for runs that meet a difference from Kafka (tools/manual/reference/differences.md), or in which clients
 // undo the deletion of a topic.
 #pragma once
 

@@ -1,9 +1,9 @@
 #include "model/cluster/docket.h"
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/replicas.h"
 #include "model/cluster/process.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka {
 

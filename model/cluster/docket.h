@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/observation.h"
+#include "model/base/process/names.h"
 #include "model/check/judges.h"
 #include "model/cluster/engine.h"
-#include "model/cluster/names.h"
-#include "model/observations/observation.h"
 
 namespace odradek::kafka {
 

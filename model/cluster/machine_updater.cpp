@@ -6,10 +6,10 @@
 #include <limits>
 #include <utility>
 
+#include "model/base/config/machine_config.h"
+#include "model/base/config/reconfiguration.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/process.h"
-#include "model/config/machine_config.h"
-#include "model/config/reconfiguration.h"
 
 namespace odradek::kafka {
 

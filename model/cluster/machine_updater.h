@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
+#include "model/base/config/server_config.h"
 #include "model/cluster/engine.h"
 #include "model/cluster/roster.h"
-#include "model/config/server_config.h"
 #include "model/scenario/scenario.h"
 #include "sim/containers/ref.h"
 #include "sim/network/connection.h"

@@ -5,11 +5,11 @@
 #include <type_traits>
 #include <utility>
 
+#include "model/base/observations/any.h"
+#include "model/base/words/broker.h"
+#include "model/base/words/connection.h"
 #include "model/cluster/action_wiring.h"
 #include "model/cluster/figures/metrics.h"
-#include "model/observations/any.h"
-#include "model/words/broker.h"
-#include "model/words/connection.h"
 
 namespace odradek::kafka {
 

@@ -6,20 +6,20 @@
 #include <utility>
 #include <variant>
 
+#include "model/base/process/extension_process.h"
+#include "model/base/process/out.h"
+#include "model/base/process/owners.h"
 #include "model/client/admin/admin.h"
 #include "model/client/consumer/reader.h"
 #include "model/client/external_client.h"
 #include "model/client/producer/producer.h"
 #include "model/client/transformer.h"
 #include "model/cluster/external/wire_listener.h"
-#include "model/machine/machine.h"
-#include "model/process/extension_process.h"
-#include "model/process/out.h"
-#include "model/process/owners.h"
-#include "model/server/kafka_raft_server.h"
-#include "model/server/kafka_server.h"
-#include "model/zookeeper/server.h"
-#include "model/zookeeper/shell.h"
+#include "model/kafka/machine/machine.h"
+#include "model/kafka/server/kafka_raft_server.h"
+#include "model/kafka/server/kafka_server.h"
+#include "model/kafka/zk/zookeeper/server.h"
+#include "model/kafka/zk/zookeeper/shell.h"
 #include "sim/containers/cloned.h"
 #include "sim/engine/engine.h"
 

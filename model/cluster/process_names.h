@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/protocol/types.h"
+#include "model/base/protocol/types.h"
 #include "sim/trace/note.h"
 
 namespace odradek::kafka {

@@ -7,8 +7,8 @@
 #include <set>
 #include <utility>
 
-#include "model/observations/controller.h"
-#include "model/observations/observation.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/observation.h"
 
 namespace odradek::kafka {
 

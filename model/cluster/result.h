@@ -13,7 +13,7 @@
 #include "model/check/history.h"
 #include "model/check/records/record_account.h"
 #include "model/cluster/result_section.h"
-#include "model/machine/use.h"
+#include "model/kafka/machine/use.h"
 #include "model/scenario/terms.h"
 #include "sim/property.h"
 #include "sim/time.h"

@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include "model/base/protocol/types.h"
 #include "model/cluster/engine.h"
-#include "model/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "model/base/process/names.h"
 #include "model/cluster/controllers.h"
 #include "model/cluster/engine.h"
-#include "model/cluster/names.h"
 #include "model/cluster/roster.h"
 #include "model/scenario/scenario.h"
 

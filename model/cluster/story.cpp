@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "model/words/listed.h"
-#include "model/words/matter.h"
-#include "model/words/name.h"
+#include "model/base/words/listed.h"
+#include "model/base/words/matter.h"
+#include "model/base/words/name.h"
 
 namespace odradek::kafka::words {
 

@@ -2,13 +2,13 @@
 // checks needs_extensions() before a run, so these functions are never called.
 #include <cstdlib>
 
-#include "model/broker/share_service_factory.h"
+#include "model/causes/share_incidents.h"
+#include "model/causes/tiered_incidents.h"
 #include "model/client/share_consumer.h"
 #include "model/cluster/extension_monitor.h"
 #include "model/cluster/making/tiered_storage.h"
 #include "model/cluster/replica_moves.h"
-#include "model/explain/share_incidents.h"
-#include "model/explain/tiered_incidents.h"
+#include "model/kafka/broker/share_service_factory.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

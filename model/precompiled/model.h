@@ -14,7 +14,7 @@
 
 #include <fmt/format.h>
 
-#include "model/config/server_config.h"
-#include "model/messages/any.h"
-#include "model/metadata/image.h"
-#include "model/process/out.h"
+#include "model/base/config/server_config.h"
+#include "model/base/messages/any.h"
+#include "model/base/process/out.h"
+#include "model/kafka/metadata/image.h"

@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
+#include "model/base/versions/version.h"
 #include "model/scenario/terms.h"
-#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

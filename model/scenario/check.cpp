@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
-#include "model/config/client_config.h"
-#include "model/config/server_config.h"
+#include "model/base/config/client_config.h"
+#include "model/base/config/server_config.h"
+#include "model/base/text/spelling.h"
 #include "model/scenario/check_labels.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/selector.h"
-#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

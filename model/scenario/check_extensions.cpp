@@ -7,14 +7,14 @@
 
 #include <fmt/format.h>
 
-#include "model/config/check_storage.h"
-#include "model/config/reconfiguration.h"
-#include "model/config/values.h"
-#include "model/protocol/remote_log_metadata.h"
-#include "model/protocol/share_state.h"
+#include "model/base/config/check_storage.h"
+#include "model/base/config/reconfiguration.h"
+#include "model/base/config/values.h"
+#include "model/base/protocol/remote_log_metadata.h"
+#include "model/base/protocol/share_state.h"
+#include "model/base/versions/metadata_version.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
-#include "model/versions/metadata_version.h"
 
 namespace odradek::kafka {
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
-#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "model/config/check_storage.h"
-#include "model/config/server_config.h"
+#include "model/base/config/check_storage.h"
+#include "model/base/config/server_config.h"
 #include "model/scenario/decoder.h"
 
 namespace odradek::kafka {

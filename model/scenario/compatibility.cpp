@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "model/config/values.h"
+#include "model/base/config/values.h"
 #include "model/scenario/decoder.h"
 
 namespace odradek::kafka {

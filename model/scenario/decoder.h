@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/catalog/vocabulary.h"
-#include "model/config/server_config.h"
+#include "model/base/catalog/vocabulary.h"
+#include "model/base/config/server_config.h"
 #include "model/scenario/field.h"
 #include "model/scenario/json.h"
 #include "model/scenario/reader.h"

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/config/check.h"
+#include "model/base/config/check.h"
 
 namespace odradek::kafka {
 

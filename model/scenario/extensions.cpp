@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <variant>
 
-#include "model/config/check_storage.h"
-#include "model/config/values.h"
+#include "model/base/config/check_storage.h"
+#include "model/base/config/values.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {

@@ -1,8 +1,8 @@
 // Trees that are made to be printed, and how they are.
 #include <fmt/format.h>
 
+#include "model/base/text/utf8.h"
 #include "model/scenario/json.h"
-#include "model/text/utf8.h"
 
 namespace odradek::kafka {
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "model/config/keys.h"
+#include "model/base/config/keys.h"
+#include "model/base/text/spelling.h"
 #include "model/scenario/json.h"
-#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/spelling.h"
 #include "model/scenario/chaos_profiles.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/json.h"
@@ -13,7 +14,6 @@
 #include "model/scenario/passwords.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "model/text/spelling.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::kafka {

@@ -1,7 +1,7 @@
 #include "model/scenario/scenario.h"
 
-#include "model/external/setup.h"
-#include "model/text/datetime.h"
+#include "model/base/external/setup.h"
+#include "model/base/text/datetime.h"
 #include "sim/random/distribution.h"
 
 #include <algorithm>

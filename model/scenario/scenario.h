@@ -12,15 +12,15 @@
 #include <variant>
 #include <vector>
 
-#include "model/config/config_map.h"
+#include "model/base/config/config_map.h"
+#include "model/base/switches/switches.h"
+#include "model/base/text/text_template.h"
+#include "model/base/versions/version.h"
 #include "model/scenario/action.h"
 #include "model/scenario/application.h"
 #include "model/scenario/machine.h"
 #include "model/scenario/share_spec.h"
 #include "model/scenario/terms.h"
-#include "model/switches/switches.h"
-#include "model/text/text_template.h"
-#include "model/versions/version.h"
 #include "sim/random/ratio.h"
 #include "sim/time.h"
 
@@ -504,7 +504,7 @@ struct Expect {
     std::vector<std::string> invariants;  // If not all.
     std::vector<std::string> skip;
     std::vector<Allow> allow;         // These entries apply to a violation of any cause.
-    std::vector<Allow> allow_causes;  // The others; see model/explain/acceptance.h.
+    std::vector<Allow> allow_causes;  // The others; see model/causes/acceptance.h.
     std::vector<Require> require;
     std::vector<Sometimes> sometimes;
     std::vector<MetricBound> metrics;
@@ -554,7 +554,7 @@ struct Scenario {
     Application application;
     Expect expect;
     std::vector<Exhibit> exhibits;  // In the file's order.
-    // Not in the file. Set if external clients are served or replayed (model/external/setup.h).
+    // Not in the file. Set if external clients are served or replayed (model/base/external/setup.h).
     std::shared_ptr<ExternalSetup const> external;
 
     // Defined in scenario.cpp: nearly every file hands scenarios on, and each would compile copies

@@ -1,6 +1,6 @@
 // The JSON schema of scenario files, made of the same rows by which they are read. Names of events,
-// metrics, verdicts and switches come from model/catalog/vocabulary.h and
-// model/switches/switches.h.
+// metrics, verdicts and switches come from model/base/catalog/vocabulary.h and
+// model/base/switches/switches.h.
 #include "model/scenario/schema.h"
 
 #include <algorithm>
@@ -9,12 +9,12 @@
 
 #include <fmt/format.h>
 
+#include "model/base/switches/switches.h"
+#include "model/base/versions/version.h"
 #include "model/scenario/chaos_profiles.h"
 #include "model/scenario/reader.h"
 #include "model/scenario/shapes.h"
 #include "model/scenario/write.h"
-#include "model/switches/switches.h"
-#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

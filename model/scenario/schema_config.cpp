@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "model/config/values.h"
+#include "model/base/config/values.h"
 #include "model/scenario/schema.h"
 
 namespace odradek::kafka {

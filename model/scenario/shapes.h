@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/catalog/vocabulary.h"
+#include "model/base/catalog/vocabulary.h"
 #include "model/scenario/field.h"
 
 namespace odradek::kafka {

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-#include "model/config/config_map.h"
+#include "model/base/config/config_map.h"
 #include "sim/random/ratio.h"
 #include "sim/time.h"
 
@@ -166,7 +166,7 @@ using Labels = std::map<std::string, std::string, std::less<>>;  // topic=orders
 struct Condition;
 
 struct EventCondition {
-    std::string event;      // From model/catalog/vocabulary.h.
+    std::string event;      // From model/base/catalog/vocabulary.h.
     Labels where;           // Field -> value as text; all must agree.
     std::int64_t count{1};  // Holds from the count-th matching event on.
 
@@ -174,7 +174,7 @@ struct EventCondition {
 };
 
 struct MetricCondition {
-    std::string metric;  // From model/catalog/vocabulary.h.
+    std::string metric;  // From model/base/catalog/vocabulary.h.
     Labels labels;
     Comparison op{Comparison::equal};
     Quantity value;

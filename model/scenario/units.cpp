@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "model/text/spelling.h"
+#include "model/base/text/spelling.h"
 
 namespace odradek::kafka {
 

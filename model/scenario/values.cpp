@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "model/config/values.h"
+#include "model/base/config/values.h"
+#include "model/base/text/spelling.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/extensions.h"
-#include "model/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -1,4 +1,4 @@
-// Tables of the integer distributions, written by tools/distribution_tables.py. Not edited.
+// Tables of the integer distributions, written by tools/scripts/distribution_tables.py. Not edited.
 #pragma once
 
 #include <array>

@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import type { AxeResults } from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { Report } from '../../tools/report/page/src/report';
+import type { Report } from '../../tools/cli/report/page/src/report';
 import { chaos, lostWrites, sweep } from './made';
 import { inBrowser, pageFile } from './opened';
 
 const open = inBrowser();
-const sources = join(import.meta.dirname, '../../tools/report/page');
+const sources = join(import.meta.dirname, '../../tools/cli/report/page');
 const axe = createRequire(join(sources, 'package.json')).resolve('axe-core/axe.min.js');
 
 async function barriers(page: Page): Promise<string[]> {
@@ -95,5 +95,5 @@ test('the committed page is what its sources build', () => {
     env: { ...process.env, ODRADEK_PAGE: built, NODE_ENV: 'production' },
   });
   const isSame = readFileSync(built, 'utf8') === readFileSync(pageFile, 'utf8');
-  expect(isSame, 'run `npm run build` in tools/report/page and commit page.html').toBe(true);
+  expect(isSame, 'run `npm run build` in tools/cli/report/page and commit page.html').toBe(true);
 });

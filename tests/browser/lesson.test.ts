@@ -2,7 +2,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Report } from '../../tools/report/page/src/report';
+import type { Report } from '../../tools/cli/report/page/src/report';
 import { lostWrites, sweep } from './made';
 import { filled, inBrowser } from './opened';
 

@@ -1,6 +1,6 @@
 // Reports as the program might write them, for tests of the page: made by a few rules, the same
 // each time.
-import type { Log, Outage, Place, Report, Run, Step } from '../../tools/report/page/src/report';
+import type { Log, Outage, Place, Report, Run, Step } from '../../tools/cli/report/page/src/report';
 import { chanceFrom, Cluster, second, type Size } from './made_cluster';
 
 export function madeRun(size: Size): Run {

@@ -7,7 +7,7 @@ import type {
   Partition,
   Place,
   Step,
-} from '../../tools/report/page/src/report';
+} from '../../tools/cli/report/page/src/report';
 
 export const second = 1e6;
 

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
-import type { Report } from '../../tools/report/page/src/report';
+import type { Report } from '../../tools/cli/report/page/src/report';
 
-export const pageFile = join(import.meta.dirname, '../../tools/report/page.html');
+export const pageFile = join(import.meta.dirname, '../../tools/cli/report/page.html');
 
 const escaped = (text: string): string =>
   text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;');
 
-/** The page with a report in it, as tools/report/page.cpp fills it. */
+/** The page with a report in it, as tools/cli/report/page.cpp fills it. */
 export function filled(report: Report): string {
   const data = JSON.stringify(report).replace(/</g, '\\u003c');
   const places: [string, string][] = [

@@ -1,7 +1,7 @@
 // The report of a run with programs: their printed lines and the drain phase.
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { OutputLine, Report } from '../../tools/report/page/src/report';
+import type { OutputLine, Report } from '../../tools/cli/report/page/src/report';
 import { lostWrites, reportOf } from './made';
 import { inBrowser } from './opened';
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "model/catalog/vocabulary.h"
+#include "model/base/catalog/vocabulary.h"
+#include "model/base/observations/any.h"
 #include "model/cluster/steps/conditions.h"
-#include "model/observations/any.h"
 
 namespace odradek::kafka::test {
 

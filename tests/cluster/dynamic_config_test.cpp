@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/config/keys.h"
+#include "model/base/config/keys.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::tests::dynamic_config_test {

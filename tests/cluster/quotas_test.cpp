@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/clients.h"
+#include "model/base/observations/clients.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::tests::quotas_test {

@@ -4,8 +4,8 @@
 
 #include <string>
 
+#include "model/base/versions/metadata_version.h"
 #include "model/cluster/process.h"
-#include "model/versions/metadata_version.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::test {

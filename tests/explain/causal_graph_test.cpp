@@ -1,4 +1,4 @@
-#include "model/explain/causal_graph.h"
+#include "model/analysis/explain/causal_graph.h"
 
 #include <doctest/doctest.h>
 

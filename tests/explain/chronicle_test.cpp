@@ -1,14 +1,14 @@
-#include "model/explain/chronicle.h"
+#include "model/analysis/explain/chronicle.h"
 
 #include <algorithm>
 #include <string_view>
 
 #include <doctest/doctest.h>
 
-#include "model/explain/explanation.h"
-#include "model/explain/likelihood.h"
-#include "model/explain/record_life.h"
-#include "model/explain/waits.h"
+#include "model/analysis/explain/explanation.h"
+#include "model/analysis/explain/likelihood.h"
+#include "model/analysis/explain/record_life.h"
+#include "model/analysis/explain/waits.h"
 #include "tests/support/model_cluster.h"
 
 namespace odradek::kafka::explain {

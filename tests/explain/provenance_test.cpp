@@ -1,4 +1,4 @@
-#include "model/explain/provenance.h"
+#include "model/analysis/explain/provenance.h"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "model/explain/repeated_work.h"
+#include "model/analysis/explain/repeated_work.h"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "model/explain/saying.h"
+#include "model/analysis/explain/saying.h"
 
 #include <doctest/doctest.h>
 

@@ -4,8 +4,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/share/leader/share_partition.h"
-#include "model/share/leader/share_sessions.h"
+#include "model/kafka/share/leader/share_partition.h"
+#include "model/kafka/share/leader/share_sessions.h"
 
 namespace odradek::tests::share_partition_test {
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints model/wire/codec/apis.txt from the message definitions in kafka-clients jars.
+"""Prints model/serving/wire/codec/apis.txt from the message definitions in kafka-clients jars.
 
     tests/facts/wire_facts.py kafka-clients-3.9.1.jar ... kafka-clients-4.4.0.jar
 """

@@ -7,12 +7,12 @@
 #include <string>
 #include <string_view>
 
-#include "model/record_bytes/batch_reader.h"
-#include "model/record_bytes/compression.h"
-#include "model/record_bytes/control_record.h"
-#include "model/record_bytes/coordinator_messages.h"
-#include "model/record_bytes/index_reader.h"
-#include "model/record_bytes/message_schema.h"
+#include "model/base/record_bytes/batch_reader.h"
+#include "model/base/record_bytes/compression.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/base/record_bytes/coordinator_messages.h"
+#include "model/base/record_bytes/index_reader.h"
+#include "model/base/record_bytes/message_schema.h"
 
 using namespace odradek::kafka;
 

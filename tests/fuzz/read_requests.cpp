@@ -5,12 +5,12 @@
 #include <string_view>
 #include <utility>
 
-#include "model/record_bytes/batch_writer.h"
-#include "model/record_bytes/big_endian.h"
-#include "model/record_bytes/client_batch.h"
-#include "model/record_bytes/crc32c.h"
-#include "model/record_bytes/message_set.h"
-#include "model/wire/codec/frame.h"
+#include "model/base/record_bytes/batch_writer.h"
+#include "model/base/record_bytes/big_endian.h"
+#include "model/base/record_bytes/client_batch.h"
+#include "model/base/record_bytes/crc32c.h"
+#include "model/base/record_bytes/message_set.h"
+#include "model/serving/wire/codec/frame.h"
 #include "sim/ensure.h"
 
 using namespace odradek::kafka;

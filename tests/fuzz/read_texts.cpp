@@ -9,9 +9,9 @@
 #include <string>
 #include <string_view>
 
+#include "model/base/text/name_pattern.h"
 #include "model/check/history/reader.h"
 #include "model/scenario/reader.h"
-#include "model/text/name_pattern.h"
 
 using namespace odradek::kafka;
 

@@ -1,4 +1,4 @@
-#include "model/guided/search.h"
+#include "model/analysis/guided/search.h"
 
 #include <doctest/doctest.h>
 

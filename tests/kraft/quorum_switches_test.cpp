@@ -2,8 +2,8 @@
 // and with the rule on nobody speaks in any.
 #include <doctest/doctest.h>
 
-#include "model/messages/add_raft_voter.h"
-#include "model/messages/remove_raft_voter.h"
+#include "model/base/messages/quorum/add_raft_voter.h"
+#include "model/base/messages/quorum/remove_raft_voter.h"
 #include "tests/kraft/quorum_world.h"
 
 namespace odradek::kafka::test {

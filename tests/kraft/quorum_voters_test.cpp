@@ -1,8 +1,8 @@
 // Voters that are added and removed while the quorum works (KIP-853).
 #include <doctest/doctest.h>
 
-#include "model/messages/add_raft_voter.h"
-#include "model/messages/remove_raft_voter.h"
+#include "model/base/messages/quorum/add_raft_voter.h"
+#include "model/base/messages/quorum/remove_raft_voter.h"
 #include "tests/kraft/quorum_sweep.h"
 
 namespace odradek::kafka::test {

@@ -2,9 +2,9 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "model/base/words/matter.h"
+#include "model/base/words/quorum.h"
 #include "model/cluster/process_names.h"
-#include "model/words/matter.h"
-#include "model/words/quorum.h"
 
 namespace odradek::tests::quorum_words_test {
 

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "model/check/metadata/quorum.h"
-#include "model/kraft/raft_client.h"
+#include "model/kafka/kraft/raft_client.h"
 #include "sim/engine/engine.h"
 
 namespace odradek::kafka::test {

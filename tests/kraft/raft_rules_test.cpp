@@ -1,16 +1,16 @@
 // The rules of the quorum as tables: majorities, votes, changes of the voters.
 #include <doctest/doctest.h>
 
+#include "model/base/messages/api_versions.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/quorum/add_raft_voter.h"
+#include "model/base/messages/quorum/begin_quorum_epoch.h"
+#include "model/base/messages/quorum/remove_raft_voter.h"
+#include "model/base/messages/quorum/vote.h"
 #include "model/check/metadata/quorum.h"
-#include "model/kraft/quorum_high_watermark.h"
-#include "model/kraft/raft_client.h"
-#include "model/messages/add_raft_voter.h"
-#include "model/messages/api_versions.h"
-#include "model/messages/begin_quorum_epoch.h"
-#include "model/messages/fetch.h"
-#include "model/messages/produce.h"
-#include "model/messages/remove_raft_voter.h"
-#include "model/messages/vote.h"
+#include "model/kafka/kraft/quorum_high_watermark.h"
+#include "model/kafka/kraft/raft_client.h"
 #include "tests/model/bench.h"
 
 namespace odradek::kafka::test {

@@ -1,4 +1,4 @@
-#include "model/kraft/snapshot_schedule.h"
+#include "model/kafka/kraft/snapshot_schedule.h"
 
 #include <doctest/doctest.h>
 

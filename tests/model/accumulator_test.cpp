@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/record/record_size.h"
+#include "model/base/record/record_size.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::accumulator_test {

@@ -1,10 +1,10 @@
+#include "model/base/messages/create_topics.h"
+#include "model/base/messages/delete_records.h"
+#include "model/base/messages/elect_leaders.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/observations/clients.h"
 #include "model/client/admin/admin.h"
-#include "model/messages/create_topics.h"
-#include "model/messages/delete_records.h"
-#include "model/messages/elect_leaders.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/metadata.h"
-#include "model/observations/clients.h"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 // ISR proposals on their way to the controller.
-#include "model/messages/alter_partition.h"
-#include "model/observations/replicas.h"
-#include "model/replica/alter_partition_manager.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/observations/replicas.h"
+#include "model/kafka/replica/alter_partition_manager.h"
 
 #include <doctest/doctest.h>
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "model/assignors/assignor.h"
+#include "model/kafka/assignors/assignor.h"
 
 namespace odradek::kafka {
 

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "model/base/process/out.h"
 #include "model/cluster/process_names.h"
-#include "model/process/out.h"
 #include "sim/disk/disk.h"
 #include "sim/random/chance.h"
 #include "sim/time.h"

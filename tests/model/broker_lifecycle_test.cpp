@@ -1,6 +1,6 @@
-#include "model/messages/broker_heartbeat.h"
-#include "model/messages/broker_registration.h"
-#include "model/server/broker_lifecycle.h"
+#include "model/base/messages/broker_heartbeat.h"
+#include "model/base/messages/broker_registration.h"
+#include "model/kafka/server/broker_lifecycle.h"
 
 #include <doctest/doctest.h>
 

@@ -2,8 +2,8 @@
 // when to stop.
 #include <doctest/doctest.h>
 
-#include "model/broker/broker.h"
-#include "model/messages/produce.h"
+#include "model/base/messages/produce.h"
+#include "model/kafka/broker/broker.h"
 #include "tests/model/bench.h"
 #include "tests/model/small_image.h"
 

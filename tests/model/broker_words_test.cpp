@@ -1,9 +1,9 @@
 // What a broker says of itself and of its connections, for readers of a story and for learners.
 #include <doctest/doctest.h>
 
+#include "model/base/words/broker.h"
+#include "model/base/words/connection.h"
 #include "model/cluster/process_names.h"
-#include "model/words/broker.h"
-#include "model/words/connection.h"
 
 namespace odradek::tests::broker_words_test {
 

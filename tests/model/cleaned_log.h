@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "model/log/cleaning.h"
-#include "model/observations/replicas.h"
-#include "model/record_bytes/control_record.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/kafka/log/cleaning.h"
 #include "tests/model/keyed_batch.h"
 #include "tests/model/log_shelf.h"
 

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/coordinator/coordinator_record.h"
+#include "model/kafka/coordinator/coordinator_record.h"
 #include "tests/model/cleaned_log.h"
 
 namespace odradek::tests::cleaned_transactions_test {

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/protocol/client_quota_entity.h"
-#include "model/replica/sampled_sum.h"
+#include "model/base/protocol/client_quota_entity.h"
+#include "model/kafka/replica/sampled_sum.h"
 
 namespace odradek::tests::client_quotas_test {
 

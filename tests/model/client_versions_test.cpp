@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/groups/consumer_group_heartbeat.h"
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/list_offsets.h"
 #include "model/client/consumer/reader.h"
-#include "model/messages/consumer_group_heartbeat.h"
-#include "model/messages/fetch.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/list_offsets.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::client_versions_test {

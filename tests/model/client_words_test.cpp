@@ -4,9 +4,9 @@
 
 #include <doctest/doctest.h>
 
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/words/matter.h"
 #include "model/client/producer/producer.h"
-#include "model/messages/init_producer_id.h"
-#include "model/words/matter.h"
 #include "tests/model/member_bench.h"
 
 namespace odradek::tests::client_words_test {

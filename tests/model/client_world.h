@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/metadata.h"
+#include "model/base/network/channel_event.h"
+#include "model/base/process/out.h"
 #include "model/cluster/process_names.h"
-#include "model/messages/metadata.h"
-#include "model/network/channel_event.h"
-#include "model/process/out.h"
 #include "sim/random/chance.h"
 
 namespace odradek::kafka::test {

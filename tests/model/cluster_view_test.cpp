@@ -1,5 +1,5 @@
+#include "model/base/messages/metadata.h"
 #include "model/client/cluster_view.h"
-#include "model/messages/metadata.h"
 
 #include <doctest/doctest.h>
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "model/config/values.h"
-#include "model/metadata/supported_features.h"
-#include "model/versions/metadata_version.h"
+#include "model/base/config/values.h"
+#include "model/base/versions/metadata_version.h"
+#include "model/kafka/metadata/supported_features.h"
 
 namespace odradek::kafka {
 

@@ -5,10 +5,10 @@
 #include <set>
 #include <string>
 
-#include "model/config/check.h"
-#include "model/config/client_config.h"
-#include "model/config/server_config.h"
-#include "model/config/values.h"
+#include "model/base/config/check.h"
+#include "model/base/config/client_config.h"
+#include "model/base/config/server_config.h"
+#include "model/base/config/values.h"
 
 namespace odradek::kafka {
 

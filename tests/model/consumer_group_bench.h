@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/messages/consumer_group_heartbeat.h"
+#include "model/base/messages/groups/consumer_group_heartbeat.h"
 #include "tests/model/group_bench.h"
 
 namespace odradek::kafka::test {

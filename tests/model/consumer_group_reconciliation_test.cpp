@@ -1,6 +1,6 @@
 // How a member comes from what it has to what it is to have. The cases are facts of Kafka's
 // CurrentAssignmentBuilderTest.
-#include "model/group/consumer_group_reconciliation.h"
+#include "model/kafka/group/consumer_group_reconciliation.h"
 
 #include <doctest/doctest.h>
 

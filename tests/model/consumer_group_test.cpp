@@ -4,9 +4,9 @@
 
 #include <string>
 
-#include "model/messages/consumer_group_describe.h"
-#include "model/messages/describe_groups.h"
-#include "model/messages/offset_commit.h"
+#include "model/base/messages/groups/consumer_group_describe.h"
+#include "model/base/messages/groups/describe_groups.h"
+#include "model/base/messages/groups/offset_commit.h"
 #include "tests/model/consumer_group_bench.h"
 
 namespace odradek::tests::consumer_group_test {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/coordinator/coordinator_runtime.h"
+#include "model/kafka/coordinator/coordinator_runtime.h"
 #include "tests/model/bench.h"
 #include "tests/model/small_image.h"
 

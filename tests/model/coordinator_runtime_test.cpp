@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/messages/offset_fetch.h"
-#include "model/protocol/transaction_state.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/protocol/transaction_state.h"
 #include "tests/model/coordinator_bench.h"
 
 namespace odradek::tests::coordinator_runtime_test {

@@ -1,4 +1,4 @@
-#include "model/text/datetime.h"
+#include "model/base/text/datetime.h"
 
 #include <doctest/doctest.h>
 

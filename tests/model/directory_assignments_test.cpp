@@ -1,6 +1,6 @@
 // A broker tells the controller where its replicas are, until the controller has taken it.
-#include "model/broker/directory_assignments.h"
-#include "model/messages/assign_replicas_to_dirs.h"
+#include "model/base/messages/assign_replicas_to_dirs.h"
+#include "model/kafka/broker/directory_assignments.h"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "model/controller/election.h"
+#include "model/kafka/controller/election.h"
 
 #include <doctest/doctest.h>
 

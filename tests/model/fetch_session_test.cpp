@@ -1,6 +1,6 @@
 // Fetch sessions (KIP-227) at the leader, at the follower, and both together.
-#include "model/messages/fetch.h"
-#include "model/replica/fetch_sessions.h"
+#include "model/base/messages/fetch.h"
+#include "model/kafka/replica/fetch/fetch_sessions.h"
 
 #include <doctest/doctest.h>
 

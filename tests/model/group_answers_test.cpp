@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/observations/groups.h"
+#include "model/base/observations/groups.h"
 #include "tests/model/member_bench.h"
 
 namespace odradek::tests::group_answers_test {

@@ -7,14 +7,14 @@
 #include <utility>
 #include <vector>
 
-#include "model/group/group_coordinator.h"
-#include "model/messages/group_heartbeat.h"
-#include "model/messages/join_group.h"
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
-#include "model/messages/sync_group.h"
-#include "model/protocol/transaction_state.h"
-#include "model/versions/metadata_version.h"
+#include "model/base/messages/groups/group_heartbeat.h"
+#include "model/base/messages/groups/join_group.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/messages/groups/sync_group.h"
+#include "model/base/protocol/transaction_state.h"
+#include "model/base/versions/metadata_version.h"
+#include "model/kafka/group/group_coordinator.h"
 #include "tests/model/coordinator_bench.h"
 
 namespace odradek::kafka::test {

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "model/words/group.h"
+#include "model/base/words/group.h"
 #include "tests/model/group_bench.h"
 
 namespace odradek::tests::group_coordinator_test {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-#include "model/observations/groups.h"
+#include "model/base/observations/groups.h"
 #include "tests/model/member_bench.h"
 
 namespace odradek::tests::group_member_test {

@@ -2,8 +2,8 @@
 // requests of simulated ones.
 #include <doctest/doctest.h>
 
-#include "model/group/group_records.h"
-#include "model/messages/consumer_group_describe.h"
+#include "model/base/messages/groups/consumer_group_describe.h"
+#include "model/kafka/group/group_records.h"
 #include "tests/model/consumer_group_bench.h"
 
 namespace odradek::tests::group_releases_test {

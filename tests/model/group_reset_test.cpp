@@ -4,9 +4,9 @@
 
 #include <doctest/doctest.h>
 
-#include "model/messages/describe_groups.h"
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
+#include "model/base/messages/groups/describe_groups.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
 
 namespace odradek::tests::group_reset_test {
 

@@ -1,5 +1,5 @@
-#include "model/metadata/image.h"
-#include "model/metadata/image_records.h"
+#include "model/kafka/metadata/image.h"
+#include "model/kafka/metadata/image_records.h"
 
 #include <set>
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/record/record.h"
+#include "model/base/record/record.h"
 
 namespace odradek::kafka::test {
 

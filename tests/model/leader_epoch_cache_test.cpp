@@ -1,4 +1,4 @@
-#include "model/log/leader_epoch_cache.h"
+#include "model/kafka/log/leader_epoch_cache.h"
 
 #include <doctest/doctest.h>
 

@@ -8,8 +8,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/log/cleaning.h"
-#include "model/observations/replicas.h"
+#include "model/base/observations/replicas.h"
+#include "model/kafka/log/cleaning.h"
 #include "tests/model/cleaned_log.h"
 #include "tests/model/keyed_batch.h"
 #include "tests/model/log_shelf.h"

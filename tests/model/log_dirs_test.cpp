@@ -1,10 +1,10 @@
 // Several log directories of one broker: where replicas go, what is left when one of them fails,
 // what a clean shutdown says of each.
-#include "model/log/log_dirs.h"
-#include "model/messages/assign_replicas_to_dirs.h"
-#include "model/messages/fetch.h"
-#include "model/messages/produce.h"
-#include "model/observations/replicas.h"
+#include "model/base/messages/assign_replicas_to_dirs.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/observations/replicas.h"
+#include "model/kafka/log/log_dirs.h"
 
 #include <doctest/doctest.h>
 

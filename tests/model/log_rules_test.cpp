@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/log/log.h"
+#include "model/kafka/log/log.h"
 #include "tests/model/log_shelf.h"
 
 namespace odradek::tests::log_rules_test {

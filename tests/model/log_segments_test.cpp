@@ -6,10 +6,10 @@
 
 #include <doctest/doctest.h>
 
-#include "model/log/log.h"
-#include "model/log/producer_snapshot.h"
-#include "model/observations/replicas.h"
-#include "model/record_bytes/crc32c.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/record_bytes/crc32c.h"
+#include "model/kafka/log/log.h"
+#include "model/kafka/log/producer_snapshot.h"
 #include "tests/model/log_shelf.h"
 
 namespace odradek::tests::log_segments_test {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/log/log.h"
+#include "model/kafka/log/log.h"
 #include "tests/model/replica_bench.h"
 
 namespace odradek::kafka::test {

@@ -1,4 +1,4 @@
-#include "model/log/log.h"
+#include "model/kafka/log/log.h"
 
 #include <doctest/doctest.h>
 

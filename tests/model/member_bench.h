@@ -10,17 +10,17 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/groups/consumer_group_heartbeat.h"
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/groups/group_heartbeat.h"
+#include "model/base/messages/groups/join_group.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/messages/groups/sync_group.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/metadata.h"
 #include "model/client/consumer/reader.h"
-#include "model/messages/consumer_group_heartbeat.h"
-#include "model/messages/fetch.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/group_heartbeat.h"
-#include "model/messages/join_group.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/metadata.h"
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
-#include "model/messages/sync_group.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::kafka::test {

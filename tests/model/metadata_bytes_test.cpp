@@ -1,11 +1,11 @@
 #include <doctest/doctest.h>
 
-#include "model/metadata/records_bytes.h"
-#include "model/metadata/records_snapshot.h"
-#include "model/protocol/topic_uuid.h"
-#include "model/record_bytes/batch_reader.h"
-#include "model/record_bytes/control_record.h"
-#include "model/record_bytes/message_schema.h"
+#include "model/base/metadata/records_bytes.h"
+#include "model/base/metadata/records_snapshot.h"
+#include "model/base/protocol/topic_uuid.h"
+#include "model/base/record_bytes/batch_reader.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/base/record_bytes/message_schema.h"
 
 namespace odradek::tests::metadata_bytes_test {
 

@@ -1,8 +1,8 @@
-#include "model/versions/metadata_version.h"
+#include "model/base/versions/metadata_version.h"
 
 #include <doctest/doctest.h>
 
-#include "model/protocol/directory_id.h"
+#include "model/base/protocol/directory_id.h"
 
 namespace odradek::tests::metadata_version_test {
 

@@ -1,4 +1,4 @@
-#include "model/protocol/murmur2.h"
+#include "model/base/protocol/murmur2.h"
 
 #include <doctest/doctest.h>
 

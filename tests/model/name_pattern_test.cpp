@@ -1,4 +1,4 @@
-#include "model/text/name_pattern.h"
+#include "model/base/text/name_pattern.h"
 
 #include <doctest/doctest.h>
 

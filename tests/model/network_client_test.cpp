@@ -1,5 +1,5 @@
-#include "model/messages/metadata.h"
-#include "model/network/network_client.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/network/network_client.h"
 
 #include <doctest/doctest.h>
 

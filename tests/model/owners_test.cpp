@@ -1,8 +1,8 @@
 // Who of a process is given what happens to it.
 #include <doctest/doctest.h>
 
-#include "model/network/channel_event.h"
-#include "model/process/owners.h"
+#include "model/base/network/channel_event.h"
+#include "model/base/process/owners.h"
 
 namespace odradek::tests::owners_test {
 

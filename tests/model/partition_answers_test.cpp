@@ -7,18 +7,18 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/transactions/add_partitions_to_txn.h"
+#include "model/base/messages/transactions/end_txn.h"
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/transactions.h"
 #include "model/client/consumer/reader.h"
 #include "model/client/producer/producer.h"
-#include "model/messages/add_partitions_to_txn.h"
-#include "model/messages/end_txn.h"
-#include "model/messages/fetch.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/init_producer_id.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/offsets_for_leader_epoch.h"
-#include "model/messages/produce.h"
-#include "model/observations/clients.h"
-#include "model/observations/transactions.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::partition_answers_test {

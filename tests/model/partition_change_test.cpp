@@ -1,4 +1,4 @@
-#include "model/controller/partition_change.h"
+#include "model/kafka/controller/partition_change.h"
 
 #include <doctest/doctest.h>
 

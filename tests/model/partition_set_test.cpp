@@ -1,4 +1,4 @@
-#include "model/metadata/partition_set.h"
+#include "model/kafka/metadata/partition_set.h"
 
 #include <doctest/doctest.h>
 

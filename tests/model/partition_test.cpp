@@ -1,17 +1,17 @@
 // Rules of one replica: who leads what from where, the high watermark, the in-sync replicas,
 // truncation.
-#include "model/messages/alter_partition.h"
-#include "model/messages/fetch.h"
-#include "model/observations/replicas.h"
-#include "model/replica/partition.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/observations/replicas.h"
+#include "model/kafka/replica/partition.h"
 
 #include <doctest/doctest.h>
 
 #include <vector>
 
-#include "model/replica/high_watermark.h"
-#include "model/replica/isr.h"
-#include "model/replica/truncation.h"
+#include "model/kafka/replica/high_watermark.h"
+#include "model/kafka/replica/isr.h"
+#include "model/kafka/replica/truncation.h"
 #include "tests/model/replica_bench.h"
 
 namespace odradek::tests::partition_test {

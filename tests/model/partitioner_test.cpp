@@ -4,7 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/protocol/murmur2.h"
+#include "model/base/protocol/murmur2.h"
 
 namespace odradek::tests::partitioner_test {
 

@@ -1,4 +1,4 @@
-#include "model/controller/placement.h"
+#include "model/kafka/controller/placement.h"
 
 #include <doctest/doctest.h>
 

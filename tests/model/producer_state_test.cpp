@@ -1,5 +1,5 @@
-#include "model/log/producer_snapshot.h"
-#include "model/log/producer_state.h"
+#include "model/kafka/log/producer_snapshot.h"
+#include "model/kafka/log/producer_state.h"
 
 #include <doctest/doctest.h>
 

@@ -1,8 +1,8 @@
+#include "model/base/messages/metadata.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/observations/clients.h"
 #include "model/client/producer/producer.h"
-#include "model/messages/init_producer_id.h"
-#include "model/messages/metadata.h"
-#include "model/messages/produce.h"
-#include "model/observations/clients.h"
 
 #include <deque>
 #include <memory>

@@ -1,8 +1,8 @@
 // KIP-392: whom a leader names to a consumer, and what the consumer reads there.
 #include <doctest/doctest.h>
 
-#include "model/messages/fetch.h"
-#include "model/replica/replica_selector.h"
+#include "model/base/messages/fetch.h"
+#include "model/kafka/replica/fetch/replica_selector.h"
 #include "tests/model/replica_bench.h"
 
 namespace odradek::tests::read_replica_test {

@@ -1,15 +1,15 @@
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/messages/produce.h"
+#include "model/base/observations/clients.h"
 #include "model/client/consumer/reader.h"
-#include "model/messages/fetch.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/metadata.h"
-#include "model/messages/produce.h"
-#include "model/observations/clients.h"
 
 #include <memory>
 
 #include <doctest/doctest.h>
 
-#include "model/observations/groups.h"
+#include "model/base/observations/groups.h"
 #include "tests/model/client_world.h"
 
 namespace odradek::tests::reader_test {

@@ -1,5 +1,5 @@
 // What a running broker says to other numbers of threads: Kafka's words, as a 4.1 said them.
-#include "model/config/reconfiguration.h"
+#include "model/base/config/reconfiguration.h"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "model/record/record.h"
+#include "model/base/record/record.h"
 
 #include <set>
 

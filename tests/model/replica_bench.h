@@ -9,13 +9,13 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/transactions/write_txn_markers.h"
 #include "model/cluster/process_names.h"
-#include "model/messages/fetch.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/offsets_for_leader_epoch.h"
-#include "model/messages/produce.h"
-#include "model/messages/write_txn_markers.h"
-#include "model/replica/replica_manager.h"
+#include "model/kafka/replica/replica_manager.h"
 #include "sim/disk/disk.h"
 #include "sim/random/chance.h"
 

@@ -6,8 +6,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/messages/produce.h"
-#include "model/observations/replicas.h"
+#include "model/base/messages/produce.h"
+#include "model/base/observations/replicas.h"
 #include "tests/model/keyed_batch.h"
 #include "tests/model/replica_bench.h"
 

@@ -1,7 +1,7 @@
 // The follower side: whom it fetches from, when it waits, and how two brokers come to the same log.
-#include "model/messages/fetch.h"
-#include "model/messages/list_offsets.h"
-#include "model/replica/replica_fetcher.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/kafka/replica/fetch/replica_fetcher.h"
 
 #include <doctest/doctest.h>
 

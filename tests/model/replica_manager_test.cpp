@@ -1,8 +1,8 @@
 // Requests as a broker answers them: produce, fetch, list offsets; waiting; start and shutdown.
-#include "model/messages/fetch.h"
-#include "model/messages/produce.h"
-#include "model/observations/replicas.h"
-#include "model/replica/replica_manager.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/observations/replicas.h"
+#include "model/kafka/replica/replica_manager.h"
 
 #include <doctest/doctest.h>
 

@@ -2,11 +2,11 @@
 // (ListOffsets), that it begin later (DeleteRecords), and how large it is (DescribeLogDirs).
 #include <doctest/doctest.h>
 
-#include "model/messages/delete_records.h"
-#include "model/messages/describe_log_dirs.h"
-#include "model/messages/fetch.h"
-#include "model/messages/list_offsets.h"
-#include "model/observations/replicas.h"
+#include "model/base/messages/delete_records.h"
+#include "model/base/messages/describe_log_dirs.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/observations/replicas.h"
 #include "tests/model/replica_bench.h"
 
 namespace odradek::tests::replica_offsets_test {

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "model/base/words/leader.h"
+#include "model/base/words/log.h"
+#include "model/base/words/matter.h"
+#include "model/base/words/replica.h"
 #include "model/cluster/process_names.h"
-#include "model/words/leader.h"
-#include "model/words/log.h"
-#include "model/words/matter.h"
-#include "model/words/replica.h"
 
 namespace odradek::tests::replica_words_test {
 

@@ -1,6 +1,6 @@
 // Throttled replication: the rate over Kafka's sampled windows, who is held back on which side.
-#include "model/messages/fetch.h"
-#include "model/replica/replication_quota.h"
+#include "model/base/messages/fetch.h"
+#include "model/kafka/replica/replication_quota.h"
 
 #include <doctest/doctest.h>
 

@@ -2,10 +2,10 @@
 // is good for in a cluster, the scenarios show.
 #include <doctest/doctest.h>
 
-#include "model/messages/alter_partition.h"
-#include "model/messages/fetch.h"
-#include "model/messages/list_offsets.h"
-#include "model/observations/replicas.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/observations/replicas.h"
 #include "tests/model/replica_bench.h"
 
 namespace odradek::tests::replication_switches_test {

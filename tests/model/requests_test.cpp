@@ -3,11 +3,11 @@
 
 #include <doctest/doctest.h>
 
-#include "model/messages/list_offsets.h"
-#include "model/messages/metadata.h"
-#include "model/messages/produce.h"
-#include "model/messages/requests.h"
-#include "model/messages/vote.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/quorum/vote.h"
+#include "model/base/messages/requests.h"
 
 namespace odradek::tests::requests_test {
 

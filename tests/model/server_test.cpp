@@ -1,9 +1,9 @@
 // A server gives each request to the role that answers it.
 #include <doctest/doctest.h>
 
-#include "model/messages/fetch.h"
-#include "model/messages/metadata.h"
-#include "model/server/kafka_raft_server.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/metadata.h"
+#include "model/kafka/server/kafka_raft_server.h"
 #include "tests/model/bench.h"
 
 namespace odradek::tests::server_test {

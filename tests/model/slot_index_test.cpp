@@ -1,4 +1,4 @@
-#include "model/replica/slot_index.h"
+#include "model/kafka/replica/slot_index.h"
 
 #include <cstdint>
 #include <map>

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/metadata/image.h"
+#include "model/kafka/metadata/image.h"
 
 namespace odradek::kafka::test {
 

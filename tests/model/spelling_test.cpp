@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "model/text/spelling.h"
+#include "model/base/text/spelling.h"
 
 namespace odradek::kafka {
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "model/switches/switches.h"
+#include "model/base/switches/switches.h"
 
 namespace odradek::kafka {
 

@@ -1,4 +1,4 @@
-#include "model/text/text_template.h"
+#include "model/base/text/text_template.h"
 
 #include <doctest/doctest.h>
 

@@ -1,8 +1,8 @@
 // What the controller decides of topics, in the words of stories and explanations.
 #include <doctest/doctest.h>
 
-#include "model/words/matter.h"
-#include "model/words/topic.h"
+#include "model/base/words/matter.h"
+#include "model/base/words/topic.h"
 
 namespace odradek::tests::topic_words_test {
 

@@ -1,17 +1,17 @@
 // The transaction coordinator on a bench: the test is its producers, the log of
 // __transaction_state, the leaders that write markers, and the clock. Rules of
 // TransactionCoordinatorTest in our words.
-#include "model/transaction/transaction_coordinator.h"
+#include "model/kafka/transaction/transaction_coordinator.h"
 
 #include <doctest/doctest.h>
 
 #include <utility>
 
-#include "model/messages/add_partitions_to_txn.h"
-#include "model/messages/end_txn.h"
-#include "model/messages/init_producer_id.h"
-#include "model/messages/write_txn_markers.h"
-#include "model/words/matter.h"
+#include "model/base/messages/transactions/add_partitions_to_txn.h"
+#include "model/base/messages/transactions/end_txn.h"
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/messages/transactions/write_txn_markers.h"
+#include "model/base/words/matter.h"
 #include "tests/model/bench.h"
 #include "tests/model/small_image.h"
 

@@ -1,11 +1,11 @@
 // A producer's transactions without its network: the test hands on requests and answers.
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/transactions/add_offsets_to_txn.h"
+#include "model/base/messages/transactions/add_partitions_to_txn.h"
+#include "model/base/messages/transactions/end_txn.h"
+#include "model/base/messages/transactions/init_producer_id.h"
 #include "model/client/producer/transaction_manager.h"
-#include "model/messages/add_offsets_to_txn.h"
-#include "model/messages/add_partitions_to_txn.h"
-#include "model/messages/end_txn.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/init_producer_id.h"
-#include "model/messages/offset_commit.h"
 
 #include <doctest/doctest.h>
 

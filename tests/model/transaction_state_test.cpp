@@ -1,9 +1,9 @@
 #include <doctest/doctest.h>
 
-#include "model/coordinator/internal_topic.h"
-#include "model/log/producer_state.h"
-#include "model/record_bytes/control_record.h"
-#include "model/transaction/transaction_metadata.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/log/producer_state.h"
+#include "model/kafka/transaction/transaction_metadata.h"
 #include "sim/time.h"
 
 namespace odradek::tests::transaction_state_test {

@@ -4,9 +4,9 @@
 
 #include <vector>
 
-#include "model/messages/fetch.h"
-#include "model/messages/offsets_for_leader_epoch.h"
-#include "model/replica/replica_fetcher.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/kafka/replica/fetch/replica_fetcher.h"
 #include "tests/model/replica_bench.h"
 
 namespace odradek::tests::truncation_designs_test {

@@ -6,8 +6,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/messages/find_coordinator.h"
-#include "model/messages/group_heartbeat.h"
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/groups/group_heartbeat.h"
 #include "sim/random/chance.h"
 
 namespace odradek::tests::under_way_test {

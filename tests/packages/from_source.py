@@ -34,7 +34,7 @@ class Source(unittest.TestCase):
         self.assert_installed()
         self.assertEqual(set(self.checkout.glob("tools/**/*")), before)
         call(self.checkout / "tools/odradek", "--is-optimized")
-        (self.checkout / "tools/main.cpp").touch()
+        (self.checkout / "tools/cli/app/main.cpp").touch()
         call(self.checkout / "tools/odradek", "--is-optimized", status=1)
 
     def test_pip_installs_from_a_git_url(self):

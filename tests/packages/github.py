@@ -89,7 +89,7 @@ class Action(unittest.TestCase):
         shutil.rmtree(self.checkout / "build")
         install = {"optimize": "false", "install-only": "true"}
         self.run_job(install, status=0)
-        (self.checkout / "tools/main.cpp").write_text("")
+        (self.checkout / "tools/cli/app/main.cpp").write_text("")
         self.assertIn("configuring build/release", self.run_job(install, status=70))
 
     def test_bad_inputs_fail_the_job(self):

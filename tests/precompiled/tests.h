@@ -11,7 +11,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "model/base/messages/any.h"
+#include "model/base/observations/any.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
-#include "model/messages/any.h"
-#include "model/observations/any.h"

@@ -12,7 +12,7 @@ import textwrap
 from typing import Any
 
 SECOND = 1_000_000_000
-# As implemented in tools/real/comparison/compared_metrics.cpp.
+# As implemented in tools/cli/real/comparison/compared_metrics.cpp.
 TOLERANCE = ("A metric matches if it is within the range of the simulated seeds, widened by half. "
              "Times may differ by another 1 s plus server restart times (so 2 ms matches 500 ms), "
              "and record counts by 1 % plus the records sent in that time.")

@@ -1,4 +1,4 @@
-#include "tools/real/host/cluster_folder.h"
+#include "tools/cli/real/host/cluster_folder.h"
 
 #include <array>
 #include <csignal>
@@ -11,7 +11,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tools/text/whole_file.h"
+#include "tools/cli/host/whole_file.h"
 
 namespace odradek::tests::cluster_folder_test {
 

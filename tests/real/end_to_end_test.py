@@ -15,7 +15,7 @@ import unittest
 
 PROGRAM = "odradek"
 RELEASE = "4.4.0"
-CLIENTS = pathlib.Path(__file__).resolve().parents[2] / "tools" / "real" / "clients"
+CLIENTS = pathlib.Path(__file__).resolve().parents[2] / "tools/cli/real" / "clients"
 # Prints how often the operator asks if the first two responses have an error.
 RETRIES = """package odradek;
 import com.fasterxml.jackson.databind.*;

@@ -1,4 +1,4 @@
-#include "tools/real/host/free_port.h"
+#include "tools/cli/real/host/free_port.h"
 
 #include <set>
 

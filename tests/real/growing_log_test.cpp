@@ -1,13 +1,13 @@
-#include "tools/real/logs/growing_log.h"
+#include "tools/cli/real/logs/growing_log.h"
 
 #include <filesystem>
 #include <string>
 
 #include <doctest/doctest.h>
 
-#include "model/record/record.h"
+#include "model/base/record/record.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/text/whole_file.h"
+#include "tools/cli/host/whole_file.h"
 
 namespace odradek::tests::growing_log_test {
 

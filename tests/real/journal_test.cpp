@@ -1,4 +1,4 @@
-#include "tools/real/verdict/journal.h"
+#include "tools/cli/real/verdict/journal.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -9,15 +9,15 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "model/base/text/datetime.h"
 #include "model/cluster/process.h"
 #include "model/scenario/reader.h"
-#include "model/text/datetime.h"
 #include "sim/storage/posix_backend.h"
 #include "tests/support/heard_clients.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/verdict/checked_invariants.h"
-#include "tools/real/verdict/evaluation.h"
-#include "tools/text/whole_file.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/verdict/checked_invariants.h"
+#include "tools/cli/real/verdict/evaluation.h"
 
 namespace odradek::tests::journal_test {
 

@@ -1,4 +1,4 @@
-#include "tools/real/host/kafka_home.h"
+#include "tools/cli/real/host/kafka_home.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -8,9 +8,9 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/temporary_directory.h"
-#include "tools/real/workloads/client_program.h"
-#include "tools/text/user_error.h"
-#include "tools/text/whole_file.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/workloads/client_program.h"
 
 namespace odradek::tests::kafka_home_test {
 

@@ -1,4 +1,4 @@
-#include "tools/real/timeline/network_faults.h"
+#include "tools/cli/real/timeline/network_faults.h"
 
 #include <doctest/doctest.h>
 

@@ -1,8 +1,8 @@
-#include "tools/real/host/resource_estimate.h"
+#include "tools/cli/real/host/resource_estimate.h"
 
 #include <doctest/doctest.h>
 
-#include "tools/text/user_error.h"
+#include "tools/cli/host/user_error.h"
 
 namespace odradek::tests::resource_estimate_test {
 

@@ -1,5 +1,5 @@
 // Real servers: $ODRADEK_KAFKA is a release, or a folder with Kafka's jars. Skipped without it.
-#include "tools/real/servers/servers.h"
+#include "tools/cli/real/servers/servers.h"
 
 #include <cstdlib>
 #include <string>
@@ -9,8 +9,8 @@
 
 #include "model/scenario/reader.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/host/real_clock.h"
-#include "tools/real/relay/relays.h"
+#include "tools/cli/real/host/real_clock.h"
+#include "tools/cli/real/relay/relays.h"
 
 namespace odradek::tests::servers_test {
 

@@ -1,6 +1,6 @@
 // The timeline of a scenario over a real cluster, without one: processes that only say what they
 // were told, and metadata made here.
-#include "tools/real/timeline/stage.h"
+#include "tools/cli/real/timeline/stage.h"
 
 #include <memory>
 #include <string>
@@ -10,11 +10,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/base/observations/any.h"
 #include "model/cluster/process.h"
-#include "model/metadata/image.h"
-#include "model/observations/any.h"
+#include "model/kafka/metadata/image.h"
 #include "model/scenario/reader.h"
-#include "tools/real/relay/relays.h"
+#include "tools/cli/real/relay/relays.h"
 
 namespace odradek::tests::stage_test {
 

@@ -1,5 +1,5 @@
 // What a scenario asks for and no real cluster can do is refused before anything starts.
-#include "tools/real/unsupported.h"
+#include "tools/cli/real/unsupported.h"
 
 #include <string>
 

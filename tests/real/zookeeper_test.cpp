@@ -1,6 +1,6 @@
 // What servers of ZooKeeper and KRaft controllers leave on their disks, written here as they write
 // it, is read as one history of the metadata.
-#include "tools/real/logs/metadata_tail.h"
+#include "tools/cli/real/logs/metadata_tail.h"
 
 #include <filesystem>
 #include <string>
@@ -8,14 +8,14 @@
 
 #include <doctest/doctest.h>
 
-#include "model/metadata/records.h"
-#include "model/observations/any.h"
-#include "model/protocol/topic_uuid.h"
+#include "model/base/metadata/records.h"
+#include "model/base/observations/any.h"
+#include "model/base/protocol/topic_uuid.h"
 #include "tests/support/temporary_directory.h"
-#include "tools/real/comparison/controller_gaps.h"
-#include "tools/real/comparison/migration_history.h"
-#include "tools/real/logs/znode_log.h"
-#include "tools/text/whole_file.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/comparison/controller_gaps.h"
+#include "tools/cli/real/comparison/migration_history.h"
+#include "tools/cli/real/logs/znode_log.h"
 
 namespace odradek::tests::zookeeper_test {
 

@@ -1,6 +1,6 @@
 """A minimal Kafka client that sends any served request in any version.
 
-Messages are dicts with the field names of model/wire/codec/apis.txt. Omitted fields get their
+Messages are dicts with the field names of model/serving/wire/codec/apis.txt. Omitted fields get their
 defaults, and fields that the version does not have are ignored.
 """
 import gzip
@@ -12,7 +12,7 @@ import time
 import uuid
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "model/wire/codec"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "model/serving/wire/codec"))
 from api_table import read_apis  # noqa: E402
 
 APIS = read_apis()

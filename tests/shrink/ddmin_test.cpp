@@ -1,4 +1,4 @@
-#include "model/shrink/ddmin.h"
+#include "model/analysis/shrink/ddmin.h"
 
 #include <doctest/doctest.h>
 

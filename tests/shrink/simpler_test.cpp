@@ -1,4 +1,4 @@
-#include "model/shrink/simpler.h"
+#include "model/analysis/shrink/simpler.h"
 
 #include <doctest/doctest.h>
 

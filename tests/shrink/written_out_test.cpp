@@ -1,4 +1,4 @@
-#include "model/shrink/written_out.h"
+#include "model/analysis/shrink/written_out.h"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // The supervisor on its own, with an echo service in place of a cluster.
-#include "tools/supervisor/supervisor.h"
+#include "tools/cli/host/supervisor/supervisor.h"
 
 #include <csignal>
 #include <cstdlib>

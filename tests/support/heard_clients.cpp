@@ -6,8 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "model/base/observations/any.h"
 #include "model/cluster/process.h"
-#include "model/observations/any.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::test {

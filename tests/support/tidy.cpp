@@ -121,7 +121,7 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
     return parts;
 }
 
-// "model/log/log.h" is of part "log", and so is "model/log.h"; "model/config_table.cpp" would be of
+// "model/kafka/log/log.h" is of part "log", and so is "model/log.h"; "model/config_table.cpp" would be of
 // "config": a file's name may go on after the part's. Empty if no part fits.
 std::string part_name(std::string_view path)
 {
@@ -169,9 +169,9 @@ struct Home {
     std::string_view right;
 };
 
-constexpr std::string_view web_server_lives = "use Beast only in tools/serve/http/";
+constexpr std::string_view web_server_lives = "use Beast only in tools/cli/host/http/";
 constexpr std::string_view codecs_live =
-    "the codecs of record batches live in model/record_bytes/codec_*.cpp";
+    "the codecs of record batches live in model/base/record_bytes/codec_*.cpp";
 
 std::vector<Home> const& homes()
 {
@@ -182,42 +182,42 @@ std::vector<Home> const& homes()
         {"fmt/core.h", {}, false, "it lacks fmt::format since fmt 12.2; include <fmt/format.h>"},
         {"fmt/", {""}, true, ""},
         {"nlohmann/json_fwd.hpp",
-         {"model/scenario", "model/config", "model/report", "tools/", "tests/"},
+         {"model/scenario", "model/base/config", "model/report", "tools/", "tests/"},
          true,
-         "JSON lives in model/scenario*, model/config*, model/report* and tools"},
+         "JSON lives in model/scenario*, model/base/config*, model/report* and tools"},
         {"nlohmann/",
-         {"model/scenario", "model/config", "model/report", "tools/", "tests/"},
+         {"model/scenario", "model/base/config", "model/report", "tools/", "tests/"},
          false,
-         "JSON lives in the .cpp of model/scenario*, model/config*, model/report* and "
+         "JSON lives in the .cpp of model/scenario*, model/base/config*, model/report* and "
          "in tools; a header takes nlohmann/json_fwd.hpp"},
         {"CLI/", {"tools/"}, true, "the command line lives in tools"},
         {"doctest/", {"tests/"}, false, "doctest lives in the .cpp of tests"},
         {"boost/graph/",
-         {"model/check/", "model/explain/"},
+         {"model/check/", "model/analysis/explain/"},
          false,
-         "Boost.Graph lives in the .cpp of model/check and model/explain"},
+         "Boost.Graph lives in the .cpp of model/check and model/analysis/explain"},
         {"boost/asio/",
-         {"tools/course/local_server.cpp", "tools/real/host/line_reader.cpp",
-          "tools/real/relay/relays.cpp", "tools/real/relay/relay_connection",
-          "tools/real/relay/relay_socket", "tools/serve/http/", "tools/serve/transport/"},
+         {"tools/cli/commands/course/local_server.cpp", "tools/cli/real/host/line_reader.cpp",
+          "tools/cli/real/relay/relays.cpp", "tools/cli/real/relay/relay_connection",
+          "tools/cli/real/relay/relay_socket", "tools/cli/host/http/", "tools/cli/serving/transport/"},
          true,
          "Asio is slow to compile: use it only inside the servers, the relays and LineReader"},
-        {"boost/beast/", {"tools/serve/http/"}, false, web_server_lives},
+        {"boost/beast/", {"tools/cli/host/http/"}, false, web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
-        {"seccomp.h", {"tools/supervisor/host/call_filter"}, false, "use call_filter.h"},
-        {"yaml-cpp/", {"tools/new/yaml/yaml_parser"}, false, "use tools/new/yaml/yaml_node.h"},
-        {"librdkafka/", {"tools/new/live/"}, true, "use tools/new/live/live_reader.h"},
-        {"md4c.h", {"tools/course/markdown"}, false, "Markdown is read in tools/course"},
-        {"zlib.h", {"model/record_bytes/codec_"}, false, codecs_live},
-        {"snappy.h", {"model/record_bytes/codec_"}, false, codecs_live},
-        {"lz4.h", {"model/record_bytes/codec_"}, false, codecs_live},
-        {"lz4hc.h", {"model/record_bytes/codec_"}, false, codecs_live},
-        {"lz4frame.h", {"model/record_bytes/codec_"}, false, codecs_live},
-        {"zstd.h", {"model/record_bytes/codec_"}, false, codecs_live},
+        {"seccomp.h", {"tools/cli/host/supervisor/host/call_filter"}, false, "use call_filter.h"},
+        {"yaml-cpp/", {"tools/cli/importer/yaml/yaml_parser"}, false, "use tools/cli/importer/yaml/yaml_node.h"},
+        {"librdkafka/", {"tools/cli/importer/live/"}, true, "use tools/cli/importer/live/live_reader.h"},
+        {"md4c.h", {"tools/cli/commands/course/markdown"}, false, "Markdown is read in tools/cli/commands/course"},
+        {"zlib.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
+        {"snappy.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
+        {"lz4.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
+        {"lz4hc.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
+        {"lz4frame.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
+        {"zstd.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
         {"re2/",
-         {"model/text/name_pattern", "tools/new/input/pattern"},
+         {"model/base/text/name_pattern", "tools/cli/importer/input/pattern"},
          false,
-         "use model/text/name_pattern.h or tools/new/input/pattern.h"},
+         "use model/base/text/name_pattern.h or tools/cli/importer/input/pattern.h"},
         {"benchmark/", {"tools/bench"}, false, "Google Benchmark lives in tools/bench*"},
         {"ns3/", {"tools/bench/ns3_phold"}, false, "ns-3 is only measured, in tools/bench"},
         {"valijson/", {"tests/"}, false, "schema validation is for tests"},
@@ -226,31 +226,31 @@ std::vector<Home> const& homes()
         {"sys/", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
         {"fcntl.h", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
         {"poll.h", {"tools/", "tests/", "sim/storage/posix"}, false, "the system is for tools"},
-        {"arpa/", {"tools/real/"}, false, "sockets are for a real cluster, in tools/real"},
+        {"arpa/", {"tools/cli/real/"}, false, "sockets are for a real cluster, in tools/cli/real"},
         {"netinet/",
-         {"tools/real/", "tests/real/loopback"},
+         {"tools/cli/real/", "tests/real/loopback"},
          false,
-         "sockets are for a real cluster, in tools/real"},
+         "sockets are for a real cluster, in tools/cli/real"},
         {"spawn.h",
-         {"tools/course/browser"},
+         {"tools/cli/commands/course/browser"},
          false,
-         "a browser is opened in tools/course/browser.cpp"},
+         "a browser is opened in tools/cli/commands/course/browser.cpp"},
         {"stdint.h", {"sim/backend_plugin.h"}, true, "only the C interface is C; <cstdint>"},
         {"stddef.h", {"sim/backend_plugin.h"}, true, "only the C interface is C; <cstddef>"},
         {"lmdb.h", {"sim/backends/"}, false, "LMDB lives in the example of a storage backend"},
         {"odradek/", {"tests/library/"}, false, "the installed header is for who installs it"},
         {"mimalloc.h",
-         {"tools/large_pages", "tools/block_cache"},
+         {"tools/cli/host/large_pages", "tools/cli/host/block_cache"},
          false,
          "it takes the place of malloc, unnamed"},
         {"editline/",
-         {"tools/terminal/typed_line"},
+         {"tools/cli/output/typed_line"},
          false,
-         "lines are typed in tools/terminal/typed_line.cpp"},
+         "lines are typed in tools/cli/output/typed_line.cpp"},
         {"termios.h",
-         {"tools/terminal/typed_line"},
+         {"tools/cli/output/typed_line"},
          false,
-         "lines are typed in tools/terminal/typed_line.cpp"},
+         "lines are typed in tools/cli/output/typed_line.cpp"},
         {"dlfcn.h", {"tools/", "sim/"}, false, "plug-ins are loaded in a .cpp of sim or tools"},
     };
     return all;
@@ -290,7 +290,7 @@ std::vector<Ban> const& bans()
     static std::vector<Ban> const list = {
         {{"system_clock", "high_resolution_clock", "gettimeofday", "localtime", "gmtime"},
          all,
-         {"tools/serve/cluster/recorded_cluster.cpp"},  // The start date is a recorded input.
+         {"tools/cli/serving/cluster/recorded_cluster.cpp"},  // The start date is a recorded input.
          "nothing here may know the date; a run's time is sim::Instant"},
         {{"steady_clock", "clock_gettime"},
          all,
@@ -311,12 +311,12 @@ std::vector<Ban> const& bans()
         {{"std::hash"}, all, {}, "it differs between standard libraries; order by value"},
         {{"thread_local"},
          all,
-         {"tools/block_cache"},  // The allocator's, of which no run can tell.
+         {"tools/cli/host/block_cache"},  // The allocator's, of which no run can tell.
          "two engines may live in one process; pass what is needed"},
         {{"sleep", "usleep", "nanosleep", "sleep_for", "sleep_until"},
          all,
-         {"tools/serve/transport/event_loop.cpp",  // It paces a served cluster in real time.
-          "tools/new/live/record_rates.cpp"},      // It samples a real cluster.
+         {"tools/cli/serving/transport/event_loop.cpp",  // It paces a served cluster in real time.
+          "tools/cli/importer/live/record_rates.cpp"},      // It samples a real cluster.
          "nothing waits for wall time; arm a timer in virtual time"},
         {{"float", "double"},
          run,
@@ -411,7 +411,7 @@ void check_package_homes(Source const& source, Findings& findings)
             continue;
         }
         // Process control is built on the kernel's interface, so its headers need the system's.
-        if (starts_with_any(source.path, {"tools/supervisor/", "tools/programs/run/guard"}) &&
+        if (starts_with_any(source.path, {"tools/cli/host/supervisor/", "tools/cli/programs/run/guard"}) &&
             starts_with_any(include.path, {"sys/", "linux/", "arpa/", "netinet/", "dirent.h",
                                            "elf.h", "sched.h"}))
             continue;
@@ -457,16 +457,16 @@ void check_banned_calls(Source const& source, Findings& findings)
     }
 }
 
-// model/log and model/record are exempt: they store a batch either as bytes or as a description.
+// model/kafka/log and model/base/record are exempt: they store a batch either as bytes or as a description.
 void check_client_origin(Source const& source, Findings& findings)
 {
     static std::vector<std::string_view> const servers = {
-        "model/assignors/", "model/broker/",      "model/controller/",    "model/coordinator/",
-        "model/group/",     "model/kraft/",       "model/messages/",      "model/metadata/",
-        "model/migration/", "model/replica/",     "model/server/",        "model/share/",
-        "model/tiered/",    "model/transaction/", "model/zk_controller/", "model/zookeeper/"};
+        "model/kafka/assignors/", "model/kafka/broker/",      "model/kafka/controller/",    "model/kafka/coordinator/",
+        "model/kafka/group/",     "model/kafka/kraft/",       "model/base/messages/",      "model/kafka/metadata/",
+        "model/kafka/zk/migration/", "model/kafka/replica/",     "model/kafka/server/",        "model/kafka/share/",
+        "model/kafka/tiered/",    "model/kafka/transaction/", "model/kafka/zk/zk_controller/", "model/kafka/zk/zookeeper/"};
     // A frame goes to the wire layer, which translates it for the roles.
-    if (!starts_with_any(source.path, servers) || source.path == "model/messages/wire_frame.h")
+    if (!starts_with_any(source.path, servers) || source.path == "model/base/messages/wire_frame.h")
         return;
     for (std::size_t i = 0; i < source.code.size(); ++i) {
         std::string const& line =
@@ -476,7 +476,7 @@ void check_client_origin(Source const& source, Findings& findings)
             if (line.find(name) != std::string::npos)
                 find(findings, source, static_cast<int>(i + 1),
                      std::string{name} + " in a server role or message; follow Kafka for every "
-                                         "client, and put limits in model/wire");
+                                         "client, and put limits in model/serving/wire");
     }
 }
 

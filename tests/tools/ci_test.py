@@ -24,10 +24,10 @@ class Ci(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.root = pathlib.Path(folder.name)
-        for name in (".ci", "bin", "tools/report/page", "tests/real"):
+        for name in (".ci", "bin", "tools/cli/report/page", "tests/real"):
             (self.root / name).mkdir(parents=True)
         for name in (".ci/run", "tools/test", "tools/lint", "tools/setup.sh",
-                     "tools/test_summary.py", "tests/real/agreement.py",
+                     "tools/scripts/test_summary.py", "tests/real/agreement.py",
                      "tests/real/agreement_record.py"):
             shutil.copy(ROOT / name, self.root / name)
         for name in ("node", "npm", "chromium", "javac"):
@@ -114,7 +114,7 @@ class Ci(unittest.TestCase):
             {"name": "odradek:cli / verbose", "result": "OK",
              "stderr": self.exits(0, sys.executable, "-c", PYTHON_CASES, "-v")}]
         (self.root / "log").write_text("\n".join(map(json.dumps, tests)))
-        summary = (sys.executable, "tools/test_summary.py", "log")
+        summary = (sys.executable, "tools/scripts/test_summary.py", "log")
         skips = ["whole", "cpp: 2 unnamed", "quiet: 1 unnamed", "verbose: test_three"]
         lines = self.exits(0, *summary, ci="").splitlines()
         self.assertEqual([line.split("  ")[1] for line in lines[:-1]], skips)

@@ -223,11 +223,11 @@ class FoundInKafka(Case):
                               else f"`odradek museum run {exhibit['name']}", page)
 
     def test_the_published_counts_follow_from_the_index_and_the_museum(self):
-        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/museum/claims.py"))
+        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/scripts/claims.py"))
         exhibits = {exhibit["name"]: exhibit for exhibit in
                     self.loads(0, "museum", "list", "--format", "json")["exhibits"]}
         for path, text in claims["current_pages"](len(exhibits)).items():
-            self.assertEqual(path.read_text(encoding="utf-8"), text, "run tools/museum/claims.py")
+            self.assertEqual(path.read_text(encoding="utf-8"), text, "run tools/scripts/claims.py")
         index = {bug.exhibit: bug for bug in claims["read_index"]()}
         self.assertLessEqual(index.keys(), exhibits.keys())
         # One bug with two triggers is counted once.
@@ -245,7 +245,7 @@ class FoundInKafka(Case):
                 self.assertRegex(entry, rf"{bug.exhibit} --real |There is no `--real` command: ")
 
     def test_the_counts_separate_harm_and_discovery_and_omit_arguable_entries(self):
-        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/museum/claims.py"))
+        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/scripts/claims.py"))
         text = claims["bug_counts"]([claims["Bug"]("x", "KRaft", *row) for row in (
             ("", "simulation", "loses", ""), ("", "reading", "blocks", "4.4.0"),
             ("", "not recorded", "other", ""), ("", "simulation", "not counted", "4.4.0"),

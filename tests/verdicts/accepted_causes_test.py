@@ -135,8 +135,8 @@ class Acceptance(unittest.TestCase):
 
     def test_every_documented_or_detected_cause_can_be_accepted(self):
         names = re.findall(r"^\| `([a-z0-9-]+)`[^|]*\| (?:bug|design|setting|KAFKA|KIP)",
-                           (ROOT / "model/causes.md").read_text(), re.MULTILINE)
-        for source in (ROOT / "model/explain").rglob("*.*"):
+                           (ROOT / "tools/manual/reference/causes.md").read_text(), re.MULTILINE)
+        for source in (ROOT / "model/analysis/explain").rglob("*.*"):
             names += re.findall(r'Kind::(?:known_bug|design|setting),\s*"([a-z0-9-]+)"',
                                 source.read_text())
         self.assertGreater(len(set(names)), 50)

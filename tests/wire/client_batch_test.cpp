@@ -1,15 +1,15 @@
-#include "model/record_bytes/client_batch.h"
+#include "model/base/record_bytes/client_batch.h"
 
 #include <doctest/doctest.h>
 
-#include "model/log/offset_map.h"
-#include "model/record_bytes/batch_layout.h"
-#include "model/record_bytes/batch_writer.h"
-#include "model/record_bytes/big_endian.h"
-#include "model/record_bytes/compression.h"
-#include "model/record_bytes/crc32c.h"
-#include "model/record_bytes/message_set.h"
-#include "model/record_bytes/record_writer.h"
+#include "model/base/record_bytes/batch_layout.h"
+#include "model/base/record_bytes/batch_writer.h"
+#include "model/base/record_bytes/big_endian.h"
+#include "model/base/record_bytes/compression.h"
+#include "model/base/record_bytes/crc32c.h"
+#include "model/base/record_bytes/message_set.h"
+#include "model/base/record_bytes/record_writer.h"
+#include "model/kafka/log/offset_map.h"
 #include "sim/containers/long_list.h"
 #include "sim/random/words.h"
 

@@ -3,10 +3,10 @@
 
 #include <doctest/doctest.h>
 
-#include "model/catalog/vocabulary.h"
-#include "model/record_bytes/big_endian.h"
-#include "model/wire/codec/frame.h"
-#include "model/wire/messages.h"
+#include "model/base/catalog/vocabulary.h"
+#include "model/base/record_bytes/big_endian.h"
+#include "model/serving/wire/codec/frame.h"
+#include "model/serving/wire/messages.h"
 #include "sim/random/words.h"
 
 namespace odradek::tests::wire_codec {

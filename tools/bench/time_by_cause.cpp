@@ -20,9 +20,9 @@
 
 #include <fmt/format.h>
 
+#include "model/base/process/owners.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
-#include "model/process/owners.h"
 #include "model/scenario/reader.h"
 
 namespace {

@@ -7,7 +7,7 @@ threads_dep = dependency('threads')
 gallery_source = custom_target('gallery',
   command: [
     import('python').find_installation('python3'),
-    files('../embed_scenarios.py'),
+    files('../scripts/embed_scenarios.py'),
     meson.project_source_root() / 'scenarios',
     '@OUTPUT@',
     '@DEPFILE@',
@@ -17,8 +17,8 @@ gallery_source = custom_target('gallery',
 )
 
 odradek_library = static_library('odradek',
-  'odradek.cpp', '../reference/gallery.cpp', '../run/jobs.cpp', '../run/load.cpp',
-  '../run/folder_mark.cpp', '../text/values.cpp', '../text/whole_file.cpp',
+  'odradek.cpp', '../cli/runner/loading/gallery.cpp', '../cli/host/jobs.cpp', '../cli/runner/loading/load.cpp',
+  '../cli/runner/folders/folder_mark.cpp', '../cli/output/values.cpp', '../cli/host/whole_file.cpp',
   gallery_source,
   link_whole: [sim_lib] + model_libs,
   cpp_args: jumbo_args,

@@ -7,16 +7,16 @@
 
 #include <fmt/format.h>
 
+#include "model/causes/acceptance.h"
 #include "model/cluster/cluster.h"
-#include "model/explain/acceptance.h"
 #include "model/scenario/passwords.h"
 #include "model/scenario/reader.h"
 #include "sim/trace/story.h"
-#include "tools/reference/gallery.h"
-#include "tools/run/jobs.h"
-#include "tools/run/load.h"
-#include "tools/text/user_error.h"
-#include "tools/text/values.h"
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/gallery.h"
+#include "tools/cli/runner/loading/load.h"
 
 namespace odradek {
 

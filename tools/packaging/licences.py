@@ -71,7 +71,7 @@ def collect(files: set[str], folder: Path) -> None:
             if re.search(rb"\b%s(?![-.]?\d)" % re.escape(text.name.encode()), notice):
                 shutil.copyfile(text, folder / "licenses" / text.name)
 
-    page = (ROOT / "tools/report/page.html").read_text("utf-8")
+    page = (ROOT / "tools/cli/report/page.html").read_text("utf-8")
     [scripts] = re.findall(r'(?s)<template id="licences"><pre>(.+?)</pre>', page)
     (folder / "report-page.txt").write_text(html.unescape(scripts) + "\n", "utf-8")
     [system] = re.findall(r'PRETTY_NAME="(.*)"', Path("/etc/os-release").read_text("utf-8"))

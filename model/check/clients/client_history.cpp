@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/observations/transactions.h"
+#include "model/base/record/search_near.h"
 #include "model/check/clients/send_order.h"
 #include "model/check/transactions/fates.h"
-#include "model/observations/clients.h"
-#include "model/observations/controller.h"
-#include "model/observations/replicas.h"
-#include "model/observations/transactions.h"
-#include "model/record/search_near.h"
 #include "sim/containers/shelf.h"
 
 namespace odradek::kafka::check {

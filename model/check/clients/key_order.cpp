@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/controller.h"
+#include "model/base/observations/groups.h"
 #include "model/check/transactions/fates.h"
-#include "model/observations/controller.h"
-#include "model/observations/groups.h"
 
 namespace odradek::kafka::check {
 

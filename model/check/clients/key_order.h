@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/clients.h"
 #include "model/check/by_partition.h"
 #include "model/check/clients/readers.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/verdicts.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka::check {
 

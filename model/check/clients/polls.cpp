@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 
 namespace odradek::kafka::check {
 

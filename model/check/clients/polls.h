@@ -14,10 +14,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/clients.h"
 #include "model/check/by_partition.h"
 #include "model/check/storage/removals.h"
 #include "model/check/verdicts.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka::check {
 

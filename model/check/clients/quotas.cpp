@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/clients.h"
+#include "model/base/observations/clients.h"
 #include "sim/wide.h"
 
 namespace odradek::kafka::check {

@@ -9,10 +9,10 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/transactions.h"
 #include "model/check/transactions/fates.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
-#include "model/observations/transactions.h"
 
 namespace odradek::kafka::check {
 

@@ -1,5 +1,5 @@
+#include "model/base/observations/replicas.h"
 #include "model/check/clients/sequences.h"
-#include "model/observations/replicas.h"
 
 #include <map>
 #include <utility>

@@ -1,9 +1,9 @@
 #include "model/check/groups/committed_offsets.h"
 
+#include "model/base/protocol/transaction_state.h"
 #include "model/check/transactions/fates.h"
-#include "model/coordinator/coordinator_record.h"
-#include "model/group/group_records.h"
-#include "model/protocol/transaction_state.h"
+#include "model/kafka/coordinator/coordinator_record.h"
+#include "model/kafka/group/group_records.h"
 
 namespace odradek::kafka::check {
 

@@ -14,7 +14,7 @@ struct Delivery {
     bool by_results{false};     // Counted in the group's output, not in its members.
 };
 
-// Why a group never processes a record. model/causes.md defines each reason.
+// Why a group never processes a record. tools/manual/reference/causes.md defines each reason.
 enum class SkipReason : std::uint8_t {
     before_start,
     seek,

@@ -4,9 +4,9 @@
 #include <iterator>
 #include <limits>
 
-#include "model/coordinator/internal_topic.h"
-#include "model/group/consumer_group_records.h"
-#include "model/protocol/transaction_state.h"
+#include "model/base/protocol/transaction_state.h"
+#include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/group/consumer_group_records.h"
 
 namespace odradek::kafka::check {
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/coordinator/coordinator_record.h"
-#include "model/observations/any.h"
+#include "model/base/observations/any.h"
+#include "model/kafka/coordinator/coordinator_record.h"
 
 namespace odradek::kafka::check {
 

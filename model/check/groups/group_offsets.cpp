@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "model/protocol/transaction_state.h"
-#include "model/words/reset_reason.h"
+#include "model/base/protocol/transaction_state.h"
+#include "model/base/words/reset_reason.h"
 
 namespace odradek::kafka::check {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "model/observations/controller.h"
-#include "model/observations/groups.h"
-#include "model/observations/replicas.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/replicas.h"
 
 namespace odradek::kafka::check {
 

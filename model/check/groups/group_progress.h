@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/clients.h"
 #include "model/check/clients/readers.h"
 #include "model/check/groups/delivery.h"
 #include "model/check/history.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka::check {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/words/group.h"
+#include "model/base/words/group.h"
 
 namespace odradek::kafka::check {
 

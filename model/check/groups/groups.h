@@ -9,11 +9,11 @@
 #include <string>
 #include <utility>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 #include "model/check/groups/group_coordinators.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/verdicts.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
 
 namespace odradek::kafka::check {
 

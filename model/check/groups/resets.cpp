@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/controller.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/groups.h"
 
 namespace odradek::kafka::check {
 

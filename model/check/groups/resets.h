@@ -7,10 +7,10 @@
 #include <cstdint>
 #include <optional>
 
+#include "model/base/observations/clients.h"
 #include "model/check/by_partition.h"
 #include "model/check/clients/readers.h"
 #include "model/check/verdicts.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka::check {
 

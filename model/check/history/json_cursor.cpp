@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/text/utf8.h"
+#include "model/base/text/utf8.h"
 
 namespace odradek::kafka::history {
 

@@ -1,5 +1,5 @@
 // What the kinds of anomalies are called, mean, and when they are no errors.
-#include "model/catalog/laws.h"
+#include "model/base/catalog/laws.h"
 #include "model/check/history/anomalies.h"
 
 namespace odradek::kafka::history {

@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/text/spelling.h"
 #include "model/check/history/json_cursor.h"
-#include "model/text/spelling.h"
 
 namespace odradek::kafka::history {
 

@@ -15,8 +15,8 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/protocol/types.h"
 #include "model/check/history/text_table.h"
-#include "model/protocol/types.h"
 #include "sim/id.h"
 
 namespace odradek::kafka::history {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/text/utf8.h"
 #include "model/check/history/edn.h"
-#include "model/text/utf8.h"
 
 namespace odradek::kafka::history {
 

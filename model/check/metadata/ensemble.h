@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/zk/zab.h"
+#include "model/base/observations/zookeeper.h"
 #include "model/check/history.h"
 #include "model/check/verdicts.h"
-#include "model/messages/zab.h"
-#include "model/observations/zookeeper.h"
 
 namespace odradek::kafka::check {
 

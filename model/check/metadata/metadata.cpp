@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/controller.h"
+#include "model/base/observations/controller.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::kafka::check {

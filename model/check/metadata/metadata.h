@@ -15,7 +15,7 @@
 
 #include "model/check/history.h"
 #include "model/check/verdicts.h"
-#include "model/metadata/image.h"
+#include "model/kafka/metadata/image.h"
 
 namespace odradek::kafka::check {
 

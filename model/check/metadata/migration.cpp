@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/base/messages/zk/zab.h"
 #include "model/check/metadata/state_path.h"
-#include "model/messages/zab.h"
-#include "model/zookeeper/data_tree.h"
+#include "model/kafka/zk/zookeeper/data_tree.h"
 
 namespace odradek::kafka::check {
 

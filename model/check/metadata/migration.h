@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
+#include "model/base/observations/controller.h"
+#include "model/base/observations/zookeeper.h"
 #include "model/check/verdicts.h"
-#include "model/metadata/zk_data.h"
-#include "model/observations/controller.h"
-#include "model/observations/zookeeper.h"
+#include "model/kafka/metadata/zk_data.h"
 
 namespace odradek::kafka::check {
 

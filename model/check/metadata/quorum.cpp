@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "model/metadata/records.h"
-#include "model/record/search_near.h"
+#include "model/base/metadata/records.h"
+#include "model/base/record/search_near.h"
 #include "sim/trace/describe.h"
 #include "sim/trace/note.h"
 

@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/quorum.h"
 #include "model/check/history.h"
 #include "model/check/verdicts.h"
-#include "model/observations/quorum.h"
 
 namespace odradek::kafka::check {
 

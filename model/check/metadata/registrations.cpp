@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "model/protocol/list_of_brokers.h"
+#include "model/base/protocol/list_of_brokers.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::kafka::check {

@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/controller.h"
 #include "model/check/replication/ledger.h"
 #include "model/check/replication/replication.h"
 #include "model/check/verdicts.h"
-#include "model/observations/controller.h"
 
 namespace odradek::kafka::check {
 

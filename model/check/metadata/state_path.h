@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/metadata/zk_data.h"
+#include "model/kafka/metadata/zk_data.h"
 
 namespace odradek::kafka::check {
 

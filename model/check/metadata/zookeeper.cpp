@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/messages/zk/zab.h"
 #include "model/check/metadata/state_path.h"
-#include "model/messages/zab.h"
 
 namespace odradek::kafka::check {
 

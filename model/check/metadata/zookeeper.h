@@ -7,9 +7,9 @@
 #include <set>
 #include <string>
 
+#include "model/base/observations/zookeeper.h"
 #include "model/check/verdicts.h"
-#include "model/metadata/zk_data.h"
-#include "model/observations/zookeeper.h"
+#include "model/kafka/metadata/zk_data.h"
 
 namespace odradek::kafka::check {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "model/base/observations/replica_moves.h"
 #include "model/check/verdicts.h"
-#include "model/observations/replica_moves.h"
 
 namespace odradek::kafka::check {
 

@@ -11,7 +11,7 @@
 #include "model/check/records/sent_batches.h"
 #include "model/check/replication/ledger.h"
 #include "model/check/verdicts.h"
-#include "model/log/offset_map.h"
+#include "model/kafka/log/offset_map.h"
 
 namespace odradek::kafka::check {
 

@@ -4,8 +4,8 @@
 #include <set>
 #include <vector>
 
-#include "model/observations/clients.h"
-#include "model/record/search_near.h"
+#include "model/base/observations/clients.h"
+#include "model/base/record/search_near.h"
 
 namespace odradek::kafka::check {
 

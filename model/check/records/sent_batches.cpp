@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/record/search_near.h"
+#include "model/base/record/search_near.h"
 
 namespace odradek::kafka::check {
 

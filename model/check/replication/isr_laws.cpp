@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/clients.h"
-#include "model/protocol/list_of_brokers.h"
+#include "model/base/observations/clients.h"
+#include "model/base/protocol/list_of_brokers.h"
 #include "sim/trace/describe.h"
 
 namespace odradek::kafka::check {

@@ -9,11 +9,11 @@
 #include <cstdint>
 #include <vector>
 
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
 #include "model/check/by_partition.h"
 #include "model/check/replication/ledger.h"
 #include "model/check/verdicts.h"
-#include "model/observations/controller.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka::check {
 

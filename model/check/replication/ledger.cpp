@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/controller.h"
-#include "model/observations/replica_moves.h"
-#include "model/record/search_near.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replica_moves.h"
+#include "model/base/record/search_near.h"
 
 namespace odradek::kafka::check {
 

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "model/base/observations/replicas.h"
 #include "model/check/batch_words.h"
 #include "model/check/by_partition.h"
 #include "model/check/verdicts.h"
-#include "model/observations/replicas.h"
 #include "sim/containers/long_list.h"
 #include "sim/trace/describe.h"
 

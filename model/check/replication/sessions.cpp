@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/observations/replicas.h"
+#include "model/base/observations/replicas.h"
 
 namespace odradek::kafka::check {
 

@@ -14,11 +14,11 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/share_config.h"
+#include "model/base/observations/share.h"
+#include "model/base/observations/share_consumer.h"
 #include "model/check/offset_ranges.h"
 #include "model/check/share/log_history.h"
-#include "model/config/share_config.h"
-#include "model/observations/share.h"
-#include "model/observations/share_consumer.h"
 
 namespace odradek::kafka::share_check {
 

@@ -1,7 +1,7 @@
 #include "model/check/share/checker.h"
 
-#include "model/config/client_config.h"
-#include "model/observations/clients.h"
+#include "model/base/config/client_config.h"
+#include "model/base/observations/clients.h"
 
 namespace odradek::kafka::share_check {
 

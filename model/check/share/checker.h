@@ -10,13 +10,13 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/server_config.h"
+#include "model/base/observations/controller.h"
 #include "model/check/share/account.h"
 #include "model/check/share/leader_checker.h"
 #include "model/check/share/members.h"
 #include "model/check/share/state_checker.h"
 #include "model/check/storage/removals.h"
-#include "model/config/server_config.h"
-#include "model/observations/controller.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka::share_check {

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/transaction_state.h"
 #include "model/check/share/checker.h"
-#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka::share_check {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/record_bytes/control_record.h"
+#include "model/base/record_bytes/control_record.h"
 
 namespace odradek::kafka::share_check {
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <map>
 
+#include "model/base/observations/replicas.h"
 #include "model/check/share/range_map.h"
 #include "model/check/share/reporter.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka::share_check {
 

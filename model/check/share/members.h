@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "model/base/observations/share_consumer.h"
 #include "model/check/share/range_map.h"
 #include "model/check/share/reporter.h"
-#include "model/observations/share_consumer.h"
 
 namespace odradek::kafka::share_check {
 

@@ -6,7 +6,7 @@
 #include <limits>
 #include <map>
 
-#include "model/protocol/types.h"
+#include "model/base/protocol/types.h"
 
 namespace odradek::kafka::share_check {
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/protocol/share_state.h"
 #include "model/check/verdicts.h"
-#include "model/protocol/share_state.h"
 
 namespace odradek::kafka::share_check {
 

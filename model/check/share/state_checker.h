@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
+#include "model/base/observations/share_coordinator.h"
 #include "model/check/share/account.h"
-#include "model/observations/share_coordinator.h"
 
 namespace odradek::kafka::share_check {
 

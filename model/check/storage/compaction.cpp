@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "model/coordinator/coordinator_record.h"
-#include "model/log/offset_map.h"
-#include "model/observations/replica_moves.h"
-#include "model/observations/replicas.h"
-#include "model/record_bytes/control_record.h"
+#include "model/base/observations/replica_moves.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/kafka/coordinator/coordinator_record.h"
+#include "model/kafka/log/offset_map.h"
 
 namespace odradek::kafka::check {
 

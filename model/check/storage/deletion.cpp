@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/clients.h"
 #include "model/check/transactions/fates.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka::check {
 

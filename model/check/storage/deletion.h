@@ -4,9 +4,9 @@
 // (log.flush.start.offset.checkpoint.interval.ms), so that all in-sync replicas may forget it.
 #pragma once
 
+#include "model/base/observations/replicas.h"
 #include "model/check/by_partition.h"
 #include "model/check/verdicts.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka::check {
 

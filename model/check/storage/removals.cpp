@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/observations/replicas.h"
+#include "model/base/observations/replicas.h"
 
 namespace odradek::kafka::check {
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/replica_moves.h"
 #include "model/check/batch_words.h"
-#include "model/observations/replica_moves.h"
 
 namespace odradek::kafka::check {
 

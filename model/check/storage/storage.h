@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
+#include "model/base/observations/replicas.h"
 #include "model/check/verdicts.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka::check {
 

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/tiered.h"
 #include "model/check/verdicts.h"
-#include "model/log/log.h"
-#include "model/observations/tiered.h"
+#include "model/kafka/log/log.h"
 
 namespace odradek::kafka::tiered {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/list_of_brokers.h"
 #include "model/check/tiered/tier_checker.h"
-#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka::tiered {
 

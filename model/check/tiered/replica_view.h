@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "model/broker/tiered/remote_log_manager.h"
-#include "model/replica/partition.h"
+#include "model/kafka/broker/tiered/remote_log_manager.h"
+#include "model/kafka/replica/partition.h"
 
 namespace odradek::kafka::tiered {
 

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/list_of_brokers.h"
 #include "model/check/records/partition_account.h"
-#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka::tiered {
 

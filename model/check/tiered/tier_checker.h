@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "model/base/observations/controller.h"
 #include "model/check/judges.h"
 #include "model/check/records/sent_batches.h"
 #include "model/check/tiered/partition_tiers.h"
 #include "model/check/tiered/replica_view.h"
-#include "model/observations/controller.h"
 
 namespace odradek::kafka::tiered {
 

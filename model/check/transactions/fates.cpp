@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/record_bytes/control_record.h"
+#include "model/base/record_bytes/control_record.h"
 
 namespace odradek::kafka::check {
 

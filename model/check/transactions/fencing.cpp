@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "model/coordinator/internal_topic.h"
-#include "model/observations/clients.h"
-#include "model/record_bytes/control_record.h"
-#include "model/transaction/transaction_log.h"
+#include "model/base/observations/clients.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/transaction/transaction_log.h"
 
 namespace odradek::kafka::check {
 

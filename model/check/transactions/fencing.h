@@ -14,11 +14,11 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/replicas.h"
+#include "model/base/observations/transactions.h"
 #include "model/check/by_partition.h"
 #include "model/check/replication/ledger.h"
 #include "model/check/verdicts.h"
-#include "model/observations/replicas.h"
-#include "model/observations/transactions.h"
 
 namespace odradek::kafka::check {
 

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "model/check/batch_words.h"
-#include "model/coordinator/coordinator_record.h"
-#include "model/transaction/transaction_log.h"
+#include "model/kafka/coordinator/coordinator_record.h"
+#include "model/kafka/transaction/transaction_log.h"
 
 namespace odradek::kafka::check {
 

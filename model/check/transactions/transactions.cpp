@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/groups.h"
+#include "model/base/record_bytes/control_record.h"
 #include "model/check/batch_words.h"
 #include "model/check/groups/committed_offsets.h"
-#include "model/observations/groups.h"
-#include "model/record_bytes/control_record.h"
 
 namespace odradek::kafka::check {
 

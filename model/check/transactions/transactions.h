@@ -13,14 +13,14 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/observations/transactions.h"
 #include "model/check/replication/ledger.h"
 #include "model/check/storage/removals.h"
 #include "model/check/transactions/fates.h"
 #include "model/check/verdicts.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
-#include "model/observations/replicas.h"
-#include "model/observations/transactions.h"
 
 namespace odradek::kafka::check {
 

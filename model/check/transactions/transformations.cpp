@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 #include "model/check/groups/committed_offsets.h"
 #include "model/check/transactions/fates.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
 
 namespace odradek::kafka::check {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <type_traits>
 
-#include "model/messages/any.h"
-#include "model/observations/clients.h"
-#include "model/words/admin.h"
+#include "model/base/messages/any.h"
+#include "model/base/observations/clients.h"
+#include "model/base/words/admin.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

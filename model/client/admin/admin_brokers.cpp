@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/observations/clients.h"
-#include "model/words/admin.h"
+#include "model/base/observations/clients.h"
+#include "model/base/words/admin.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "model/words/admin.h"
+#include "model/base/words/admin.h"
 
 namespace odradek::kafka {
 

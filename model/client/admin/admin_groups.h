@@ -11,11 +11,11 @@
 #include <variant>
 #include <vector>
 
+#include "model/base/messages/groups/describe_groups.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/messages/groups/share_group.h"
 #include "model/client/admin/admin_turn.h"
-#include "model/messages/describe_groups.h"
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
-#include "model/messages/share_group.h"
 
 namespace odradek::kafka {
 

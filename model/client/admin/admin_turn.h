@@ -7,16 +7,16 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/alter_replica_log_dirs.h"
+#include "model/base/messages/delete_records.h"
+#include "model/base/messages/describe_log_dirs.h"
+#include "model/base/messages/groups/describe_groups.h"
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/metadata.h"
+#include "model/base/network/network_client.h"
+#include "model/base/process/out.h"
 #include "model/client/under_way.h"
-#include "model/messages/alter_replica_log_dirs.h"
-#include "model/messages/delete_records.h"
-#include "model/messages/describe_groups.h"
-#include "model/messages/describe_log_dirs.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/metadata.h"
-#include "model/network/network_client.h"
-#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
 
 namespace odradek::kafka {
 

@@ -11,10 +11,10 @@
 
 #include <cstdint>
 
-#include "model/messages/fetch.h"
-#include "model/process/out.h"
-#include "model/protocol/types.h"
-#include "model/words/consumer.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/process/out.h"
+#include "model/base/protocol/types.h"
+#include "model/base/words/consumer.h"
 
 namespace odradek::kafka {
 

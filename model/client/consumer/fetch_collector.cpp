@@ -1,9 +1,9 @@
 // poll(): what was fetched is looked at in the order in which it came, and given out.
 #include <algorithm>
 
+#include "model/base/observations/clients.h"
+#include "model/base/record_bytes/control_record.h"
 #include "model/client/consumer/fetch_request_manager.h"
-#include "model/observations/clients.h"
-#include "model/record_bytes/control_record.h"
 
 namespace odradek::kafka {
 

@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/fetch.h"
+#include "model/base/network/fetch_session_handler.h"
 #include "model/client/consumer/positions.h"
 #include "model/client/consumer/read_replicas.h"
-#include "model/messages/fetch.h"
-#include "model/network/fetch_session_handler.h"
 #include "sim/containers/fifo.h"
 
 namespace odradek::kafka {

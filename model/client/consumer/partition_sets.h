@@ -5,7 +5,7 @@
 #include <iterator>
 #include <vector>
 
-#include "model/protocol/types.h"
+#include "model/base/protocol/types.h"
 
 namespace odradek::kafka {
 

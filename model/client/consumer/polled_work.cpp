@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/observations/groups.h"
+#include "model/base/observations/groups.h"
 
 namespace odradek::kafka {
 

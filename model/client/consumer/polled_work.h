@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "model/base/process/out.h"
 #include "model/client/consumer/fetch_request_manager.h"
-#include "model/process/out.h"
 #include "model/scenario/scenario.h"
 #include "sim/random/distribution.h"
 

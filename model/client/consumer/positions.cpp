@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 
 namespace odradek::kafka {
 

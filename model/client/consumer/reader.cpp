@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "model/base/messages/metadata.h"
+#include "model/base/observations/clients.h"
+#include "model/base/process/owners.h"
 #include "model/client/consumer/reader_group.h"
-#include "model/messages/metadata.h"
-#include "model/observations/clients.h"
-#include "model/process/owners.h"
 
 namespace odradek::kafka {
 

@@ -14,16 +14,16 @@
 #include <string>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/network/network_client.h"
+#include "model/base/process/out.h"
 #include "model/client/consumer/fetch_request_manager.h"
 #include "model/client/consumer/polled_work.h"
 #include "model/client/consumer/positions.h"
 #include "model/client/consumer/reader_turn.h"
 #include "model/client/membership/consumer_coordinator.h"
 #include "model/client/metadata.h"
-#include "model/config/client_config.h"
-#include "model/messages/offset_commit.h"
-#include "model/network/network_client.h"
-#include "model/process/out.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {

@@ -1,9 +1,9 @@
 // A consumer as its part in the group sees it, while a handler runs.
 #pragma once
 
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/observations/groups.h"
 #include "model/client/consumer/reader.h"
-#include "model/messages/offset_fetch.h"
-#include "model/observations/groups.h"
 
 namespace odradek::kafka {
 

@@ -6,16 +6,16 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/list_offsets.h"
+#include "model/base/messages/offsets_for_leader_epoch.h"
+#include "model/base/network/network_client.h"
+#include "model/base/process/out.h"
+#include "model/base/words/partition.h"
 #include "model/client/consumer/assigned_partition.h"
 #include "model/client/metadata.h"
 #include "model/client/under_way.h"
-#include "model/config/client_config.h"
-#include "model/messages/fetch.h"
-#include "model/messages/list_offsets.h"
-#include "model/messages/offsets_for_leader_epoch.h"
-#include "model/network/network_client.h"
-#include "model/process/out.h"
-#include "model/words/partition.h"
 
 namespace odradek::kafka {
 

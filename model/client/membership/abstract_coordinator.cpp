@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "model/base/messages/groups/group_heartbeat.h"
+#include "model/base/observations/groups.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
-#include "model/messages/group_heartbeat.h"
-#include "model/observations/groups.h"
 
 namespace odradek::kafka {
 

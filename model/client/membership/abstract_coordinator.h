@@ -16,10 +16,10 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/groups/join_group.h"
+#include "model/base/messages/groups/sync_group.h"
 #include "model/client/membership/group_leader.h"
 #include "model/client/membership/group_membership.h"
-#include "model/messages/join_group.h"
-#include "model/messages/sync_group.h"
 
 namespace odradek::kafka {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 #include "model/client/membership/coordinator_request_manager.h"
 #include "model/client/membership/group_membership.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
 
 namespace odradek::kafka {
 

@@ -17,9 +17,9 @@
 #include <string>
 #include <vector>
 
-#include "model/messages/consumer_group_heartbeat.h"
-#include "model/protocol/group_state.h"
-#include "model/protocol/types.h"
+#include "model/base/messages/groups/consumer_group_heartbeat.h"
+#include "model/base/protocol/group_state.h"
+#include "model/base/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -2,11 +2,11 @@
 
 #include <utility>
 
+#include "model/base/observations/groups.h"
+#include "model/base/process/draw_uuid.h"
 #include "model/client/consumer/partition_sets.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
-#include "model/observations/groups.h"
-#include "model/process/draw_uuid.h"
 
 namespace odradek::kafka {
 

@@ -7,11 +7,11 @@
 #include <optional>
 #include <utility>
 
+#include "model/base/network/channel_event.h"
+#include "model/base/network/network_client.h"
+#include "model/base/words/consumer.h"
 #include "model/client/membership/coordinator_requests.h"
 #include "model/client/membership/group_turn.h"
-#include "model/network/channel_event.h"
-#include "model/network/network_client.h"
-#include "model/words/consumer.h"
 
 namespace odradek::kafka {
 

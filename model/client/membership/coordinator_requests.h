@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/groups/consumer_group_heartbeat.h"
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/groups/group_heartbeat.h"
+#include "model/base/messages/groups/join_group.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/messages/groups/sync_group.h"
 #include "model/client/under_way.h"
-#include "model/messages/consumer_group_heartbeat.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/group_heartbeat.h"
-#include "model/messages/join_group.h"
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
-#include "model/messages/sync_group.h"
 
 namespace odradek::kafka {
 

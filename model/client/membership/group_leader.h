@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/groups/join_group.h"
+#include "model/base/messages/groups/sync_group.h"
 #include "model/client/membership/group_turn.h"
-#include "model/messages/join_group.h"
-#include "model/messages/sync_group.h"
 
 namespace odradek::kafka {
 

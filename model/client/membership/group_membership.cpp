@@ -3,10 +3,10 @@
 #include <string_view>
 #include <utility>
 
+#include "model/base/observations/groups.h"
+#include "model/base/text/name_pattern.h"
 #include "model/client/membership/commit_request_manager.h"
 #include "model/client/membership/coordinator_request_manager.h"
-#include "model/observations/groups.h"
-#include "model/text/name_pattern.h"
 
 namespace odradek::kafka {
 

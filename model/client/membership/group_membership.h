@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "model/base/words/consumer.h"
 #include "model/client/membership/coordinator_requests.h"
 #include "model/client/membership/group_metadata.h"
 #include "model/client/membership/group_turn.h"
-#include "model/words/consumer.h"
 
 namespace odradek::kafka {
 

@@ -7,12 +7,12 @@
 #include <variant>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/process/out.h"
+#include "model/base/switches/switches.h"
 #include "model/client/metadata.h"
-#include "model/config/client_config.h"
-#include "model/messages/offset_commit.h"
-#include "model/messages/offset_fetch.h"
-#include "model/process/out.h"
-#include "model/switches/switches.h"
 
 namespace odradek::kafka {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/network/network_client.h"
-#include "model/record/record_size.h"
+#include "model/base/network/network_client.h"
+#include "model/base/record/record_size.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

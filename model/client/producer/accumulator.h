@@ -11,13 +11,13 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/process/out.h"
 #include "model/client/cluster_view.h"
 #include "model/client/producer/arrivals.h"
 #include "model/client/producer/partitioner.h"
 #include "model/client/producer/partitioner_class.h"
 #include "model/client/producer/producer_batch.h"
-#include "model/config/client_config.h"
-#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -3,8 +3,8 @@
 // ProducerBatch.split.
 #include <algorithm>
 
+#include "model/base/record/record_size.h"
 #include "model/client/producer/accumulator.h"
-#include "model/record/record_size.h"
 
 namespace odradek::kafka {
 

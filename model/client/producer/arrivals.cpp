@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/protocol/murmur2.h"
+#include "model/base/protocol/murmur2.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

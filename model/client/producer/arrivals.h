@@ -18,9 +18,9 @@
 #include <string>
 #include <vector>
 
-#include "model/process/out.h"
-#include "model/record/record_shape.h"
-#include "model/record/record_size.h"
+#include "model/base/process/out.h"
+#include "model/base/record/record_shape.h"
+#include "model/base/record/record_size.h"
 #include "model/scenario/scenario.h"
 #include "sim/containers/fifo.h"
 #include "sim/random/distribution.h"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "model/protocol/codec.h"
+#include "model/base/protocol/codec.h"
 
 namespace odradek::kafka {
 

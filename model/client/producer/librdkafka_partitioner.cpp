@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/protocol/murmur2.h"
+#include "model/base/protocol/murmur2.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/process/out.h"
+#include "model/base/process/out.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <span>
 
-#include "model/record/record_size.h"
+#include "model/base/record/record_size.h"
 
 namespace odradek::kafka {
 

@@ -14,10 +14,10 @@
 #include <cstdint>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/process/out.h"
 #include "model/client/producer/arrivals.h"
 #include "model/client/producer/sender.h"
-#include "model/config/client_config.h"
-#include "model/process/out.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/process/out.h"
+#include "model/base/process/out.h"
 
 namespace odradek::kafka {
 

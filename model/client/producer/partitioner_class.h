@@ -7,10 +7,10 @@
 #include <optional>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/process/out.h"
 #include "model/client/producer/arrivals.h"
 #include "model/client/producer/librdkafka_partitioner.h"
-#include "model/config/client_config.h"
-#include "model/process/out.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "model/base/versions/version.h"
 #include "model/client/producer/producer_statistics.h"
-#include "model/versions/version.h"
 
 namespace odradek::kafka {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/observations/clients.h"
-#include "model/record/record_size.h"
+#include "model/base/observations/clients.h"
+#include "model/base/record/record_size.h"
 
 namespace odradek::kafka {
 

@@ -11,14 +11,14 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/observations/transactions.h"
+#include "model/base/process/out.h"
 #include "model/client/producer/arrivals.h"
 #include "model/client/producer/look_ahead.h"
 #include "model/client/producer/producer_statistics.h"
 #include "model/client/producer/sender.h"
 #include "model/client/producer/transaction_manager.h"
-#include "model/config/client_config.h"
-#include "model/observations/transactions.h"
-#include "model/process/out.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::kafka {

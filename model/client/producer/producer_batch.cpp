@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "model/record_bytes/compression_model.h"
+#include "model/base/record_bytes/compression_model.h"
 
 namespace odradek::kafka {
 

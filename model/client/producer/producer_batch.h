@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <vector>
 
+#include "model/base/process/out.h"
+#include "model/base/record/record.h"
 #include "model/client/producer/arrivals.h"
 #include "model/client/producer/compression_ratio.h"
-#include "model/process/out.h"
-#include "model/record/record.h"
 #include "sim/containers/numbered.h"
 
 namespace odradek::kafka {

@@ -5,9 +5,9 @@
 // application is elsewhere (producer_calls.cpp), all of this but initTransactions() is its affair.
 #include <algorithm>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/transactions.h"
 #include "model/client/producer/producer.h"
-#include "model/observations/clients.h"
-#include "model/observations/transactions.h"
 
 namespace odradek::kafka {
 

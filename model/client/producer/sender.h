@@ -9,6 +9,13 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/client_config.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/network/network_client.h"
+#include "model/base/process/out.h"
+#include "model/base/switches/switches.h"
+#include "model/base/words/producer.h"
 #include "model/client/metadata.h"
 #include "model/client/producer/accumulator.h"
 #include "model/client/producer/arrivals.h"
@@ -16,13 +23,6 @@
 #include "model/client/producer/sequences.h"
 #include "model/client/producer/transaction_manager.h"
 #include "model/client/under_way.h"
-#include "model/config/client_config.h"
-#include "model/messages/init_producer_id.h"
-#include "model/messages/produce.h"
-#include "model/network/network_client.h"
-#include "model/process/out.h"
-#include "model/switches/switches.h"
-#include "model/words/producer.h"
 
 namespace odradek::kafka {
 

@@ -3,9 +3,9 @@
 // org.apache.kafka.clients.producer.internals.Sender.handleProduceResponse, completeBatch.
 #include <algorithm>
 
+#include "model/base/messages/produce.h"
+#include "model/base/observations/clients.h"
 #include "model/client/producer/sender.h"
-#include "model/messages/produce.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka {
 

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/produce.h"
+#include "model/base/protocol/errors.h"
 #include "model/client/producer/producer_batch.h"
-#include "model/messages/produce.h"
-#include "model/protocol/errors.h"
 
 namespace odradek::kafka {
 

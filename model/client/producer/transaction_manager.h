@@ -23,15 +23,15 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/transactions/add_offsets_to_txn.h"
+#include "model/base/messages/transactions/add_partitions_to_txn.h"
+#include "model/base/messages/transactions/end_txn.h"
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/process/out.h"
+#include "model/base/protocol/transaction_state.h"
 #include "model/client/membership/group_metadata.h"
-#include "model/messages/add_offsets_to_txn.h"
-#include "model/messages/add_partitions_to_txn.h"
-#include "model/messages/end_txn.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/init_producer_id.h"
-#include "model/messages/offset_commit.h"
-#include "model/process/out.h"
-#include "model/protocol/transaction_state.h"
 
 namespace odradek::kafka {
 

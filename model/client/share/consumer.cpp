@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/base/observations/clients.h"
+#include "model/base/process/draw_uuid.h"
 #include "model/client/membership/group_turn.h"
 #include "model/client/share/membership.h"
 #include "model/client/share/request_manager.h"
 #include "model/client/share/work.h"
-#include "model/observations/clients.h"
-#include "model/process/draw_uuid.h"
 
 namespace odradek::kafka::share_client {
 

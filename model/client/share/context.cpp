@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/words/matter.h"
+#include "model/base/words/matter.h"
 
 namespace odradek::kafka::share_client {
 

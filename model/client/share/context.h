@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/observations/share_consumer.h"
+#include "model/base/protocol/share.h"
 #include "model/client/metadata.h"
 #include "model/client/share_consumer.h"
-#include "model/observations/share_consumer.h"
-#include "model/protocol/share.h"
 
 namespace odradek::kafka::share_client {
 

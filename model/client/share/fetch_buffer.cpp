@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/observations/clients.h"
+#include "model/base/observations/clients.h"
 
 namespace odradek::kafka::share_client {
 

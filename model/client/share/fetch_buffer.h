@@ -4,8 +4,8 @@
 
 #include <deque>
 
+#include "model/base/messages/share_fetch.h"
 #include "model/client/share/context.h"
-#include "model/messages/share_fetch.h"
 
 namespace odradek::kafka::share_client {
 

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "model/base/messages/groups/find_coordinator.h"
+#include "model/base/messages/groups/share_group.h"
 #include "model/client/share/context.h"
 #include "model/client/under_way.h"
-#include "model/messages/find_coordinator.h"
-#include "model/messages/share_group.h"
 
 namespace odradek::kafka::share_client {
 

@@ -12,10 +12,10 @@
 #include <variant>
 #include <vector>
 
+#include "model/base/messages/share_fetch.h"
 #include "model/client/share/context.h"
 #include "model/client/share/fetch_buffer.h"
 #include "model/client/under_way.h"
-#include "model/messages/share_fetch.h"
 
 namespace odradek::kafka::share_client {
 

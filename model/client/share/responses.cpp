@@ -1,8 +1,8 @@
 // The request manager's handling of responses and disconnections.
 #include <algorithm>
 
+#include "model/base/observations/clients.h"
 #include "model/client/share/request_manager.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka::share_client {
 

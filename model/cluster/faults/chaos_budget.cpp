@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "model/base/config/server_config.h"
 #include "model/cluster/process.h"
-#include "model/config/server_config.h"
 
 namespace odradek::kafka {
 

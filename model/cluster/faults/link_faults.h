@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/protocol/types.h"
 #include "model/cluster/engine.h"
-#include "model/protocol/types.h"
 #include "model/scenario/action.h"
 
 namespace odradek::kafka {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/observations/controller.h"
+#include "model/base/observations/controller.h"
 
 namespace odradek::kafka {
 

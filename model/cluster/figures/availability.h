@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/observation.h"
 #include "model/client/admin/admin.h"
 #include "model/cluster/result.h"
-#include "model/observations/observation.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/observations/clients.h"
-#include "model/observations/transactions.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/transactions.h"
 
 namespace odradek::kafka {
 

@@ -7,8 +7,8 @@
 #include <tuple>
 #include <vector>
 
+#include "model/base/observations/observation.h"
 #include "model/cluster/result.h"
-#include "model/observations/observation.h"
 
 namespace odradek::kafka {
 

@@ -1,7 +1,7 @@
 #include "model/cluster/figures/external_figures.h"
 
+#include "model/base/observations/clients.h"
 #include "model/check/batch_words.h"
-#include "model/observations/clients.h"
 
 namespace odradek::kafka {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <utility>
 
+#include "model/base/observations/observation.h"
+#include "model/base/process/names.h"
 #include "model/client/latency_histogram.h"
-#include "model/cluster/names.h"
 #include "model/cluster/result.h"
-#include "model/observations/observation.h"
 
 namespace odradek::kafka {
 

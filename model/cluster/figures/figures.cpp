@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/quorum.h"
+#include "model/base/observations/replicas.h"
 #include "model/cluster/process.h"
-#include "model/observations/clients.h"
-#include "model/observations/controller.h"
-#include "model/observations/quorum.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka {
 

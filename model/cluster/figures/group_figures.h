@@ -12,10 +12,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/any.h"
 #include "model/check/clients/readers.h"
 #include "model/check/offset_ranges.h"
 #include "model/cluster/result.h"
-#include "model/observations/any.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

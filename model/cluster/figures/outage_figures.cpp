@@ -7,13 +7,13 @@
 
 #include <fmt/format.h>
 
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/protocol/list_of_brokers.h"
 #include "model/cluster/figures/outages/outage_cause.h"
 #include "model/cluster/figures/outages/write_path.h"
 #include "model/cluster/process.h"
 #include "model/cluster/steps/script.h"
-#include "model/observations/controller.h"
-#include "model/observations/replicas.h"
-#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -16,14 +16,14 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/observations/observation.h"
+#include "model/base/protocol/types.h"
 #include "model/check/by_partition.h"
 #include "model/client/latency_histogram.h"
 #include "model/cluster/deed.h"
 #include "model/cluster/figures/outages/write_stalls.h"
 #include "model/cluster/result.h"
 #include "model/cluster/situation.h"
-#include "model/observations/observation.h"
-#include "model/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

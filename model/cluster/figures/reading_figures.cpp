@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/record/external_records.h"
+#include "model/base/record/external_records.h"
 
 namespace odradek::kafka {
 

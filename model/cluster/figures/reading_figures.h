@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <map>
 
+#include "model/base/observations/clients.h"
 #include "model/client/latency_histogram.h"
-#include "model/observations/clients.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

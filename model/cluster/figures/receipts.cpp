@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
-#include "model/observations/replicas.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/replicas.h"
 
 namespace odradek::kafka {
 

@@ -7,12 +7,12 @@
 #include <optional>
 #include <vector>
 
+#include "model/base/observations/observation.h"
+#include "model/base/protocol/types.h"
 #include "model/check/by_partition.h"
 #include "model/check/clients/readers.h"
 #include "model/check/offset_ranges.h"
 #include "model/cluster/result.h"
-#include "model/observations/observation.h"
-#include "model/protocol/types.h"
 
 namespace odradek::kafka {
 

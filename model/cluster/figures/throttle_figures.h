@@ -6,8 +6,8 @@
 #include <map>
 #include <string>
 
-#include "model/observations/clients.h"
-#include "model/observations/observation.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/observation.h"
 
 namespace odradek::kafka {
 

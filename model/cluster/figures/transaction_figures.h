@@ -10,8 +10,8 @@
 #include <set>
 #include <string>
 
+#include "model/base/observations/any.h"
 #include "model/client/latency_histogram.h"
-#include "model/observations/any.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

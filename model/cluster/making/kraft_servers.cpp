@@ -8,16 +8,16 @@
 
 #include <fmt/format.h>
 
-#include "model/broker/share_service_factory.h"
+#include "model/base/config/reconfiguration.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
 #include "model/cluster/making/tiered_storage.h"
 #include "model/cluster/making/workload_clients.h"
 #include "model/cluster/replica_moves.h"
-#include "model/config/reconfiguration.h"
-#include "model/log/meta_properties.h"
-#include "model/metadata/supported_features.h"
+#include "model/kafka/broker/share_service_factory.h"
+#include "model/kafka/log/meta_properties.h"
+#include "model/kafka/metadata/supported_features.h"
 #include "model/scenario/extensions.h"
 #include "sim/ensure.h"
 

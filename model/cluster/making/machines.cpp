@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/config/machine_config.h"
 #include "model/cluster/process.h"
-#include "model/config/machine_config.h"
-#include "model/machine/client_machine.h"
-#include "model/machine/machine.h"
+#include "model/kafka/machine/client_machine.h"
+#include "model/kafka/machine/machine.h"
 
 namespace odradek::kafka {
 

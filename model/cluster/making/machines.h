@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <optional>
 
+#include "model/base/config/client_config.h"
+#include "model/base/config/server_config.h"
 #include "model/cluster/engine.h"
 #include "model/cluster/roster.h"
-#include "model/config/client_config.h"
-#include "model/config/server_config.h"
 #include "model/scenario/scenario.h"
 #include "sim/time.h"
 

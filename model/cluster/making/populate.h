@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "model/cluster/names.h"
+#include "model/base/process/names.h"
 #include "model/cluster/situation.h"
 
 namespace odradek::sim {

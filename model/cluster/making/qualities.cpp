@@ -1,6 +1,6 @@
 #include "model/cluster/making/qualities.h"
 
-#include "model/config/server_config.h"
+#include "model/base/config/server_config.h"
 
 namespace odradek::kafka {
 

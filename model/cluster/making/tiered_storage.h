@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "model/broker/broker_service.h"
-#include "model/process/extension_process.h"
+#include "model/base/process/extension_process.h"
+#include "model/kafka/broker/broker_service.h"
 
 namespace odradek::kafka {
 

@@ -2,10 +2,10 @@
 // that transforms.
 #pragma once
 
-#include "model/broker/client_directory.h"
-#include "model/cluster/names.h"
+#include "model/base/process/names.h"
 #include "model/cluster/process.h"
 #include "model/cluster/roster.h"
+#include "model/kafka/broker/client_directory.h"
 #include "model/scenario/scenario.h"
 
 namespace odradek::sim {

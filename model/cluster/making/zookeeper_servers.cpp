@@ -6,14 +6,14 @@
 
 #include <fmt/format.h>
 
+#include "model/base/config/reconfiguration.h"
 #include "model/cluster/making/kraft_servers.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
 #include "model/cluster/making/workload_clients.h"
 #include "model/cluster/replica_moves.h"
-#include "model/config/reconfiguration.h"
-#include "model/log/meta_properties.h"
-#include "model/metadata/zk_data.h"
+#include "model/kafka/log/meta_properties.h"
+#include "model/kafka/metadata/zk_data.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {

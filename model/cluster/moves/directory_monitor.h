@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/observations/replica_moves.h"
 #include "model/cluster/extension_monitor.h"
-#include "model/observations/replica_moves.h"
 
 namespace odradek::kafka::moves {
 

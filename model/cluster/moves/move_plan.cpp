@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/broker/moves/move_service.h"
 #include "model/cluster/process.h"
 #include "model/cluster/replica_moves.h"
 #include "model/cluster/steps/admin_steps.h"
+#include "model/kafka/broker/moves/move_service.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "model/catalog/vocabulary.h"
+#include "model/base/catalog/vocabulary.h"
 #include "model/cluster/outcome/notices.h"
 
 namespace odradek::kafka {

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/transaction_state.h"
 #include "model/check/replication/ledger.h"
 #include "model/cluster/outcome/expectations.h"
 #include "model/cluster/outcome/replica_comparison.h"
-#include "model/protocol/transaction_state.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {

@@ -9,11 +9,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/base/external/setup.h"
 #include "model/cluster/differences.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/outcome/results.h"
 #include "model/cluster/process.h"
-#include "model/external/setup.h"
 
 namespace odradek::kafka {
 

@@ -7,7 +7,7 @@
 
 #include "model/cluster/outcome/notices.h"
 #include "model/cluster/outcome/results.h"
-#include "model/coordinator/internal_topic.h"
+#include "model/kafka/coordinator/internal_topic.h"
 
 namespace odradek::kafka {
 

@@ -9,7 +9,7 @@
 
 #include "model/check/replication/ledger.h"
 #include "model/check/transactions/fates.h"
-#include "model/log/offset_map.h"
+#include "model/kafka/log/offset_map.h"
 
 namespace odradek::kafka {
 

@@ -5,12 +5,12 @@
 #include <set>
 #include <utility>
 
+#include "model/base/text/name_pattern.h"
 #include "model/client/producer/perf_report.h"
 #include "model/client/share_consumer.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/cluster/process.h"
-#include "model/log/offset_map.h"
-#include "model/text/name_pattern.h"
+#include "model/kafka/log/offset_map.h"
 
 namespace odradek::kafka {
 

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "model/base/protocol/list_of_brokers.h"
 #include "model/cluster/outcome/pending_work.h"
 #include "model/cluster/process.h"
-#include "model/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

@@ -5,20 +5,20 @@
 
 #include <fmt/format.h>
 
+#include "model/base/config/reconfiguration.h"
+#include "model/base/messages/alter_partition_reassignments.h"
+#include "model/base/messages/create_partitions.h"
+#include "model/base/messages/delete_topics.h"
+#include "model/base/messages/elect_leaders.h"
+#include "model/base/messages/groups/describe_groups.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/base/messages/quorum/add_raft_voter.h"
+#include "model/base/messages/quorum/remove_raft_voter.h"
+#include "model/base/messages/unregister_broker.h"
+#include "model/base/messages/update_features.h"
+#include "model/base/protocol/client_quota_entity.h"
 #include "model/cluster/process.h"
 #include "model/cluster/replica_moves.h"
-#include "model/config/reconfiguration.h"
-#include "model/messages/add_raft_voter.h"
-#include "model/messages/alter_partition_reassignments.h"
-#include "model/messages/create_partitions.h"
-#include "model/messages/delete_topics.h"
-#include "model/messages/describe_groups.h"
-#include "model/messages/elect_leaders.h"
-#include "model/messages/offset_fetch.h"
-#include "model/messages/remove_raft_voter.h"
-#include "model/messages/unregister_broker.h"
-#include "model/messages/update_features.h"
-#include "model/protocol/client_quota_entity.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/observations/wire.h"
+#include "model/base/observations/wire.h"
 
 namespace odradek::kafka {
 

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <string_view>
 
-#include "model/observations/any.h"
+#include "model/base/observations/any.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {

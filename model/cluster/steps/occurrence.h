@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "model/cluster/names.h"
-#include "model/observations/observation.h"
+#include "model/base/observations/observation.h"
+#include "model/base/process/names.h"
 #include "model/scenario/terms.h"
 
 namespace odradek::kafka {
@@ -22,7 +22,7 @@ struct WorldEvent {
 
 class Occurrence {
 public:
-    // Its names are those of model/catalog/vocabulary.h.
+    // Its names are those of model/base/catalog/vocabulary.h.
     explicit Occurrence(EventCondition const& condition);
 
     bool is(Observation const& fact, Names const& names) const;

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/base/process/names.h"
 #include "model/client/admin/group_reset.h"
-#include "model/cluster/names.h"
 #include "model/cluster/steps/orders.h"
 
 namespace odradek::kafka {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "model/base/protocol/remote_log_metadata.h"
+#include "model/base/protocol/share_state.h"
+#include "model/base/protocol/transaction_state.h"
 #include "model/cluster/process.h"
-#include "model/coordinator/internal_topic.h"
-#include "model/protocol/remote_log_metadata.h"
-#include "model/protocol/share_state.h"
-#include "model/protocol/transaction_state.h"
+#include "model/kafka/coordinator/internal_topic.h"
 
 namespace odradek::kafka {
 

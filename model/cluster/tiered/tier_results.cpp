@@ -9,7 +9,7 @@
 
 #include "model/check/tiered/tier_checker.h"
 #include "model/cluster/process.h"
-#include "model/tiered/remote_store.h"
+#include "model/kafka/tiered/remote_store.h"
 
 namespace odradek::kafka::tiered {
 

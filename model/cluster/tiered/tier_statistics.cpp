@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/protocol/list_of_brokers.h"
+#include "model/base/protocol/list_of_brokers.h"
 
 namespace odradek::kafka::tiered {
 

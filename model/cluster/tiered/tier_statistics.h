@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
+#include "model/base/observations/controller.h"
+#include "model/base/observations/tiered.h"
 #include "model/check/tiered/replica_view.h"
-#include "model/observations/controller.h"
-#include "model/observations/tiered.h"
 
 namespace odradek::kafka::tiered {
 

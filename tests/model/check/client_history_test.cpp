@@ -2,8 +2,8 @@
 // tests (jepsen.tests.kafka-test), told in our words.
 #include <doctest/doctest.h>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

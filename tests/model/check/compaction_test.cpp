@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
-#include "model/observations/replicas.h"
-#include "model/record_bytes/control_record.h"
+#include "model/base/observations/replicas.h"
+#include "model/base/record_bytes/control_record.h"
 #include "tests/model/check/court.h"
 #include "tests/model/keyed_batch.h"
 

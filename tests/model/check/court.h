@@ -7,11 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
 #include "model/check/judges.h"
-#include "model/group/group_records.h"
-#include "model/observations/clients.h"
-#include "model/observations/controller.h"
-#include "model/observations/replicas.h"
+#include "model/kafka/group/group_records.h"
 #include "tests/model/check/violation_coverage.h"
 
 namespace odradek::kafka::check::test {

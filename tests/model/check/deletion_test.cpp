@@ -1,8 +1,8 @@
 // What DeleteRecords may do, and what it explains.
 #include <doctest/doctest.h>
 
-#include "model/observations/clients.h"
-#include "model/observations/replicas.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/replicas.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::deletion_test {

@@ -1,5 +1,5 @@
+#include "model/base/observations/clients.h"
 #include "model/check/clients/client_history.h"
-#include "model/observations/clients.h"
 
 #include <doctest/doctest.h>
 

@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/messages/zab.h"
-#include "model/observations/zookeeper.h"
+#include "model/base/messages/zk/zab.h"
+#include "model/base/observations/zookeeper.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::ensemble_laws_test {

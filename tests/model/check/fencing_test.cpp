@@ -1,8 +1,8 @@
 // Who is fenced and who is told so, and in which order a producer's records are written.
 #include <doctest/doctest.h>
 
-#include "model/observations/transactions.h"
-#include "model/record_bytes/control_record.h"
+#include "model/base/observations/transactions.h"
+#include "model/base/record_bytes/control_record.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

@@ -1,9 +1,9 @@
 // Who owns a partition, what a group has committed, and what became of the records.
 #include <doctest/doctest.h>
 
-#include "model/group/consumer_group_records.h"
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/kafka/group/consumer_group_records.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

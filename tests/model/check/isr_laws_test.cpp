@@ -1,8 +1,8 @@
 // The white-box laws of what is in sync: each speaks when it is broken, and only then.
 #include <doctest/doctest.h>
 
-#include "model/observations/controller.h"
-#include "model/observations/replicas.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

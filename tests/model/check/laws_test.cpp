@@ -1,10 +1,10 @@
-// Each law is declared once (model/catalog/laws.h), and whoever speaks of it reads that.
+// Each law is declared once (model/base/catalog/laws.h), and whoever speaks of it reads that.
 #include <doctest/doctest.h>
 
 #include <set>
 
-#include "model/catalog/laws.h"
-#include "model/catalog/vocabulary.h"
+#include "model/base/catalog/laws.h"
+#include "model/base/catalog/vocabulary.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::laws_test {

@@ -1,5 +1,5 @@
+#include "model/base/observations/replicas.h"
 #include "model/check/replication/ledger.h"
-#include "model/observations/replicas.h"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 // Laws of what the metadata says, on facts made by hand.
 #include <doctest/doctest.h>
 
-#include "model/observations/controller.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::metadata_test {

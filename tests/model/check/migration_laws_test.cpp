@@ -7,10 +7,10 @@
 
 #include <doctest/doctest.h>
 
-#include "model/messages/zab.h"
-#include "model/metadata/zk_data.h"
-#include "model/observations/zookeeper.h"
-#include "model/zookeeper/data_tree.h"
+#include "model/base/messages/zk/zab.h"
+#include "model/base/observations/zookeeper.h"
+#include "model/kafka/metadata/zk_data.h"
+#include "model/kafka/zk/zookeeper/data_tree.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::migration_laws_test {

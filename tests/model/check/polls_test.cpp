@@ -1,8 +1,8 @@
 // What a consumer outside any group is given, poll by poll.
 #include <doctest/doctest.h>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

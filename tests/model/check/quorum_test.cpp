@@ -2,7 +2,7 @@
 // what looks like it and is allowed.
 #include <doctest/doctest.h>
 
-#include "model/observations/quorum.h"
+#include "model/base/observations/quorum.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::quorum_test {

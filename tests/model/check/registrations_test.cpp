@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "model/observations/controller.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::registrations_test {

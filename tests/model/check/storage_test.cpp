@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "model/observations/replicas.h"
+#include "model/base/observations/replicas.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::tests::storage_test {

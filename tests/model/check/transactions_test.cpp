@@ -1,10 +1,10 @@
 // What transactions promise to those who read, and what a leader's log says of them.
 #include <doctest/doctest.h>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
-#include "model/observations/transactions.h"
-#include "model/record_bytes/control_record.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/transactions.h"
+#include "model/base/record_bytes/control_record.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

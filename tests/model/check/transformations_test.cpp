@@ -1,8 +1,8 @@
 // What a group of applications makes of its input, matched with what is there in the end.
 #include <doctest/doctest.h>
 
-#include "model/observations/clients.h"
-#include "model/observations/groups.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
 #include "tests/model/check/court.h"
 
 namespace odradek::kafka::check::test {

@@ -2,7 +2,7 @@
 // tests. doctest orders tests by file name, so this file's name must sort last in its folder.
 #include <doctest/doctest.h>
 
-#include "model/catalog/laws.h"
+#include "model/base/catalog/laws.h"
 #include "tests/model/check/violation_coverage.h"
 
 namespace odradek::tests::violation_coverage_test {

@@ -1,8 +1,8 @@
 // Leaders ask to change the ISR of their partitions.
 #include <doctest/doctest.h>
 
-#include "model/messages/alter_partition.h"
-#include "model/messages/create_topics.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/messages/create_topics.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::alter_partition_test {

@@ -1,7 +1,7 @@
 // Dynamic configurations, and what follows from them at once.
 #include <doctest/doctest.h>
 
-#include "model/messages/incremental_alter_configs.h"
+#include "model/base/messages/incremental_alter_configs.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::configs_test {

@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "model/controller/controller.h"
-#include "model/messages/alter_partition.h"
-#include "model/messages/alter_partition_reassignments.h"
-#include "model/messages/broker_heartbeat.h"
-#include "model/messages/broker_registration.h"
-#include "model/messages/create_topics.h"
-#include "model/messages/incremental_alter_configs.h"
-#include "model/server/metadata_loader.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/messages/alter_partition_reassignments.h"
+#include "model/base/messages/broker_heartbeat.h"
+#include "model/base/messages/broker_registration.h"
+#include "model/base/messages/create_topics.h"
+#include "model/base/messages/incremental_alter_configs.h"
+#include "model/kafka/controller/controller.h"
+#include "model/kafka/server/metadata_loader.h"
 #include "tests/model/bench.h"
 
 namespace odradek::kafka::test {

@@ -1,9 +1,9 @@
 // Log directories of brokers (KIP-858).
 #include <doctest/doctest.h>
 
-#include "model/messages/assign_replicas_to_dirs.h"
-#include "model/messages/broker_heartbeat.h"
-#include "model/messages/broker_registration.h"
+#include "model/base/messages/assign_replicas_to_dirs.h"
+#include "model/base/messages/broker_heartbeat.h"
+#include "model/base/messages/broker_registration.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::directories_test {

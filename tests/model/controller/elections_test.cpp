@@ -1,10 +1,10 @@
 // Who leads a partition next.
 #include <doctest/doctest.h>
 
-#include "model/messages/alter_partition.h"
-#include "model/messages/elect_leaders.h"
-#include "model/messages/incremental_alter_configs.h"
-#include "model/observations/controller.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/messages/elect_leaders.h"
+#include "model/base/messages/incremental_alter_configs.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::elections_test {

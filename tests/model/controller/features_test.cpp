@@ -1,10 +1,10 @@
 // Feature levels, and what eligible leader replicas change (KIP-966).
 #include <doctest/doctest.h>
 
-#include "model/messages/broker_registration.h"
-#include "model/messages/incremental_alter_configs.h"
-#include "model/messages/update_features.h"
-#include "model/observations/controller.h"
+#include "model/base/messages/broker_registration.h"
+#include "model/base/messages/incremental_alter_configs.h"
+#include "model/base/messages/update_features.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::features_test {

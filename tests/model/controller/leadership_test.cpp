@@ -1,13 +1,13 @@
 // Who is the active controller: what it decides, what is committed of it, what a standby says.
 #include <doctest/doctest.h>
 
-#include "model/messages/alter_partition.h"
-#include "model/messages/broker_heartbeat.h"
-#include "model/messages/broker_registration.h"
-#include "model/messages/create_topics.h"
-#include "model/messages/elect_leaders.h"
-#include "model/messages/init_producer_id.h"
-#include "model/observations/controller.h"
+#include "model/base/messages/alter_partition.h"
+#include "model/base/messages/broker_heartbeat.h"
+#include "model/base/messages/broker_registration.h"
+#include "model/base/messages/create_topics.h"
+#include "model/base/messages/elect_leaders.h"
+#include "model/base/messages/transactions/init_producer_id.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::leadership_test {

@@ -1,9 +1,9 @@
 // Replicas move to other brokers (KIP-455).
 #include <doctest/doctest.h>
 
-#include "model/messages/incremental_alter_configs.h"
-#include "model/messages/list_partition_reassignments.h"
-#include "model/observations/controller.h"
+#include "model/base/messages/incremental_alter_configs.h"
+#include "model/base/messages/list_partition_reassignments.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::reassignment_test {

@@ -1,10 +1,10 @@
 // Brokers register, are heard from, are fenced and shut down.
 #include <doctest/doctest.h>
 
-#include "model/messages/broker_heartbeat.h"
-#include "model/messages/broker_registration.h"
-#include "model/messages/unregister_broker.h"
-#include "model/observations/controller.h"
+#include "model/base/messages/broker_heartbeat.h"
+#include "model/base/messages/broker_registration.h"
+#include "model/base/messages/unregister_broker.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::registration_test {

@@ -1,10 +1,10 @@
 // Topics are created, deleted and get more partitions.
 #include <doctest/doctest.h>
 
-#include "model/messages/create_partitions.h"
-#include "model/messages/create_topics.h"
-#include "model/messages/delete_topics.h"
-#include "model/observations/controller.h"
+#include "model/base/messages/create_partitions.h"
+#include "model/base/messages/create_topics.h"
+#include "model/base/messages/delete_topics.h"
+#include "model/base/observations/controller.h"
 #include "tests/model/controller/controller_bench.h"
 
 namespace odradek::tests::topics_test {

@@ -2,11 +2,11 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "model/base/words/configuration.h"
+#include "model/base/words/controller.h"
+#include "model/base/words/matter.h"
+#include "model/base/words/partition.h"
 #include "model/cluster/process_names.h"
-#include "model/words/configuration.h"
-#include "model/words/controller.h"
-#include "model/words/matter.h"
-#include "model/words/partition.h"
 
 namespace odradek::tests::words_test {
 

@@ -1,6 +1,6 @@
 // What a broker's threads take, by arithmetic alone: requests come, and the machine says when they
 // are done.
-#include "model/machine/broker_machine.h"
+#include "model/kafka/machine/broker_machine.h"
 
 #include <doctest/doctest.h>
 

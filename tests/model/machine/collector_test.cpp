@@ -1,5 +1,5 @@
 // Pauses of garbage collection: how often by traffic and heap, how long by the collector.
-#include "model/machine/collector.h"
+#include "model/kafka/machine/collector.h"
 
 #include <doctest/doctest.h>
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "model/machine/broker_machine.h"
+#include "model/kafka/machine/broker_machine.h"
 #include "sim/containers/ref.h"
 
 namespace odradek::tests::fetch_machine_test {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/machine/broker_machine.h"
+#include "model/kafka/machine/broker_machine.h"
 #include "sim/containers/ref.h"
 
 namespace odradek::tests::heap_test {

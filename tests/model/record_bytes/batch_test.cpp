@@ -2,10 +2,10 @@
 
 #include <doctest/doctest.h>
 
-#include "model/record_bytes/batch_reader.h"
-#include "model/record_bytes/batch_writer.h"
-#include "model/record_bytes/control_record.h"
-#include "model/record_bytes/crc32c.h"
+#include "model/base/record_bytes/batch_reader.h"
+#include "model/base/record_bytes/batch_writer.h"
+#include "model/base/record_bytes/control_record.h"
+#include "model/base/record_bytes/crc32c.h"
 #include "tests/model/record_bytes/made_batches.h"
 
 namespace odradek::tests::batch_test {

@@ -2,9 +2,9 @@
 
 #include <doctest/doctest.h>
 
-#include "model/record_bytes/compression.h"
-#include "model/record_bytes/compression_model.h"
-#include "model/record_bytes/record_writer.h"
+#include "model/base/record_bytes/compression.h"
+#include "model/base/record_bytes/compression_model.h"
+#include "model/base/record_bytes/record_writer.h"
 #include "sim/random/words.h"
 
 namespace odradek::tests::compression_test {

@@ -4,11 +4,11 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "model/group/consumer_group_records.h"
-#include "model/group/group_records.h"
-#include "model/record_bytes/big_endian.h"
-#include "model/record_bytes/coordinator_messages.h"
-#include "model/transaction/transaction_log.h"
+#include "model/base/record_bytes/big_endian.h"
+#include "model/base/record_bytes/coordinator_messages.h"
+#include "model/kafka/group/consumer_group_records.h"
+#include "model/kafka/group/group_records.h"
+#include "model/kafka/transaction/transaction_log.h"
 
 namespace odradek::tests::coordinator_messages_test {
 

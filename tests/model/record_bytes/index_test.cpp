@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
-#include "model/record_bytes/big_endian.h"
-#include "model/record_bytes/crc32c.h"
-#include "model/record_bytes/index_reader.h"
+#include "model/base/record_bytes/big_endian.h"
+#include "model/base/record_bytes/crc32c.h"
+#include "model/base/record_bytes/index_reader.h"
 
 namespace odradek::tests::index_test {
 

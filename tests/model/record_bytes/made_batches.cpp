@@ -1,6 +1,6 @@
 #include "tests/model/record_bytes/made_batches.h"
 
-#include "model/record_bytes/control_record.h"
+#include "model/base/record_bytes/control_record.h"
 
 namespace odradek::kafka::test {
 

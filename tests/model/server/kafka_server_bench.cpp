@@ -4,7 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/process/owners.h"
+#include "model/base/process/owners.h"
 
 namespace odradek::kafka::test {
 

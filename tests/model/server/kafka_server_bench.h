@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/server/kafka_server.h"
-#include "model/zookeeper/server.h"
+#include "model/kafka/server/kafka_server.h"
+#include "model/kafka/zk/zookeeper/server.h"
 #include "tests/model/bench.h"
 
 namespace odradek::kafka::test {

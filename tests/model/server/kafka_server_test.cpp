@@ -2,8 +2,8 @@
 // leaves. Compared with a real 3.9.1.
 #include <doctest/doctest.h>
 
-#include "model/messages/metadata.h"
-#include "model/metadata/zk_data.h"
+#include "model/base/messages/metadata.h"
+#include "model/kafka/metadata/zk_data.h"
 #include "tests/model/server/kafka_server_bench.h"
 
 namespace odradek::tests::kafka_server_test {

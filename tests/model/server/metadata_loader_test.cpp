@@ -1,4 +1,4 @@
-#include "model/server/metadata_loader.h"
+#include "model/kafka/server/metadata_loader.h"
 
 #include <doctest/doctest.h>
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/server/replica_assignment.h"
+#include "model/kafka/server/replica_assignment.h"
 
 namespace odradek::tests::replica_assignment_test {
 

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "model/process/owners.h"
+#include "model/base/process/owners.h"
 #include "sim/engine/engine_impl.h"
 
 template class odradek::sim::Engine<odradek::kafka::test::ControllerWorldModel>;

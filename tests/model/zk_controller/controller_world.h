@@ -12,9 +12,9 @@
 #include <variant>
 #include <vector>
 
-#include "model/messages/any.h"
-#include "model/zk_controller/kafka_controller.h"
-#include "model/zookeeper/server.h"
+#include "model/base/messages/any.h"
+#include "model/kafka/zk/zk_controller/kafka_controller.h"
+#include "model/kafka/zk/zookeeper/server.h"
 #include "sim/engine/engine.h"
 
 namespace odradek::kafka::test {

@@ -4,8 +4,8 @@
 
 #include <doctest/doctest.h>
 
-#include "model/observations/controller.h"
-#include "model/protocol/list_of_brokers.h"
+#include "model/base/observations/controller.h"
+#include "model/base/protocol/list_of_brokers.h"
 
 namespace odradek::tests::partition_control_test {
 

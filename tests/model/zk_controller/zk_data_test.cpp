@@ -1,5 +1,5 @@
 // What Kafka keeps in ZooKeeper: its text, and what a reader gets back.
-#include "model/metadata/zk_data.h"
+#include "model/kafka/metadata/zk_data.h"
 
 #include <doctest/doctest.h>
 

@@ -10,11 +10,11 @@
 #include <variant>
 #include <vector>
 
+#include "model/base/process/owners.h"
 #include "model/check/metadata/ensemble.h"
 #include "model/check/verdicts.h"
-#include "model/process/owners.h"
-#include "model/zookeeper/client.h"
-#include "model/zookeeper/server.h"
+#include "model/kafka/zk/zookeeper/client.h"
+#include "model/kafka/zk/zookeeper/server.h"
 #include "sim/engine/engine.h"
 
 namespace odradek::zookeeper::test {

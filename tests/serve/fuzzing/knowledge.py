@@ -47,7 +47,7 @@ class Subject:
 
 
 def predicted_topic_id(index):
-    """Like uuid_of() in model/protocol/topic_uuid.h, for runs without responses."""
+    """Like uuid_of() in model/base/protocol/topic_uuid.h, for runs without responses."""
     def mix(word):
         word = (word ^ word >> 30) * 0xBF58476D1CE4E5B9 % 2**64
         word = (word ^ word >> 27) * 0x94D049BB133111EB % 2**64

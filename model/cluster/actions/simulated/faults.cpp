@@ -1,7 +1,7 @@
 #include "model/cluster/actions/simulated/faults.h"
 
+#include "model/base/process/remote_store_faults.h"
 #include "model/cluster/making/qualities.h"
-#include "model/process/remote_store_faults.h"
 
 namespace odradek::kafka {
 

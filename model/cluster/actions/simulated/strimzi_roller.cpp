@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "model/config/server_config.h"
-#include "model/controller/decision.h"
+#include "model/base/config/server_config.h"
+#include "model/kafka/controller/decision.h"
 
 namespace odradek::kafka {
 

@@ -3,7 +3,7 @@
 #include "model/cluster/actions/simulated/strimzi_roller.h"
 #include "model/cluster/making/kraft_servers.h"
 #include "model/cluster/making/zookeeper_servers.h"
-#include "model/metadata/zk_data.h"
+#include "model/kafka/metadata/zk_data.h"
 
 namespace odradek::kafka {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "model/protocol/types.h"
+#include "model/base/protocol/types.h"
 #include "sim/time.h"
 
 namespace odradek::kafka {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/protocol/list_of_brokers.h"
+#include "model/base/protocol/list_of_brokers.h"
 
 namespace odradek::kafka {
 

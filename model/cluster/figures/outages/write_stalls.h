@@ -9,9 +9,9 @@
 #include <optional>
 #include <vector>
 
+#include "model/base/observations/clients.h"
+#include "model/base/observations/replicas.h"
 #include "model/cluster/figures/outages/outage.h"
-#include "model/observations/clients.h"
-#include "model/observations/replicas.h"
 
 namespace odradek::kafka {
 

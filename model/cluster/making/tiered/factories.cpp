@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "model/broker/tiered/remote_log_manager.h"
+#include "model/base/protocol/remote_log_metadata.h"
 #include "model/cluster/making/tiered_storage.h"
-#include "model/protocol/remote_log_metadata.h"
+#include "model/kafka/broker/tiered/remote_log_manager.h"
+#include "model/kafka/tiered/remote_store.h"
 #include "model/scenario/scenario.h"
-#include "model/tiered/remote_store.h"
 
 namespace odradek::kafka {
 

@@ -1,0 +1,155 @@
+#include "model/analysis/explain/repeated_work.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/analysis/explain/deed_words.h"
+#include "model/analysis/explain/each_fact.h"
+#include "model/check/verdicts.h"
+
+namespace odradek::kafka::explain {
+
+namespace {
+
+using Fact = RepeatedWork::Fact;
+
+class Watch {
+public:
+    Watch(Cluster& cluster, std::string group) : cluster_(cluster), group_(std::move(group)) {}
+
+    RepeatedWork const& found() const { return found_; }
+
+    // What was done to clients: a kill tells nobody.
+    void take_deeds()
+    {
+        for (; deeds_ < cluster_.deeds().size(); ++deeds_) {
+            Deed const& deed = cluster_.deeds()[deeds_];
+            for (std::string const& name : processes_of(deed, cluster_)) {
+                done_to_[name] = now("{}", words_of(deed, cluster_));
+                done_to_[name].deed = true;
+            }
+        }
+    }
+
+    void see(Observation const& fact)
+    {
+        if (!found_.facts.empty())
+            return;
+        if (auto const* committed = get_if<OffsetCommitted>(&fact)) {
+            of(committed->group, committed->partition).committed =
+                now("offset {} of {} is committed", committed->offset.value,
+                    partition(committed->partition));
+        } else if (auto const* assigned = get_if<PartitionsAssigned>(&fact)) {
+            for (TopicPartition const id : assigned->added)
+                of(assigned->group, id).assigned =
+                    now("{} is assigned {} in generation {}", client(assigned->client),
+                        partition(id), assigned->generation);
+        } else if (auto const* revoked = get_if<PartitionsRevoked>(&fact)) {
+            for (TopicPartition const id : revoked->partitions)
+                of(revoked->group, id).given_up =
+                    now("{} revokes {}", client(revoked->client), partition(id));
+        } else if (auto const* lost = get_if<PartitionsLost>(&fact)) {
+            for (TopicPartition const id : lost->partitions)
+                of(lost->group, id).given_up =
+                    now("{} has lost {}", client(lost->client), partition(id));
+        } else if (auto const* begins = get_if<PositionFromCommitted>(&fact)) {
+            of(begins->group, begins->partition).begins =
+                now("{} resumes {} at the group's committed offset, {}", client(begins->client),
+                    partition(begins->partition), begins->offset.value);
+        } else if (auto const* done = get_if<RecordsProcessed>(&fact)) {
+            processed(*done);
+        }
+    }
+
+private:
+    struct Work {
+        std::uint32_t client{0};
+        std::int64_t from{0};
+        std::int64_t to{0};
+        Fact fact;
+        std::optional<Fact> committed;  // By then.
+    };
+    struct Partition {
+        std::vector<Work> works;
+        std::optional<Fact> committed;
+        std::optional<Fact> given_up;
+        std::optional<Fact> assigned;
+        std::optional<Fact> begins;
+    };
+
+    std::string client(std::uint32_t number) const { return cluster_.names().client(number); }
+    std::string partition(TopicPartition id) const { return cluster_.names().partition(id); }
+    Partition& of(std::string const& group, TopicPartition id) { return partitions_[{group, id}]; }
+    template <class... Parts>
+    Fact now(fmt::format_string<Parts...> text, Parts&&... parts) const
+    {
+        return {cluster_.engine().last().event.seq,
+                fmt::format(text, std::forward<Parts>(parts)...),
+                cluster_.engine().events_handled(), false, cluster_.now()};
+    }
+
+    void processed(RecordsProcessed const& now_done)
+    {
+        if (!group_.empty() && group_ != now_done.group)
+            return;
+        Partition& known = of(now_done.group, now_done.partition);
+        std::string const where = partition(now_done.partition);
+        std::string const offsets = check::offsets_text(now_done.from.value, now_done.to.value);
+        Fact const fact = now("{} has processed {} of {}", client(now_done.client), offsets, where);
+        auto const before =
+            std::find_if(known.works.rbegin(), known.works.rend(), [&](Work const& work) {
+                return work.from < now_done.to.value && now_done.from.value < work.to;
+            });
+        if (before == known.works.rend() || now_done.from == now_done.to) {
+            known.works.push_back(
+                {now_done.client, now_done.from.value, now_done.to.value, fact, known.committed});
+            return;
+        }
+        found_.partition = where;
+        auto const add = [&](std::optional<Fact> const& one) {
+            if (one && one->when > before->fact.when)
+                found_.facts.push_back(*one);
+        };
+        if (before->committed)
+            found_.facts.push_back(*before->committed);
+        found_.facts.push_back(before->fact);
+        add(known.committed);
+        add(known.given_up);
+        if (auto const deed = done_to_.find(client(before->client)); deed != done_to_.end())
+            add(deed->second);
+        add(known.assigned);
+        add(known.begins);
+        found_.facts.push_back({fact.event,
+                                fact.words + " again, because no later offset was committed",
+                                fact.when, false, fact.time});
+        std::stable_sort(found_.facts.begin(), found_.facts.end(),
+                         [](Fact const& a, Fact const& b) { return a.when < b.when; });
+    }
+
+    Cluster& cluster_;
+    std::string group_;
+    RepeatedWork found_;
+    std::map<std::pair<std::string, TopicPartition>, Partition> partitions_;
+    std::size_t deeds_{0};
+    std::map<std::string, Fact> done_to_;  // By process: the last time.
+};
+
+}  // namespace
+
+RepeatedWork first_repeated(Cluster& cluster, std::string const& group)
+{
+    Watch watch(cluster, group);
+    for_each_event(cluster, [&] {
+        watch.take_deeds();
+        if (cluster.engine().last().to_process)
+            for (Observation const& fact : cluster.engine().observations())
+                watch.see(fact);
+    });
+    return watch.found();
+}
+
+}  // namespace odradek::kafka::explain

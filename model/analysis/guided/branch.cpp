@@ -1,0 +1,219 @@
+#include "model/analysis/guided/branch.h"
+
+#include "model/analysis/guided/admission.h"
+#include "model/analysis/guided/moves.h"
+#include "model/cluster/actions/sequencer.h"
+#include "model/cluster/process.h"
+#include "model/cluster/steps/selection.h"
+
+namespace odradek::kafka::guided {
+
+using namespace sim::literals;
+
+Branch::Branch(Context context, Plan const& plan, Cluster const& start)
+    : context_(context),
+      plan_(plan),
+      cluster_(start),
+      extended_(std::make_shared<Scenario>(cluster_.scenario())),
+      path_(std::make_shared<Path>()),
+      episodes_left_(plan.episodes),
+      next_move_(plan.episodes > 0 ? plan.branch : sim::Instant::never()),
+      focus_(plan.focus),
+      last_decision_(cluster_.engine().node_count())
+{
+    for (Move const& move : plan.suffix)
+        pending_.emplace(move.at, move);
+}
+
+bool Branch::step()
+{
+    constexpr std::uint64_t steps_per_poll = 4096;
+    if (steps_++ % steps_per_poll == 0 && context_.stop && context_.stop())
+        stopped_ = true;
+    return !stopped_ && cluster_.step();
+}
+
+bool Branch::replay_prefix()
+{
+    for (Move const& move : plan_.prefix)
+        schedule(move);
+    cluster_.lengthen_timeline(extended_);  // Skips the steps that the snapshot already has.
+    disk_repairs_.erase(disk_repairs_.begin(), disk_repairs_.lower_bound(plan_.branch));
+    while (cluster_.next_event_time() < plan_.branch && step()) {
+    }
+    return !stopped_;
+}
+
+bool Branch::finish()
+{
+    cluster_.engine().output().track_coverage();
+    while (cluster_.now() < cluster_.heal_time() && !cluster_.over()) {
+        if (act())
+            continue;
+        if (!step())
+            break;
+        if (cluster_.engine().last().to_process && cluster_.now() < context_.window.until)
+            observe();
+    }
+    while (step()) {
+    }
+    return !stopped_;
+}
+
+void Branch::schedule(Move move)
+{
+    Verb const verb = move.action.verb;
+    if (move.action.lasts &&
+        (verb == Verb::disk || verb == Verb::disk_fail || verb == Verb::disk_full))
+        for (NodeId const node : move.impact.touched)
+            disk_repairs_.emplace(move.end() + 1_ns, node);
+    extended_->timeline.push_back(move.step());
+    path_->moves.push_back(std::move(move));
+}
+
+// Makes at most one move before the next event. Returns false if none is due.
+bool Branch::act()
+{
+    sim::Instant const never = sim::Instant::never();
+    sim::Instant const repair = disk_repairs_.empty() ? never : disk_repairs_.begin()->first;
+    sim::Instant const pending = pending_.empty() ? never : pending_.begin()->first;
+    sim::Instant const due = std::min({repair, pending, next_move_});
+    // Simultaneous events run in the order of their creation, which differs when the move is read
+    // from a file. A move therefore gets a nanosecond of its own.
+    sim::Instant const at = std::max(due, cluster_.now() + 1_ns);
+    if (at >= cluster_.next_event_time() || at >= cluster_.heal_time())
+        return false;
+    std::size_t const before = path_->moves.size();
+    if (due == repair) {
+        restart_if_halted(disk_repairs_.extract(disk_repairs_.begin()).mapped(), at);
+    } else if (due == pending) {
+        Move move = std::move(pending_.extract(pending_.begin()).mapped());
+        move.at = at;
+        if (at < context_.window.until &&
+            is_admitted(move, path_->moves, cluster_, context_.searched, context_.limit))
+            schedule(std::move(move));
+    } else if (is_between_episodes_) {
+        is_between_episodes_ = plan_.awaits_recovery && !has_recovered(cluster_.situation());
+        next_move_ = at + context_.random.between(100_ms, 2_s);
+        if (!is_between_episodes_)
+            arm_trigger();
+    } else {
+        if (at < context_.window.until)
+            add_random_move(at);
+        plan_next_move(at);
+    }
+    if (path_->moves.size() != before)
+        cluster_.lengthen_timeline(extended_);
+    return true;
+}
+
+void Branch::add_random_move(sim::Instant at)
+{
+    constexpr int attempts = 12;
+    Random& random = context_.random;
+    Situation const now = cluster_.situation();
+    for (int attempt = 0; attempt < attempts; ++attempt) {
+        sim::Duration const length =
+            random.percent(15) ? random.between(50_ms, 2_s)
+                               : random.between(plan_.longest_fault / 4, plan_.longest_fault);
+        std::optional<Move> move =
+            draw_move({random.weighted(plan_.weights), at, length, focus_},
+                      {context_.searched, now.engine, now.roster, now.names}, random);
+        if (!move || !is_admitted(*move, path_->moves, cluster_, context_.searched, context_.limit))
+            continue;
+        episode_end_ = std::max({episode_end_, move->end(), at + length / 2});
+        // Operators move a leader by reordering the replicas and starting an election.
+        if (move->action.verb == Verb::reassign && random.percent(60))
+            pending_.emplace(
+                at + random.between(20_ms, 1_s),
+                Move{{}, {.verb = Verb::elect_leaders, .with = ElectLeadersDetails{}}, {}});
+        return schedule(*std::move(move));
+    }
+}
+
+void Branch::plan_next_move(sim::Instant after)
+{
+    Random& random = context_.random;
+    if (moves_left_ == 0) {
+        --episodes_left_;
+        moves_left_ = plan_.episode_size - random.below(1 + plan_.episode_size / 3);
+    }
+    --moves_left_;
+    next_move_ = armed_from_ = sim::Instant::never();
+    if ((moves_left_ == 0 && episodes_left_ == 0) || after >= context_.window.until)
+        return;
+    if (moves_left_ > 0 && random.percent(35)) {  // A burst on the same participants.
+        next_move_ = after + random.between(8_ms, 2_s);
+        return;
+    }
+    focus_ = {.partition = focus_.partition};
+    sim::Instant const end = std::max(episode_end_, after);
+    is_between_episodes_ = moves_left_ == 0;
+    if (is_between_episodes_) {
+        next_move_ = end + random.between(200_ms, 6_s);
+        return;
+    }
+    if (random.percent(35))
+        next_move_ = end + random.between(1_ms, 1_s);  // During the recovery.
+    else
+        next_move_ = after + (end - after) / 1000 * static_cast<std::int64_t>(random.below(1000));
+    arm_trigger();
+}
+
+// Most moves wait a little longer, for a signal.
+void Branch::arm_trigger()
+{
+    if (waits_for_trigger() || context_.random.percent(65))
+        armed_from_ = std::exchange(next_move_, next_move_ + 4_s);
+}
+
+// As under ordinary chaos, a server that halted because of a disk fault starts when it ends.
+void Branch::restart_if_halted(NodeId node, sim::Instant at)
+{
+    Situation const now = cluster_.situation();
+    ProcessStates::State const& process = cluster_.timeline().processes[node];
+    if (now.roster.is_server(node) && !now.engine.running(node) && !process.must_stay_down() &&
+        !process.supervision.restart_at && now.engine.has_power(now.engine.host_of(node)))
+        schedule({at, {.verb = Verb::restart, .target = selector_of({node}, now)}, {}});
+}
+
+// Frequent signals would otherwise trigger nearly all moves.
+bool Branch::triggers(std::size_t signal)
+{
+    if (cluster_.now() < armed_from_)
+        return false;
+    return waits_for_trigger() ? signal == plan_.trigger
+                               : context_.random.below(8 * occurrences_[signal].count) == 0;
+}
+
+void Branch::observe()
+{
+    collect_signals(cluster_, signals_);
+    sim::Instant const now = cluster_.now();
+    std::size_t& last_decision = last_decision_[cluster_.engine().last().node.value];
+    for (Signal const& signal : signals_) {
+        std::size_t const number = context_.archive.number_of(signal.key);
+        if (number >= occurrences_.size())
+            occurrences_.resize(number + 1);
+        Occurrences& seen = occurrences_[number];
+        ++seen.count;
+        if (triggers(number)) {
+            focus_ = focus_of(cluster_, signals_);
+            next_move_ = now;
+            armed_from_ = sim::Instant::never();
+        }
+        // Frequent signals are sampled, because a context costs about as much as an event.
+        if (seen.count <= 8 || now >= seen.next_sample) {
+            seen.next_sample = now + 1_s;
+            std::uint64_t const context =
+                signal.partition ? partition_state(cluster_.situation(), *signal.partition)
+                                 : last_decision;
+            visits_.push_back(
+                {path_, now, path_->moves.size(), number, context, focus_of(cluster_, signals_)});
+        }
+        if (signal.is_decision)
+            last_decision = number;
+    }
+}
+
+}  // namespace odradek::kafka::guided

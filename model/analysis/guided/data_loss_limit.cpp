@@ -1,0 +1,104 @@
+#include "model/analysis/guided/data_loss_limit.h"
+
+#include <algorithm>
+
+#include "model/cluster/faults/chaos_budget.h"
+#include "model/cluster/process.h"
+#include "model/cluster/steps/selection.h"
+#include "model/kafka/controller/decision.h"
+
+namespace odradek::kafka::guided {
+
+namespace {
+
+// The controller cannot tell such a stop from a power loss, and removes the broker from the ELR. A
+// shutdown is unclean too if it is still waiting for the controller or the disk at the restart.
+bool may_stop_uncleanly(Verb verb)
+{
+    return discards_data(verb) || verb == Verb::crash || verb == Verb::restart ||
+           verb == Verb::shutdown || verb == Verb::disk_fail || verb == Verb::disk_full;
+}
+
+bool has_full_isrs(Situation const& cluster)
+{
+    bool full = true;
+    cluster.image().for_each_partition([&](TopicPartition, PartitionRegistration const& partition) {
+        full = full && partition.has_leader() && partition.isr.size() == partition.replicas.size();
+    });
+    return full;
+}
+
+bool needs_exclusive_loss(Situation const& cluster, bool timeline_stops_brokers)
+{
+    MetadataImage const& image = cluster.image();
+    std::int32_t const by_default =
+        resolve_controller_config(cluster.scenario.run.kafka,
+                                  cluster.scenario.cluster.config_of_controller(0))
+            .min_insync_replicas;
+    bool is_protected = image.feature(elr_feature) > 0 && !timeline_stops_brokers;
+    bool has_unsafe_topic = false;
+    image.for_each_partition([&](TopicPartition id, PartitionRegistration const& partition) {
+        std::string const name = image.topic(id.topic)->name();
+        if (effective_min_isr(image, by_default, name, partition.replicas.size()) < 2) {
+            is_protected = false;
+            has_unsafe_topic = has_unsafe_topic || !name.starts_with("__");
+        }
+    });
+    return !is_protected && !has_unsafe_topic;
+}
+
+}  // namespace
+
+// One session to fence a broker, and one for a failover of the controller.
+DataLossLimit::DataLossLimit(Cluster const& baseline)
+    : recovery_time_(session_of_brokers(baseline.scenario()) * 2)
+{
+    Situation const cluster = baseline.situation();
+    sim::Chance unused(0);
+    bool stops_brokers = false;
+    for (Deed const& applied : baseline.deeds()) {
+        Sides sides;
+        for (Selector const& side : applied.action.between)
+            sides.push_back(Selection().resolve(side, cluster, unused));
+        auto const nodes = Selection().resolve(applied.action.target, cluster, unused);
+        Verb const verb = applied.action.verb;
+        Move step{applied.at, applied.action,
+                  impact_of(applied.action, nodes, sides, cluster.roster)};
+        stops_brokers = stops_brokers || may_stop_uncleanly(verb) || verb == Verb::clean_restart ||
+                        verb == Verb::rolling_restart;
+        // One stopped broker and one data loss leave a third replica intact.
+        if (discards_data(verb) || !sides.empty() || step.impact.impaired.size() > 1)
+            timeline_.push_back(std::move(step));
+    }
+    is_exclusive_ = needs_exclusive_loss(cluster, stops_brokers);
+}
+
+bool DataLossLimit::endangers(Move const& fault, Move const& loss, Roster const& roster) const
+{
+    std::vector<NodeId> const& victims = loss.impact.touched;
+    if (!discards_data(loss.action.verb) || fault.action.verb == Verb::remote_store ||
+        std::none_of(victims.begin(), victims.end(),
+                     [&](NodeId node) { return roster.is_broker(node); }))
+        return false;
+    return std::any_of(fault.impact.touched.begin(), fault.impact.touched.end(), [&](NodeId node) {
+        return is_exclusive_ ? roster.is_server(node)
+                             : may_stop_uncleanly(fault.action.verb) && roster.is_broker(node) &&
+                                   std::count(victims.begin(), victims.end(), node) == 0;
+    });
+}
+
+bool DataLossLimit::allows(Move const& move, std::vector<Move> const& earlier,
+                           Situation const& cluster) const
+{
+    auto const conflicts = [&](Move const& other) {
+        if (!endangers(move, other, cluster.roster) && !endangers(other, move, cluster.roster))
+            return false;
+        if (other.at > move.at)
+            return other.at < move.end() + recovery_time_;
+        return move.at < other.end() + recovery_time_ || !has_full_isrs(cluster);
+    };
+    return std::none_of(earlier.begin(), earlier.end(), conflicts) &&
+           std::none_of(timeline_.begin(), timeline_.end(), conflicts);
+}
+
+}  // namespace odradek::kafka::guided

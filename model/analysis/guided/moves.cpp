@@ -1,0 +1,353 @@
+#include "model/analysis/guided/moves.h"
+
+#include <array>
+
+#include "model/analysis/guided/targets.h"
+#include "model/cluster/deed.h"
+#include "model/cluster/process.h"
+#include "model/cluster/steps/selection.h"
+#include "model/scenario/extensions.h"
+
+namespace odradek::kafka::guided {
+
+using namespace sim::literals;
+
+namespace {
+
+class MoveBuilder {
+public:
+    using Result = std::optional<Move>;
+
+    MoveBuilder(MoveRequest const& request, Situation const& cluster, Random& random)
+        : at_(request.at),
+          remaining_(sim::Instant{} + cluster.scenario.run.duration - at_),
+          length_(std::min(request.length, remaining_)),
+          cluster_(cluster),
+          random_(random),
+          targets_{cluster, request.focus, random}
+    {
+    }
+
+    // -- Processes
+
+    Result crash() { return on_nodes(Verb::crash, targets_.servers()); }
+    Result shutdown() { return on_nodes(Verb::shutdown, targets_.servers()); }
+    Result pause() { return on_nodes(Verb::pause, targets_.process()); }
+    Result kill_client() { return on_nodes(Verb::kill_client, targets_.client()); }
+    Result close_client() { return on_nodes(Verb::shutdown, targets_.client()); }
+
+    // -- Network
+
+    Result isolate() { return on_nodes(Verb::isolate, targets_.process()); }
+    Result cut() { return on_link(Verb::partition, random_.percent(65)); }
+    Result hold() { return on_link(Verb::hold, false); }
+
+    Result slow_link()
+    {
+        action_.with = LinkDetails{{.latency = delay(random_.between(100_ms, 3_s))}};
+        return on_link(Verb::link, random_.percent(40));
+    }
+
+    // A few messages arrive after their sender has given up and used a new connection.
+    Result late_messages()
+    {
+        sim::Duration const latency = std::exchange(length_, random_.between(30_ms, 500_ms));
+        action_.with = LinkDetails{{.latency = delay(latency)}};
+        return on_link(Verb::link, false);
+    }
+
+    Result reset_connections()
+    {
+        action_.with =
+            LinkDetails{{.reset = Probability{random_.percent(65) ? 1'000'000'000 : 200'000'000}}};
+        return on_link(Verb::link, random_.percent(50));
+    }
+
+    // -- Disks
+
+    Result power_loss()
+    {
+        action_.with = PowerLossDetails{random_.pick(std::array{
+            PowerLoss::lose_unsynced, PowerLoss::lose_random_unsynced, PowerLoss::torn_tail})};
+        return on_nodes(Verb::power_loss, targets_.servers());
+    }
+
+    Result wipe_disk() { return on_nodes(Verb::disk_wipe, targets_.broker()); }
+
+    Result slow_disk()
+    {
+        action_.with = random_.percent(60)
+                           ? DiskDetails{.stall = true}
+                           : DiskDetails{.is = {.fsync = delay(random_.between(50_ms, 2_s))}};
+        return on_nodes(Verb::disk, targets_.server());
+    }
+
+    Result fail_directory()
+    {
+        NodeId const node = targets_.broker().front();
+        std::size_t const count =
+            cluster_.engine.process(node).as<Broker>()->replicas().directories().all().size();
+        if (count > 1)
+            action_.target.terms.push_back(
+                {.kind = SelectorKind::directory,
+                 .directory = static_cast<std::int32_t>(random_.below(count))});
+        else if (random_.percent(70))
+            return std::nullopt;  // The broker would just halt, much as in a crash.
+        return on_nodes(Verb::disk_fail, {node});
+    }
+
+    // -- Operator actions
+
+    Result elect_leaders()
+    {
+        return cluster_.image().imbalanced().empty()
+                   ? std::nullopt
+                   : operate(Verb::elect_leaders, ElectLeadersDetails{});
+    }
+
+    // Keeps the replication factor, and the number of replicas in each rack.
+    Result reassign()
+    {
+        std::optional<TopicPartition> const id = targets_.partition();
+        if (!id)
+            return std::nullopt;
+        PartitionRegistration const& partition = *cluster_.image().partition(*id);
+        std::string const topic = cluster_.image().topic(id->topic)->name();
+        if (!is_declared(topic))
+            return std::nullopt;
+        if (partition.reassigning() && random_.percent(50))
+            return operate(Verb::reassign, ReassignDetails{{}, topic, id->partition, true});
+        std::vector<std::int32_t> replicas;
+        for (BrokerId const replica : partition.replicas)
+            if (std::count(partition.adding.begin(), partition.adding.end(), replica) == 0)
+                replicas.push_back(replica.value);
+        if (replicas.empty())
+            return std::nullopt;
+        std::vector<std::int32_t> const before = replicas;
+        ClusterSpec const& spec = cluster_.scenario.cluster;
+        for (BrokerRegistration const& broker : cluster_.image().brokers()) {
+            std::int32_t& replaced = replicas[random_.below(replicas.size())];
+            if (!partition.has_replica(broker.id) && random_.percent(70) &&
+                spec.rack_of_broker(replaced) == spec.rack_of_broker(broker.id.value))
+                replaced = broker.id.value;
+        }
+        std::swap(replicas.front(), replicas[random_.below(replicas.size())]);
+        if (replicas == before)
+            return std::nullopt;
+        return operate(Verb::reassign, ReassignDetails{{{topic, id->partition, replicas}}});
+    }
+
+    Result delete_records()
+    {
+        std::optional<TopicPartition> const id = targets_.partition();
+        if (!id)
+            return std::nullopt;
+        std::string const topic = cluster_.image().topic(id->topic)->name();
+        Partition const* const leader =
+            cluster_.replica(cluster_.image().partition(*id)->leader, *id);
+        if (!is_declared(topic) || topic.starts_with("__") || leader == nullptr ||
+            !leader->topic().cleanup_policy.deletes ||
+            leader->log().high_watermark() <= leader->log().start())
+            return std::nullopt;
+        DeleteRecordsDetails details{.topic = topic, .partitions = {id->partition}};
+        std::int64_t const end = leader->log().high_watermark().value;
+        if (random_.percent(50))
+            details.before =
+                end - static_cast<std::int64_t>(random_.below(end - leader->log().start().value));
+        return operate(Verb::delete_records, details);
+    }
+
+    // -- Optional features
+
+    Result store_fault()
+    {
+        RemoteStoreDetails details;
+        details.stall = random_.percent(25);
+        details.outage = !details.stall;
+        if (random_.percent(30))
+            details.operations = {
+                random_.pick(std::array{RemoteOperation::copy, RemoteOperation::fetch,
+                                        RemoteOperation::fetch_index, RemoteOperation::remove})};
+        action_.with = details;
+        return on_nodes(Verb::remote_store,
+                        random_.percent(70) ? cluster_.roster.brokers() : targets_.broker());
+    }
+
+    Result move_replica()
+    {
+        std::optional<TopicPartition> const id = targets_.partition();
+        NodeId const node = targets_.broker().front();
+        Broker const& broker = *cluster_.engine.process(node).as<Broker>();
+        LogDirs const& dirs = broker.replicas().directories();
+        Partition const* const replica = id ? broker.replicas().partition(*id) : nullptr;
+        if (replica == nullptr || !cluster_.engine.running(node) || dirs.any_offline())
+            return std::nullopt;
+        std::string const topic = cluster_.image().topic(id->topic)->name();
+        auto const to = static_cast<std::uint32_t>(random_.below(dirs.all().size()));
+        // A move to the current directory cancels the move in progress.
+        if (!is_declared(topic) || dirs[to].is_cordoned(*broker.config().broker) ||
+            (to == replica->log().files().directory && !replica->move().cleaning_paused))
+            return std::nullopt;
+        return operate(Verb::move_replica,
+                       MoveReplicaDetails{topic, id->partition, broker.id().value,
+                                          static_cast<std::int32_t>(to), std::nullopt});
+    }
+
+    Result stall_or_fill_directory()
+    {
+        NodeId const node = targets_.broker().front();
+        Broker const& broker = *cluster_.engine.process(node).as<Broker>();
+        auto const index =
+            static_cast<std::int32_t>(random_.below(broker.replicas().directories().all().size()));
+        if (cluster_.scenario.storage.of_directory(broker.id().value, index).empty())
+            return std::nullopt;
+        action_.target.terms.push_back({.kind = SelectorKind::directory, .directory = index});
+        bool const stalls = random_.percent(60);
+        action_.with = stalls ? Details{DiskDetails{.stall = true}} : Details{DiskFullDetails{}};
+        return on_nodes(stalls ? Verb::disk : Verb::disk_full, {node});
+    }
+
+    // -- The scenario's own faults
+
+    Result chaos_fault(std::size_t index)
+    {
+        static constexpr sim::Site duration_site("guided.duration");
+        sim::Chance chance(random_.next());
+        action_ = cluster_.scenario.chaos->faults[index].action;
+        if (action_.lasts)
+            action_.lasts = DurationSpec::constant(std::clamp(
+                chance.sample(duration_site, 0, action_.lasts->distribution()), 1_ns, remaining_));
+        bool const is_for_client = action_.verb == Verb::kill_client ||
+                                   action_.verb == Verb::bounce || action_.verb == Verb::seek;
+        Nodes const there = is_for_client ? targets_.client() : targets_.server();
+        if (there.empty())
+            return std::nullopt;
+        Result move;
+        // A random selector gets several chances to choose the preferred target.
+        for (int attempt = 0; attempt < 4; ++attempt) {
+            Selection selection(0, there.front());
+            Nodes const nodes = selection.resolve(action_.target, cluster_, chance);
+            Sides sides;
+            for (Selector const& side : action_.between)
+                sides.push_back(selection.resolve(side, cluster_, chance));
+            move = resolved(nodes, sides);
+            if (!move || (move->action.target.empty() && !action_.target.empty()))
+                return std::nullopt;
+            if (without(there, move->impact.touched).empty())
+                break;
+        }
+        move->chaos_fault = index;
+        return move;
+    }
+
+private:
+    // A scenario file cannot name other topics in a step.
+    bool is_declared(std::string const& name) const
+    {
+        std::vector<Topic> const& topics = cluster_.scenario.topics;
+        return std::any_of(topics.begin(), topics.end(),
+                           [&](Topic const& topic) { return topic.name == name; });
+    }
+
+    // Healing does not speed up a message or flush that is in flight, so the fault ends earlier.
+    DurationSpec delay(sim::Duration wanted)
+    {
+        sim::Duration const drawn = std::min(wanted, remaining_ / 2);
+        length_ = std::min(length_, remaining_ - drawn);
+        return DurationSpec::constant(drawn);
+    }
+
+    Result on_nodes(Verb verb, Nodes const& nodes)
+    {
+        action_.verb = verb;
+        action_.lasts = DurationSpec::constant(length_);
+        return nodes.empty() ? std::nullopt : resolved(nodes, {});
+    }
+
+    Result on_link(Verb verb, bool symmetric)
+    {
+        action_.verb = verb;
+        action_.symmetric = symmetric;
+        action_.lasts = DurationSpec::constant(length_);
+        return resolved({}, targets_.link());
+    }
+
+    Result operate(Verb verb, Details details) const
+    {
+        return Move{at_, {.verb = verb, .with = std::move(details)}, {}};
+    }
+
+    Result resolved(Nodes const& nodes, Sides const& sides) const
+    {
+        Move move{at_, as_done(action_, nodes, sides, cluster_),
+                  impact_of(action_, nodes, sides, cluster_.roster)};
+        for (Selector const& side : move.action.between)
+            if (side.empty())
+                return std::nullopt;
+        return move;
+    }
+
+    sim::Instant at_;
+    sim::Duration remaining_;
+    sim::Duration length_;
+    Situation const& cluster_;
+    Random& random_;
+    Targets targets_;
+    Action action_;
+};
+
+struct BuiltInMove {
+    MoveBuilder::Result (MoveBuilder::*build)();
+    std::uint64_t weight;
+    bool joins_chaos{false};                    // It is also used beside the scenario's own faults.
+    bool (*applies)(Scenario const&){nullptr};  // Null: to every scenario.
+};
+
+constexpr std::array<BuiltInMove, 21> built_in_moves{{
+    {&MoveBuilder::crash, 16},
+    {&MoveBuilder::shutdown, 10},
+    {&MoveBuilder::pause, 12},
+    {&MoveBuilder::kill_client, 8},
+    {&MoveBuilder::close_client, 2},
+    {&MoveBuilder::isolate, 4},
+    {&MoveBuilder::cut, 16},
+    {&MoveBuilder::hold, 6},
+    {&MoveBuilder::slow_link, 8},
+    {&MoveBuilder::late_messages, 14},
+    {&MoveBuilder::reset_connections, 5},
+    {&MoveBuilder::power_loss, 8},
+    {&MoveBuilder::wipe_disk, 3},
+    {&MoveBuilder::slow_disk, 4},
+    {&MoveBuilder::fail_directory, 5},
+    {&MoveBuilder::elect_leaders, 5, true},
+    {&MoveBuilder::reassign, 8, true},
+    {&MoveBuilder::delete_records, 1},
+    {&MoveBuilder::store_fault, 16, false, uses_tiered_storage},
+    {&MoveBuilder::move_replica, 16, false, tracks_log_directories},
+    {&MoveBuilder::stall_or_fill_directory, 5, false, tracks_log_directories},
+}};
+
+}  // namespace
+
+std::vector<std::uint64_t> move_weights(Scenario const& searched)
+{
+    constexpr std::uint64_t chaos_fault_weight = 10;
+    std::size_t const faults = searched.chaos ? searched.chaos->faults.size() : 0;
+    std::vector<std::uint64_t> weights;
+    for (BuiltInMove const& move : built_in_moves) {
+        bool const applies = move.applies == nullptr || move.applies(searched);
+        weights.push_back(applies && (faults == 0 || move.joins_chaos) ? move.weight : 0);
+    }
+    weights.resize(weights.size() + faults, chaos_fault_weight);
+    return weights;
+}
+
+std::optional<Move> draw_move(MoveRequest const& request, Situation const& cluster, Random& random)
+{
+    MoveBuilder builder(request, cluster, random);
+    return request.kind < built_in_moves.size()
+               ? (builder.*built_in_moves[request.kind].build)()
+               : builder.chaos_fault(request.kind - built_in_moves.size());
+}
+
+}  // namespace odradek::kafka::guided

@@ -1,0 +1,30 @@
+// The random choice of a move's targets, with a preference for the participants in an event.
+#pragma once
+
+#include "model/analysis/guided/move.h"
+#include "model/analysis/guided/random.h"
+#include "model/cluster/situation.h"
+
+namespace odradek::kafka::guided {
+
+using Nodes = std::vector<NodeId>;
+
+// An empty result means that there is no such target.
+struct Targets {
+    Situation const& cluster;
+    Focus const& focus;
+    Random& random;
+
+    Nodes one_of(Nodes const& candidates) const;
+    Nodes broker() const { return one_of(cluster.roster.brokers()); }
+    Nodes server() const;
+    Nodes servers() const;  // Usually one.
+    Nodes client() const;   // A running one.
+    Nodes process() const;
+    Sides link() const;  // Senders and recipients.
+    std::optional<TopicPartition> partition() const;
+};
+
+Nodes without(Nodes nodes, Nodes const& removed);
+
+}  // namespace odradek::kafka::guided

@@ -1,0 +1,142 @@
+// What producers and consumers read of their configuration: the version's defaults and overrides
+// that have passed the checks of config/check.h. Times are Durations; `Duration::forever()` is
+// Kafka's 2^63-1 or unset.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/base/config/config_map.h"
+#include "model/base/config/keyed.h"
+#include "model/base/protocol/codec.h"
+#include "model/base/versions/version.h"
+#include "sim/time.h"
+
+namespace odradek::kafka {
+
+enum class Acks : std::int8_t { none = 0, leader = 1, all = -1 };
+
+// partitioner.class.
+enum class PartitionerClass : std::uint8_t {
+    built_in,        // None: by key, else sticky and adaptive (KIP-794).
+    sticky,          // DefaultPartitioner: by key, else one partition a batch (KIP-480).
+    uniform_sticky,  // UniformStickyPartitioner: the same, whatever the key.
+    round_robin,     // RoundRobinPartitioner.
+};
+// By the class's name, with or without its package; nothing: there is none.
+std::optional<PartitionerClass> partitioner_class_of(std::string_view name);
+
+// Which topics a client may have created by asking for metadata of them.
+struct TopicsByAsking {
+    struct Topic {
+        std::string name;
+        sim::Instant from;
+    };
+    std::vector<Topic> unseen;
+    bool once_seen{false};  // And each that it has known, when it is there no more.
+};
+
+// How long a client keeps what is of no use to it.
+struct ClientPatience {
+    sim::Duration connections_max_idle{sim::Duration::forever()};
+    bool rebootstraps{true};  // metadata.recovery.strategy (KIP-899)
+    sim::Duration rebootstrap_trigger{sim::Duration::forever()};  // Without metadata (KIP-1102).
+};
+
+struct ClientKeys {
+    sim::Duration request_timeout;
+    sim::Duration retry_backoff;
+    sim::Duration retry_backoff_max;
+    sim::Duration metadata_max_age;
+    sim::Duration reconnect_backoff;
+    sim::Duration reconnect_backoff_max;
+    sim::Duration socket_connection_setup_timeout;
+    sim::Duration socket_connection_setup_timeout_max;
+};
+KEYED(ClientKeys, request_timeout, retry_backoff, retry_backoff_max, metadata_max_age,
+      reconnect_backoff, reconnect_backoff_max, socket_connection_setup_timeout,
+      socket_connection_setup_timeout_max)
+
+struct ProducerKeys {
+    Acks acks;
+    bool enable_idempotence;  // After Kafka's rule that a conflicting setting silently switches it
+                              // off.
+    std::int32_t batch_size;
+    sim::Duration linger;
+    std::int64_t buffer_memory;
+    sim::Duration max_block;
+    std::int32_t max_request_size;
+    std::int32_t max_in_flight_requests_per_connection;
+    std::int32_t retries;
+    sim::Duration delivery_timeout;
+    sim::Duration metadata_max_idle;
+    bool partitioner_ignore_keys;
+    bool partitioner_adaptive_partitioning_enable;
+    sim::Duration partitioner_availability_timeout;  // 0: off.
+    std::string transactional_id;                    // Empty: no transactions.
+    sim::Duration transaction_timeout;
+};
+KEYED(ProducerKeys, acks, enable_idempotence, batch_size, linger, buffer_memory, max_block,
+      max_request_size, max_in_flight_requests_per_connection, retries, delivery_timeout,
+      metadata_max_idle, partitioner_ignore_keys, partitioner_adaptive_partitioning_enable,
+      partitioner_availability_timeout, transactional_id, transaction_timeout)
+
+struct ProducerConfig : ClientKeys, ProducerKeys {
+    Codec compression{};  // compression.type
+    PartitionerClass partitioner{PartitionerClass::built_in};
+    ClientPatience patience;
+    TopicsByAsking creates;
+    std::optional<sim::Duration> send_call;  // What one send() takes on its application's machine.
+};
+
+enum class AutoOffsetReset : std::uint8_t { earliest, latest, none, by_duration };
+enum class IsolationLevel : std::uint8_t { read_uncommitted, read_committed };
+
+struct ConsumerKeys {
+    IsolationLevel isolation_level;
+    std::int32_t fetch_min_bytes;
+    std::int32_t fetch_max_bytes;
+    sim::Duration fetch_max_wait;
+    std::int32_t max_partition_fetch_bytes;
+    std::int32_t max_poll_records;
+    sim::Duration default_api_timeout;
+    std::string client_rack;  // Empty: none.
+    bool allow_auto_create_topics;
+    // -- In a group.
+    std::string group_instance_id;  // Empty: a dynamic member.
+    sim::Duration session_timeout;
+    sim::Duration heartbeat_interval;
+    sim::Duration max_poll_interval;
+    bool enable_auto_commit;
+    sim::Duration auto_commit_interval;
+};
+KEYED(ConsumerKeys, isolation_level, fetch_min_bytes, fetch_max_bytes, fetch_max_wait,
+      max_partition_fetch_bytes, max_poll_records, default_api_timeout, client_rack,
+      allow_auto_create_topics, group_instance_id, session_timeout, heartbeat_interval,
+      max_poll_interval, enable_auto_commit, auto_commit_interval)
+
+struct ConsumerConfig : ClientKeys, ConsumerKeys {
+    AutoOffsetReset auto_offset_reset{};
+    sim::Duration auto_offset_reset_duration;  // With by_duration: so long ago (KIP-1106).
+    std::vector<std::string> assignors;        // partition.assignment.strategy, the best first.
+    bool consumer_protocol{false};             // group.protocol=consumer (KIP-848).
+    std::string remote_assignor;               // Of the broker; empty: which one does not matter.
+    bool broker_matches_topics{true};  // What a subscription's expression stands for; since 4.0.
+    bool leave_group_on_close{true};
+    bool leave_group_on_poll_timeout{true};
+    // poll() gives nothing out before it is known where to read each partition; under KIP-848 until
+    // poll() does nothing itself any more (AsyncPollEvent, since 4.2).
+    bool poll_waits_for_positions{true};
+    bool share_explicit_acknowledgement{false};  // share.acknowledgement.mode=explicit
+    bool share_record_limit{false};              // share.acquire.mode=record_limit
+    ClientPatience patience;
+    TopicsByAsking creates;
+};
+
+ProducerConfig resolve_producer_config(KafkaVersion version, ConfigMap const& overrides);
+ConsumerConfig resolve_consumer_config(KafkaVersion version, ConfigMap const& overrides);
+
+}  // namespace odradek::kafka

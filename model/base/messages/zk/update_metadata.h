@@ -1,0 +1,74 @@
+// UpdateMetadata (API key 6, until 4.0). The controller of a ZooKeeper cluster tells every broker
+// who is there and who leads what; brokers answer clients from it.
+#pragma once
+
+#include <vector>
+
+#include "model/base/messages/zk/leader_and_isr.h"
+#include "sim/containers/ref.h"
+
+namespace odradek::kafka {
+
+struct UpdateMetadataResponse {
+    Error error{Error::none};
+
+    bool operator==(UpdateMetadataResponse const&) const = default;
+};
+DESCRIBE(UpdateMetadataResponse, error)
+
+struct UpdateMetadataPartition {
+    static constexpr BrokerId leader_during_delete{-2};  // It is to be forgotten.
+
+    TopicPartition partition;
+    Epoch controller_epoch;
+    BrokerId leader{no_broker};
+    Epoch leader_epoch;
+    std::vector<BrokerId> isr;
+    PartitionEpoch partition_epoch;
+    std::vector<BrokerId> replicas;
+
+    bool operator==(UpdateMetadataPartition const&) const = default;
+};
+DESCRIBE(UpdateMetadataPartition, partition, controller_epoch, leader, leader_epoch, isr,
+         partition_epoch, replicas)
+
+// What came of something, for the next one to whom the same happens; a copy of it knows nothing.
+struct WhatCameOfIt {
+    sim::Ref<sim::Shared> is;
+
+    WhatCameOfIt() = default;
+    WhatCameOfIt(WhatCameOfIt const&) {}
+    WhatCameOfIt& operator=(WhatCameOfIt const&) = delete;
+};
+
+// The same for every broker: made once.
+struct MetadataUpdate final : sim::Shared {
+    std::vector<NamedTopic> topics;
+    std::vector<UpdateMetadataPartition> partitions;
+    std::vector<LiveBroker> brokers;  // All that live.
+
+    // Of MetadataImage::apply_update; nobody can tell but by the clock.
+    mutable WhatCameOfIt applied{};
+};
+template <class Visit>
+void describe_fields(MetadataUpdate const& update, Visit&& visit)
+{
+    visit("topics", update.topics);
+    visit("partitions", update.partitions);
+    visit("brokers", update.brokers);
+}
+constexpr char const* describe_name(MetadataUpdate const*) { return "MetadataUpdate"; }
+
+struct UpdateMetadataRequest {
+    using Response = UpdateMetadataResponse;
+    static constexpr int api_key = 6;
+
+    ControllerHeader from;
+    bool full{false};  // What is not named is to go (KIP-866).
+    sim::Ref<MetadataUpdate> update;
+
+    bool operator==(UpdateMetadataRequest const&) const = default;
+};
+DESCRIBE(UpdateMetadataRequest, from, full, update)
+
+}  // namespace odradek::kafka

@@ -1,0 +1,104 @@
+#include "model/base/protocol/client_quota_entity.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka {
+
+namespace {
+
+constexpr std::string_view user_word = "user ";
+constexpr std::string_view client_word = "client-id ";
+constexpr std::string_view users = "users/";
+constexpr std::string_view clients = "clients/";
+
+// org.apache.kafka.common.utils.Sanitizer
+std::string sanitized(std::string_view name)
+{
+    if (name == default_quota_entity)
+        return std::string(name);
+    std::string text;
+    for (char const c : name) {
+        bool const is_plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                              (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
+        text +=
+            is_plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+    }
+    return text;
+}
+
+std::string desanitized(std::string_view text)
+{
+    std::string name;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        unsigned code = 0;
+        if (text[i] == '%' && i + 2 < text.size() &&
+            std::from_chars(text.data() + i + 1, text.data() + i + 3, code, 16).ptr ==
+                text.data() + i + 3) {
+            name += static_cast<char>(code);
+            i += 2;
+        } else {
+            name += text[i];
+        }
+    }
+    return name;
+}
+
+// "<first>USER<between><second>CLIENT" with either part.
+std::string joined(ClientQuotaEntity const& entity, std::string_view first, char between,
+                   std::string_view second)
+{
+    std::string text;
+    if (!entity.user.empty())
+        text += std::string(first) + sanitized(entity.user);
+    if (!entity.client_id.empty())
+        text += (text.empty() ? "" : std::string(1, between)) + std::string(second) +
+                sanitized(entity.client_id);
+    return text;
+}
+
+ClientQuotaEntity parted(std::string_view text, std::string_view first, char between,
+                         std::string_view second)
+{
+    ClientQuotaEntity entity;
+    if (text.starts_with(first)) {
+        text.remove_prefix(first.size());
+        std::size_t const end = std::min(text.find(between), text.size());
+        entity.user = desanitized(text.substr(0, end));
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    if (text.starts_with(second))
+        entity.client_id = desanitized(text.substr(second.size()));
+    return entity;
+}
+
+}  // namespace
+
+std::string resource_of(ClientQuotaEntity const& entity)
+{
+    return joined(entity, user_word, ' ', client_word);
+}
+
+bool is_quota_resource(std::string_view resource)
+{
+    return resource.starts_with(user_word) || resource.starts_with(client_word);
+}
+
+ClientQuotaEntity quota_entity_of(std::string_view resource)
+{
+    return parted(resource, user_word, ' ', client_word);
+}
+
+std::string zk_entity_of(ClientQuotaEntity const& entity)
+{
+    return joined(entity, users, '/', clients);
+}
+
+ClientQuotaEntity quota_entity_in_zk(std::string_view path)
+{
+    return parted(path, users, '/', clients);
+}
+
+}  // namespace odradek::kafka

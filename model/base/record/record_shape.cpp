@@ -1,0 +1,173 @@
+#include "model/base/record/record_shape.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "model/base/record/record_size.h"
+#include "model/base/record_bytes/big_endian.h"
+#include "sim/random/words.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// Sizes beyond it are no values that anybody could send.
+constexpr std::int64_t value_bytes_max = std::numeric_limits<std::int32_t>::max() / 2;
+constexpr std::int32_t int32_bytes = 4;
+
+std::uint64_t hash_of(std::string const& text)
+{
+    std::uint64_t hash = 0xcbf29ce484222325;
+    for (char const c : text)
+        hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+    return sim::mix64(hash);
+}
+
+std::int32_t as_size(std::int64_t bytes)
+{
+    return static_cast<std::int32_t>(std::clamp<std::int64_t>(bytes, 0, value_bytes_max));
+}
+
+}  // namespace
+
+RecordShape::RecordShape(Description description) : description_(std::move(description))
+{
+    description_.cardinality = std::max<std::uint64_t>(description_.cardinality, 1);
+    sender_hash_ = hash_of(description_.sender);
+    if (keyed()) {
+        key_digits_ =
+            static_cast<std::uint8_t>(std::to_string(description_.cardinality - 1).size());
+        key_bytes_ = description_.key_format == KeyFormat::int32
+                         ? int32_bytes
+                         : static_cast<std::int32_t>(description_.key_prefix.size() + key_digits_);
+        some_key_ = key_placeholder({.key = 0});
+    }
+    bool const same = description_.tombstones.is_never() || description_.tombstones.is_always();
+    fixed_ = same && description_.value_bytes.is_constant() &&
+             (description_.filling != Filling::text || description_.tombstones.is_always());
+    fixed_bytes_ = description_.tombstones.is_always() ? null_bytes
+                                                       : as_size(description_.value_bytes.lowest());
+    headers_fixed_ = std::all_of(description_.headers.begin(), description_.headers.end(),
+                                 [](Header const& h) { return !h.value || h.value->plain(); });
+    header_bytes_ = text_header_bytes(0);
+}
+
+TextTemplate::Facts RecordShape::text_facts(Facts const& facts, std::string const& key) const
+{
+    TemplateBinding const& binding = description_.binding;
+    std::uint64_t const id = binding.first_id + facts.number * binding.id_step;
+    return {facts.number, key, description_.sender, facts.create_time_ms, sender_hash_, id};
+}
+
+std::int32_t RecordShape::template_key_bytes(std::uint64_t number) const
+{
+    return static_cast<std::int32_t>(
+        description_.binding.key->size(text_facts({key_by_number(number), {}, 0}, some_key_)));
+}
+
+std::string RecordShape::padded_key_number(std::uint64_t key) const
+{
+    std::string digits = std::to_string(key);
+    if (digits.size() < key_digits_)
+        digits.insert(0, key_digits_ - digits.size(), '0');
+    return digits;
+}
+
+std::string RecordShape::key_placeholder(Facts const& facts) const
+{
+    if (!facts.key)
+        return {};
+    return description_.binding.has_template() ? padded_key_number(*facts.key)
+                                               : key_text(*facts.key);
+}
+
+std::uint32_t RecordShape::text_header_bytes(std::uint64_t number) const
+{
+    TextTemplate::Facts const facts = text_facts({number, {}, 0}, some_key_);
+    std::uint32_t bytes = varint_bytes(static_cast<std::int64_t>(description_.headers.size()));
+    for (Header const& header : description_.headers)
+        bytes += field_bytes(static_cast<std::int32_t>(header.key.size())) +
+                 field_bytes(header.value ? static_cast<std::int32_t>(header.value->size(facts))
+                                          : null_bytes);
+    return bytes;
+}
+
+std::vector<RecordHeader> RecordShape::headers(Facts const& facts) const
+{
+    std::string const key = key_placeholder(facts);
+    std::vector<RecordHeader> headers;
+    for (Header const& header : description_.headers) {
+        RecordHeader& made = headers.emplace_back();
+        made.key = header.key;
+        if (header.value)
+            header.value->write(text_facts(facts, key), made.value.emplace());
+    }
+    return headers;
+}
+
+std::string RecordShape::key_text(std::uint64_t key) const
+{
+    if (description_.key_format == KeyFormat::int32) {
+        std::string bytes;
+        put_i32(bytes, static_cast<std::int32_t>(key));
+        return bytes;
+    }
+    std::string const digits = padded_key_number(key);
+    if (!description_.binding.key)
+        return description_.key_prefix + digits;
+    // A key with {id} has the number of its record.
+    std::string text;
+    description_.binding.key->write(text_facts({key, {}, 0}, digits), text);
+    return text;
+}
+
+std::int32_t RecordShape::drawn_value_bytes(std::uint64_t number) const
+{
+    sim::Words words(sim::mix64(description_.seed ^ sim::mix64(number)));
+    sim::Ratio const tombstones = description_.tombstones;
+    if (!tombstones.is_never() && words.below(tombstones.denominator) < tombstones.numerator)
+        return null_bytes;
+    if (description_.filling == Filling::text)
+        return as_size(static_cast<std::int64_t>(
+            description_.text.size(text_facts({number, {}, 0}, some_key_))));
+    return as_size(description_.value_bytes.sample(words));
+}
+
+void RecordShape::write_value(Facts const& facts, std::string& bytes) const
+{
+    std::uint64_t const number = facts.number;
+    std::int32_t const size = value_bytes(number);
+    if (size <= 0)
+        return;
+    if (description_.filling == Filling::text) {
+        std::string const key = key_placeholder(facts);
+        description_.text.write(text_facts(facts, key), bytes);
+        return;
+    }
+    std::size_t const begin = bytes.size();
+    std::size_t const end = begin + static_cast<std::size_t>(size);
+    std::string name = description_.sender + ":" + std::to_string(number) + " ";
+    // The number tells records apart; where there is no room for all, its end does.
+    if (name.size() > static_cast<std::size_t>(size)) {
+        bytes.append(name, name.size() - 1 - std::min<std::size_t>(name.size() - 1, end - begin),
+                     end - begin);
+        return;
+    }
+    if (description_.filling == Filling::sequence) {
+        while (bytes.size() < end)
+            bytes.append(name, 0, end - bytes.size());
+        return;
+    }
+    bytes += name;
+    sim::Words words(sender_hash_ ^ sim::mix64(number));
+    bool const letters = description_.filling == Filling::letters;
+    while (bytes.size() < end) {
+        std::uint64_t word = words.next();
+        for (int i = 0; i < 8 && bytes.size() < end; ++i, word >>= 8) {
+            auto const byte = static_cast<unsigned char>(word & 0xff);
+            bytes += letters ? static_cast<char>('A' + byte * 26 / 256) : static_cast<char>(byte);
+        }
+    }
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,189 @@
+#include "model/base/text/name_pattern.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+#include <fmt/format.h>
+#include <re2/re2.h>
+
+namespace odradek::kafka {
+
+namespace {
+
+// Calls `look` for each part with what follows it: an escape is one part, and so is what stands
+// between \Q and \E.
+template <class Look>
+void look_at_parts(std::string_view text, Look look)
+{
+    bool in_class = false;
+    for (std::size_t at = 0; at < text.size();) {
+        std::string_view const rest = text.substr(at);
+        look(rest, in_class);
+        if (rest.starts_with("\\Q")) {
+            at = std::min(text.find("\\E", at), text.size());
+        } else if (rest.front() == '\\') {
+            at += 2;
+        } else if (rest.front() == '[' && !in_class) {
+            in_class = true;
+            at += rest.starts_with("[^") ? 2 : 1;
+            at += text.substr(at, 1) == "]" ? 1 : 0;  // Stands for itself there.
+        } else {
+            in_class = in_class && rest.front() != ']';
+            ++at;
+        }
+    }
+}
+
+struct Construct {
+    std::string_view begins;
+    std::string_view name;
+};
+
+constexpr std::array only_in_java{
+    Construct{"(?=", "lookahead"},
+    Construct{"(?!", "lookahead"},
+    Construct{"(?<=", "lookbehind"},
+    Construct{"(?<!", "lookbehind"},
+    Construct{"(?>", "an atomic group"},
+    Construct{"*+", "possessive repetition"},
+    Construct{"++", "possessive repetition"},
+    Construct{"?+", "possessive repetition"},
+    Construct{"}+", "possessive repetition"},
+};
+constexpr std::array only_in_classes_of_java{
+    Construct{"[", "a nested character class"},
+    Construct{"&&", "a character class intersection"},
+};
+constexpr std::string_view escapes_of_both = "dDsSwWbBAzQEtnrfax";
+
+// What java.util.regex alone has, or reads in another way; empty: there is nothing of it.
+std::string foreign_to_re2(std::string_view text)
+{
+    std::string found;
+    look_at_parts(text, [&found](std::string_view rest, bool in_class) {
+        if (!found.empty())
+            return;
+        auto const search = [&](auto const& constructs) {
+            for (Construct const& one : constructs)
+                if (rest.starts_with(one.begins))
+                    found = one.name;
+        };
+        if (in_class)
+            search(only_in_classes_of_java);
+        else
+            search(only_in_java);
+        bool const is_word = rest.size() > 1 && std::isalnum(static_cast<unsigned char>(rest[1]));
+        if (rest.front() == '\\' && is_word &&
+            escapes_of_both.find(rest[1]) == std::string_view::npos)
+            found = rest.substr(0, 2);
+    });
+    return found;
+}
+
+// RE2/J also names groups as in "(?<name>x)", which RE2 has learnt late, and has no \C.
+std::string as_re2_reads_it(std::string_view text)
+{
+    std::string read;
+    std::size_t taken = 0;
+    look_at_parts(text, [&](std::string_view rest, bool in_class) {
+        std::size_t const at = text.size() - rest.size();
+        if (!in_class && rest.starts_with("(?<")) {
+            read += text.substr(taken, at - taken);
+            read += "(?P";
+            taken = at + 2;
+        } else if (rest.starts_with("\\C")) {
+            read += text.substr(taken, at - taken);
+            read += "\\y";  // Nobody has it.
+            taken = at + 2;
+        }
+    });
+    return read += text.substr(taken);
+}
+
+// RE2's own words differ from release to release.
+std::string_view re2j_words(re2::RE2::ErrorCode code)
+{
+    using RE2 = re2::RE2;
+    switch (code) {
+    case RE2::NoError:
+        return {};
+    case RE2::ErrorBadEscape:
+        return "invalid escape sequence";
+    case RE2::ErrorBadCharClass:
+        return "invalid character class";
+    case RE2::ErrorBadCharRange:
+        return "invalid character class range";
+    case RE2::ErrorMissingBracket:
+        return "missing closing ]";
+    case RE2::ErrorMissingParen:
+    case RE2::ErrorUnexpectedParen:
+        return "missing closing )";
+    case RE2::ErrorTrailingBackslash:
+        return "trailing backslash at end of expression";
+    case RE2::ErrorRepeatArgument:
+        return "missing argument to repetition operator";
+    case RE2::ErrorRepeatSize:
+        return "invalid repeat count";
+    case RE2::ErrorRepeatOp:
+        return "invalid nested repetition operator";
+    case RE2::ErrorBadPerlOp:
+        return "invalid or unsupported Perl syntax";
+    case RE2::ErrorBadNamedCapture:
+        return "invalid named capture";
+    default:
+        return "the expression is too large or is not valid UTF-8";
+    }
+}
+
+}  // namespace
+
+NamePattern::NamePattern(std::string_view text, ReadBy by)
+{
+    if (by == ReadBy::client)
+        problem_ = foreign_to_re2(text);
+    if (!problem_.empty()) {
+        problem_ += " is specific to java.util.regex and is not simulated";
+        return;
+    }
+    re2::RE2::Options options(re2::RE2::Quiet);
+    options.set_never_capture(true);
+    // 256 KiB are about 20,000 instructions, depending on RE2's release. A few counted repetitions
+    // make millions, which would stall a server for seconds.
+    options.set_max_mem(by == ReadBy::wire ? 256 << 10 : 64 << 20);
+    compiled_ = std::make_unique<re2::RE2 const>(as_re2_reads_it(text), options);
+    problem_ = re2j_words(compiled_->error_code());
+}
+
+NamePattern::~NamePattern() = default;
+NamePattern::NamePattern(NamePattern&&) noexcept = default;
+NamePattern& NamePattern::operator=(NamePattern&&) noexcept = default;
+
+bool NamePattern::is_too_large() const
+{
+    return compiled_ && compiled_->error_code() == re2::RE2::ErrorPatternTooLarge;
+}
+
+bool NamePattern::matches(std::string_view name) const
+{
+    return problem_.empty() && re2::RE2::FullMatch(name, *compiled_);
+}
+
+std::vector<std::string> topics_matching(std::string_view pattern,
+                                         std::vector<std::string_view> const& names)
+{
+    // org.apache.kafka.common.internals.Topic
+    constexpr std::array<std::string_view, 3> internal_topics{
+        "__consumer_offsets", "__share_group_state", "__transaction_state"};
+    NamePattern const compiled(pattern);
+    std::vector<std::string> matching;
+    for (std::string_view const name : names)
+        if (std::find(internal_topics.begin(), internal_topics.end(), name) ==
+                internal_topics.end() &&
+            compiled.matches(name))
+            matching.emplace_back(name);
+    std::sort(matching.begin(), matching.end());
+    return matching;
+}
+
+}  // namespace odradek::kafka

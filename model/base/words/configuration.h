@@ -1,0 +1,59 @@
+// What the controller decides of dynamic configurations and features.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "model/base/protocol/errors.h"
+#include "model/base/protocol/types.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::words {
+
+// Resources are as the metadata log has them: "topic orders", "broker 1", "broker " for all.
+struct ConfigDecided {
+    std::string_view resource;
+    std::string_view key;
+    std::optional<std::string> const& value;  // None: it is removed.
+};
+sim::Note words_of(ConfigDecided const& is, sim::Who const& who);
+
+struct ConfigRefused {
+    std::string_view resource;
+    Error error;
+    std::string_view message;
+};
+sim::Note words_of(ConfigRefused const& is, sim::Who const& who);
+
+// min.insync.replicas has changed: who was eligible by the old one is not by the new one.
+struct EligibleForgotten {
+    std::string_view topic;  // Empty: of each.
+};
+sim::Note words_of(EligibleForgotten const& is, sim::Who const& who);
+
+// KIP-966 needs one min.insync.replicas for all brokers, in the log.
+struct MinimumForAll {
+    std::int32_t value{0};
+};
+sim::Note words_of(MinimumForAll const& is, sim::Who const& who);
+
+struct OwnMinimumEnds {
+    BrokerId broker;
+};
+sim::Note words_of(OwnMinimumEnds const& is, sim::Who const& who);
+
+struct FeatureDecided {
+    std::string_view feature;
+    std::int16_t level{0};
+    bool is_new_cluster{false};
+};
+sim::Note words_of(FeatureDecided const& is, sim::Who const& who);
+
+struct FeaturesRefused {
+    std::string_view message;
+};
+sim::Note words_of(FeaturesRefused const& is, sim::Who const& who);
+
+}  // namespace odradek::kafka::words

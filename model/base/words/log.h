@@ -1,0 +1,164 @@
+// What a broker says of its logs and of the directories that they are in.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/base/protocol/types.h"
+#include "sim/disk/disk.h"
+#include "sim/time.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::words {
+
+// `partition` is its name everywhere: "orders-0". Ends are exclusive.
+
+struct LogReadBack {
+    std::string const& partition;
+    std::size_t batches{0};
+    Offset log_end;
+    Offset high_watermark;
+    std::optional<Offset> checkpointed;  // The high watermark, as its file has it.
+    bool clean_shutdown{false};          // Then nothing is recovered.
+    std::size_t recovered{0};            // Segments.
+    std::size_t segments{0};
+    Offset recovery_point;
+};
+struct TailDropped {
+    enum class Found : std::uint8_t { nothing, torn_batch, offset_back, gap };
+    std::string const& partition;
+    Found found;
+    std::int64_t bytes{0};
+};
+struct Truncates {
+    enum class Why : std::uint8_t {
+        // To the high watermark, because ...
+        leader_may_differ,
+        no_epoch_known,
+        leader_knows_no_epoch,
+        // To where the leader says that ...
+        logs_part,
+        epoch_ends,  // Of those that both may have; the leader is asked again.
+        leader_ends,
+        leader_starts,
+        first_batch_begins,
+        // Of a leader that was elected uncleanly.
+        transaction_undecided,
+        remote_segment_ends,
+    };
+    std::string const& partition;
+    Offset from;  // Where the log ended.
+    Offset to;
+    Why why;
+    Offset high_watermark;  // Before.
+};
+
+// What is wrong with a log, and what becomes of it.
+struct LogFinding {
+    enum class What : std::uint8_t {
+        append_refused,
+        compaction_interrupted,
+        gap,
+        behind_gap,
+        indexes_missing,
+        ends_before_start,
+        producers_torn,
+        epochs_malformed,
+        aborted_not_in_index,
+        cut_while_cleaned,
+        no_batch,
+    };
+    What what;
+    std::string const& partition;
+    Offset at{};
+    Offset log_end{};
+};
+
+struct SegmentRolled {
+    std::string const& partition;
+    char const* why;
+    Offset from;  // The old one.
+    Offset to;
+    std::uint64_t bytes{0};
+};
+struct SegmentDropped {
+    std::string const& partition;
+    Offset from;
+    Offset to;
+    std::uint64_t bytes{0};
+    char const* why;
+};
+
+// -- Compaction
+struct Cleans {
+    std::string const& partition;
+    Offset from;
+    Offset to;
+    std::uint64_t dirty_bytes{0};
+    std::uint64_t bytes{0};
+    sim::Duration overdue;  // The oldest records.
+};
+struct SegmentsWrittenAnew {
+    std::string const& partition;
+    std::size_t segments{0};
+    Offset from;
+    Offset to;
+    std::size_t batches{0};  // That stay.
+    std::uint64_t bytes{0};
+};
+struct Cleaned {
+    std::string const& partition;
+    Offset from;
+    Offset to;
+    bool map_full{false};  // Of keys.
+    std::int64_t records_read{0};
+    std::int64_t records_left{0};
+    std::uint64_t bytes_read{0};
+    std::uint64_t bytes_left{0};
+    std::int64_t without_key{0};
+};
+struct DirtyAgain {
+    std::string const& partition;
+    Offset cleaned_to;
+    Offset start;
+    Offset log_end;
+};
+
+// -- Directories. `path` as log.dirs has it; empty: the only one.
+struct DirectoryFailed {
+    enum class Why : std::uint8_t {
+        disk_error,
+        append_failed,
+        log_unreadable,
+        closed_log_touched,
+        too_many_open_files,
+        map_failed,
+    };
+    std::string const& path;
+    Why why;
+    sim::DiskError error{};               // With disk_error.
+    std::vector<std::string> partitions;  // Whose replicas were in it.
+};
+struct DirectoryFinding {
+    enum class What : std::uint8_t { unreadable, not_flushed, never_loaded };
+    What what;
+    std::string const& path;
+};
+
+sim::Note words_of(LogReadBack const& is, sim::Who const& who);
+sim::Note words_of(TailDropped const& is, sim::Who const& who);
+sim::Note words_of(Truncates const& is, sim::Who const& who);
+sim::Note words_of(LogFinding const& is, sim::Who const& who);
+sim::Note words_of(SegmentRolled const& is, sim::Who const& who);
+sim::Note words_of(SegmentDropped const& is, sim::Who const& who);
+sim::Note words_of(Cleans const& is, sim::Who const& who);
+sim::Note words_of(SegmentsWrittenAnew const& is, sim::Who const& who);
+sim::Note words_of(Cleaned const& is, sim::Who const& who);
+sim::Note words_of(DirtyAgain const& is, sim::Who const& who);
+sim::Note words_of(DirectoryFailed const& is, sim::Who const& who);
+sim::Note words_of(DirectoryFinding const& is, sim::Who const& who);
+
+}  // namespace odradek::kafka::words

@@ -1,0 +1,37 @@
+// Story lines of replica moves between log directories.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "model/base/observations/replica_moves.h"
+#include "model/base/protocol/errors.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::words {
+
+struct MoveProgress {
+    std::string partition;
+    MoveState state{};
+    std::string from;
+    std::string to;
+};
+sim::Note words_of(MoveProgress const& is, sim::Who const& who);
+
+struct MoveRejected {
+    std::string partition;
+    std::string to;
+    Error error{};
+    char const* reason{""};
+};
+sim::Note words_of(MoveRejected const& is, sim::Who const& who);
+
+struct FutureLogEvent {
+    enum class What : std::uint8_t { truncated, restarted, corrupt, fenced, stray, duplicate };
+    std::string partition;
+    What what{};
+    Offset offset{};
+};
+sim::Note words_of(FutureLogEvent const& is, sim::Who const& who);
+
+}  // namespace odradek::kafka::words

@@ -1,0 +1,177 @@
+// What the controller decides of partitions: who leads, who is in sync, where the replicas are.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/base/protocol/errors.h"
+#include "model/base/protocol/types.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::words {
+
+struct Partition {
+    std::string_view topic;  // Empty: there is none.
+    std::int32_t index{0};
+};
+std::string name(Partition const& partition);  // "orders-0"
+
+// As it is registered, before a decision or after it.
+struct Registered {
+    BrokerId leader;
+    Epoch leader_epoch;
+    PartitionEpoch partition_epoch;
+    std::vector<BrokerId> const& replicas;
+    std::vector<BrokerId> const& isr;
+    std::vector<BrokerId> const& elr;
+};
+
+// Why a replica was elected, or was not.
+struct Candidate {
+    enum class Because : std::uint8_t {
+        not_registered,
+        shutting_down,
+        fenced,
+        leaving,
+        not_in_isr,
+        not_in_isr_or_elr,
+        would_do,
+        comes_later,
+        // Chosen, because it ...
+        stays,
+        is_preferred,
+        is_in_isr,
+        is_in_elr,
+        is_alive,
+        led_last,
+        led_last_and_is_alive,
+    };
+    BrokerId broker;
+    Because because;
+};
+
+struct Contest {
+    std::vector<Candidate> candidates;  // In the order in which they were considered.
+    bool has_elr{false};
+    bool may_be_unclean{false};
+};
+// "broker-1 is fenced; broker-2 is in the ISR and alive: chosen; broker-3 comes later".
+std::string told(Contest const& contest, BrokerId leader, sim::Who const& who);
+
+// Somebody else leads from now on, or nobody; or it was looked for a leader in vain.
+struct LeaderChosen {
+    Partition partition;
+    Registered before;
+    Registered after;
+    Contest contest;
+    bool is_unclean{false};
+};
+sim::Note words_of(LeaderChosen const& is, sim::Who const& who);
+
+struct ElectionRefused {
+    Partition partition;
+    bool is_unclean{false};  // Preferred otherwise.
+    Error error;
+};
+sim::Note words_of(ElectionRefused const& is, sim::Who const& who);
+
+// The controller takes replicas out of ISR or ELR by itself; the leader stays.
+struct InSyncChanged {
+    Partition partition;
+    Registered before;
+    Registered after;
+};
+sim::Note words_of(InSyncChanged const& is, sim::Who const& who);
+
+// The leader has proposed it.
+struct IsrAccepted {
+    Partition partition;
+    Registered before;
+    Registered after;
+};
+sim::Note words_of(IsrAccepted const& is, sim::Who const& who);
+
+// What is wrong with an ISR that a leader proposes.
+struct Objection {
+    enum class Because : std::uint8_t {
+        none,
+        no_partition,
+        leader_epoch,
+        partition_epoch,
+        other_leads,
+        no_replica,
+        empty_or_repeated,
+        lacks_leader,
+        recovering_not_alone,
+        recovering_again,
+        not_registered,
+        shutting_down,
+        fenced,
+        other_life,  // The leader has heard from one that is over.
+    };
+    Because because{Because::none};
+    BrokerId broker{no_broker};  // That is in the way.
+    // Epochs: as the leader says, and as the controller has it.
+    std::int64_t theirs{0};
+    std::int64_t ours{0};
+};
+struct IsrRefused {
+    Partition partition;
+    BrokerId leader;
+    std::vector<BrokerId> const& isr;
+    Objection objection;
+    Error error;
+};
+sim::Note words_of(IsrRefused const& is, sim::Who const& who);
+
+// All that a broker proposes: it says the epoch of another life.
+struct IsrSenderStale {
+    BrokerId broker;
+    BrokerEpoch epoch;
+    Error error;
+};
+sim::Note words_of(IsrSenderStale const& is, sim::Who const& who);
+
+struct ReassignmentDecided {
+    Partition partition;
+    std::vector<BrokerId> const& from;
+    std::vector<BrokerId> const& to;
+    std::vector<BrokerId> const& adding;
+    std::vector<BrokerId> const& removing;
+};
+sim::Note words_of(ReassignmentDecided const& is, sim::Who const& who);
+
+struct ReassignmentCalledOff {
+    Partition partition;
+    std::vector<BrokerId> const& replicas;  // As they were before it.
+    std::vector<BrokerId> const& isr;
+};
+sim::Note words_of(ReassignmentCalledOff const& is, sim::Who const& who);
+
+struct ReassignmentRefused {
+    Partition partition;
+    Error error;
+    std::string_view message;
+};
+sim::Note words_of(ReassignmentRefused const& is, sim::Who const& who);
+
+struct ReassignmentDone {
+    Partition partition;
+    Registered before;
+    Registered after;
+};
+sim::Note words_of(ReassignmentDone const& is, sim::Who const& who);
+
+// Other replicas than before, or others that come and go.
+struct ReplicasRegistered {
+    Partition partition;
+    std::vector<BrokerId> const& replicas;
+    std::vector<BrokerId> const& adding;
+    std::vector<BrokerId> const& removing;
+    Epoch leader_epoch;
+};
+sim::Note words_of(ReplicasRegistered const& is, sim::Who const& who);
+
+}  // namespace odradek::kafka::words

@@ -1,0 +1,131 @@
+// What a producer says of its records, its batches and its transactions.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "model/base/protocol/errors.h"
+#include "model/base/protocol/types.h"
+#include "model/base/words/topic_names.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::words {
+
+// -- Its life
+struct ProducerStep {
+    enum class Kind : std::uint8_t {
+        begins_anew,  // With that record.
+        closes,       // With so many batches.
+        flushes,      // No record comes from that one on.
+    };
+    Kind kind{};
+    std::uint64_t number{0};
+};
+sim::Note words_of(ProducerStep const& is, sim::Who const& who);
+
+struct AllSettled {
+    std::uint64_t acknowledged{0};
+    std::uint64_t failed{0};
+    std::uint64_t unknown{0};
+};
+sim::Note words_of(AllSettled const& is, sim::Who const& who);
+
+struct ProducerFailed {
+    Error error{Error::none};
+};
+sim::Note words_of(ProducerFailed const& is, sim::Who const& who);
+
+// -- send()
+struct SendWaits {
+    std::uint64_t record{0};
+    std::string_view topic{};  // Of which there are no metadata; empty: for memory.
+};
+sim::Note words_of(SendWaits const& is, sim::Who const& who);
+
+struct SendFails {
+    enum class Because : std::uint8_t { no_metadata, too_large, no_memory, closed, failed };
+    std::uint64_t record{0};
+    Because because{};
+};
+sim::Note words_of(SendFails const& is, sim::Who const& who);
+
+// -- Batches
+struct LeaderNotKnown {
+    Partition partition;
+};
+sim::Note words_of(LeaderNotKnown const& is, sim::Who const& who);
+
+// KIP-951
+struct LeaderTold {
+    Partition partition;
+    BrokerId leader;
+    Epoch epoch;
+};
+sim::Note words_of(LeaderTold const& is, sim::Who const& who);
+
+// Records that are given up. They may have been written all the same, if any attempt could tell.
+struct BatchExpires {
+    Partition partition;
+    std::int32_t records{0};
+    bool was_sent{false};
+    bool maybe_written{false};
+};
+sim::Note words_of(BatchExpires const& is, sim::Who const& who);
+
+struct BatchFails {
+    Partition partition;
+    std::int32_t records{0};
+    Error error{Error::none};
+    int attempts{0};  // So far, if there will be another one; else 0.
+    bool maybe_written{false};
+};
+sim::Note words_of(BatchFails const& is, sim::Who const& who);
+
+struct BatchSplit {
+    Partition partition;
+    std::uint32_t bytes{0};
+    bool in_halves{false};
+};
+sim::Note words_of(BatchSplit const& is, sim::Who const& who);
+
+// -- Its producer id
+struct ProducerIdNews {
+    enum class Kind : std::uint8_t { given, refused, bumped, used_up };
+    Kind kind{};
+    ProducerId id{no_producer};
+    std::int16_t epoch{-1};
+    std::string_view transactional_id{};  // For which it was given.
+    Error error{Error::none};
+};
+sim::Note words_of(ProducerIdNews const& is, sim::Who const& who);
+
+// -- Transactions, as their application counts them
+struct TransactionStep {
+    enum class Kind : std::uint8_t { begins, commits, aborts, fails, ended };
+    Kind kind{};
+    std::string_view transactional_id;
+    std::uint64_t number{0};
+    std::int64_t records{0};   // That are in it when it is to end.
+    Error error{Error::none};  // With which it fails.
+    std::string_view outcome{};
+};
+sim::Note words_of(TransactionStep const& is, sim::Who const& who);
+
+struct TransactionCallTimedOut {
+    std::string_view transactional_id;
+    std::string_view call;
+};
+sim::Note words_of(TransactionCallTimedOut const& is, sim::Who const& who);
+
+// TransactionManager, by its states' names.
+struct TransactionStateMoved {
+    std::string_view transactional_id;
+    std::string_view from;
+    std::string_view to;
+    bool was_ending{false};
+    Error error{Error::none};
+};
+sim::Note words_of(TransactionStateMoved const& is, sim::Who const& who);
+
+}  // namespace odradek::kafka::words

@@ -1,0 +1,61 @@
+// What the controller decides of topics, and where it places their replicas.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "model/base/protocol/errors.h"
+#include "model/base/protocol/types.h"
+#include "model/base/words/partition.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::words {
+
+struct TopicDecided {
+    std::string_view topic;
+    std::size_t partitions{0};
+    std::size_t replicas{0};  // Of each.
+};
+sim::Note words_of(TopicDecided const& is, sim::Who const& who);
+
+struct TopicGrows {
+    std::string_view topic;
+    std::int32_t before{0};
+    std::int32_t after{0};
+};
+sim::Note words_of(TopicGrows const& is, sim::Who const& who);
+
+struct TopicRemoved {
+    std::string_view topic;
+    std::int32_t partitions{0};
+};
+sim::Note words_of(TopicRemoved const& is, sim::Who const& who);
+
+struct TopicRefused {
+    enum class Wish : std::uint8_t { create, grow, remove };
+    std::string_view topic;
+    Wish wish;
+    Error error;
+    std::string_view message;
+};
+sim::Note words_of(TopicRefused const& is, sim::Who const& who);
+
+// A broker that does not take part, when replicas are placed.
+struct NotPreferred {
+    std::string_view topic;
+    BrokerId broker;
+    bool is_shutting_down{false};  // Fenced otherwise.
+};
+sim::Note words_of(NotPreferred const& is, sim::Who const& who);
+
+struct PartitionPlaced {
+    Partition partition;
+    std::vector<BrokerId> const& replicas;
+    std::vector<BrokerId> const& isr;
+    BrokerId leader;
+};
+sim::Note words_of(PartitionPlaced const& is, sim::Who const& who);
+
+}  // namespace odradek::kafka::words

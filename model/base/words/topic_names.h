@@ -1,0 +1,32 @@
+// Partitions by the names of their topics. Of a list they are looked up only when somebody listens.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/base/protocol/types.h"
+#include "model/base/words/partition.h"
+
+namespace odradek::kafka::words {
+
+class TopicNames {
+public:
+    // "?" when it is not known.
+    virtual std::string_view topic_name(TopicId id) const = 0;
+
+protected:
+    ~TopicNames() = default;
+};
+
+struct Partitions {
+    std::vector<TopicPartition> const& ids;
+    TopicNames const& topics;
+};
+// "orders-0, orders-1", or "nothing".
+std::string names(Partitions const& partitions);
+// "orders-0, orders-1 and orders-2"; of many only the first.
+std::string listed(Partitions const& partitions, std::size_t most = 6);
+
+}  // namespace odradek::kafka::words

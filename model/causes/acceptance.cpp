@@ -1,0 +1,222 @@
+#include "model/causes/acceptance.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "model/base/catalog/cause_names.h"
+#include "model/causes/detection.h"
+#include "model/causes/invariant_sets.h"
+#include "model/cluster/outcome/expectations.h"
+
+namespace odradek::kafka::explain {
+
+namespace {
+
+// A violation of one of the invariants keeps its partition or group from reaching the states.
+struct BlockedStates {
+    std::string_view invariants;
+    std::string_view states;
+};
+
+constexpr BlockedStates blocked_states[] = {
+    {"led-when-possible metadata-cache-agrees metadata-followed zookeeper-agrees-with-log",
+     "all-partitions-online isr-full preferred-leaders reassignments-complete replicas-identical "
+     "lag-zero no-hanging-transactions"},
+    {"replicas-identical-after-settle tiering-progress",
+     "isr-full preferred-leaders reassignments-complete replicas-identical"},
+    {"offsets-contiguous committed-prefix-agree offset-epoch-unique", "replicas-identical"},
+    {"hanging-transaction", "no-hanging-transactions lag-zero"},
+    {"group-owns-all group-rebalance-ends group-single-owner share-group-drains",
+     "groups-stable lag-zero"},
+    {"remote-read-correct tiered-durability", "lag-zero"},
+    {"quorum-led-after-settle", "controller-present"},
+};
+
+bool blocks_state(check::Violation const& violation, std::string const& partition,
+                  std::string const& state, ExpectationResult::Shortfall const& place)
+{
+    if (std::ranges::none_of(blocked_states, [&](BlockedStates const& row) {
+            return lists_name(row.invariants, violation.name) &&
+                   (lists_name("not-recovered step-unfinished", state) ||
+                    lists_name(row.states, state));
+        }))
+        return false;
+    if (violation.name.find("group-") == std::string::npos)
+        return place.partition.empty() ? partition.empty() && place.group.empty()
+                                       : partition.empty() || partition == place.partition;
+    return violation.what.find(fmt::format("group {}:", place.group)) != std::string::npos &&
+           (partition.empty() || place.partition.empty() || partition == place.partition);
+}
+
+bool entry_covers(Allow const& entry, Attribution const& found, Cause const& cause)
+{
+    bool const is_bug_of_version = cause.kind == Cause::Kind::known_bug && !cause.injected;
+    return (entry.cause == cause.name || (entry.cause == all_known_bugs && is_bug_of_version)) &&
+           (entry.violation.empty() || entry.violation == found.invariant) &&
+           (entry.topic.empty() ||
+            entry.topic == found.partition.substr(0, found.partition.rfind('-')));
+}
+
+// A cause that fails the run comes first.
+void set_causes(Attribution& found, std::vector<Cause> causes)
+{
+    std::stable_partition(causes.begin(), causes.end(),
+                          [](Cause const& cause) { return !cause.allowed; });
+    found.cause = causes.front();
+    found.other_causes.clear();
+    for (Cause const& cause : causes)
+        if (cause.name != found.cause.name &&
+            std::ranges::count(found.other_causes, cause.name, &Cause::name) == 0)
+            found.other_causes.push_back(cause);
+    found.accepted = found.cause.allowed && !found.partly_unexplained;
+}
+
+// Nothing: in some partition or group, no known cause accounts for the failure.
+std::optional<Attribution>
+attribute_final_state(std::string const& state,
+                      std::vector<ExpectationResult::Shortfall> const& places,
+                      RunResult const& result, std::vector<Attribution> const& attributions)
+{
+    Attribution found{state, {}, {}};
+    std::vector<Cause> causes;
+    for (ExpectationResult::Shortfall const& place : places) {
+        std::size_t const before = causes.size();
+        for (Attribution const& source : attributions) {
+            bool const applies = source.violation
+                                     ? blocks_state(result.violations[*source.violation],
+                                                    source.partition, state, place)
+                                     : source.invariant == state &&
+                                           (source.group.empty() || source.group == place.group);
+            if (!applies)
+                continue;
+            found.partly_unexplained = found.partly_unexplained || source.partly_unexplained;
+            for (Cause const& cause : source.causes())
+                causes.emplace_back(cause).evidence =
+                    source.violation ? "it follows from " + source.invariant : cause.evidence;
+        }
+        if (causes.size() == before)
+            return std::nullopt;
+    }
+    if (causes.empty())
+        return std::nullopt;
+    set_causes(found, std::move(causes));
+    return found;
+}
+
+// A violation with several causes counts in full for each of them.
+ExpectationResult check_allowed_count(Allow const& entry,
+                                      std::vector<Attribution> const& attributions)
+{
+    std::uint64_t count = 0;
+    for (Attribution const& found : attributions)
+        if (std::ranges::any_of(found.causes(), [&](Cause const& cause) {
+                return entry_covers(entry, found, cause);
+            }))
+            count += found.count;
+    return {ExpectationResult::Kind::allow, entry.cause,
+            !entry.max || count <= static_cast<std::uint64_t>(*entry.max),
+            fmt::format("{} found; allowed because {}", count, entry.because)};
+}
+
+// Drops the attributions of violations that the replay did not repeat exactly.
+std::vector<Attribution> match_violations(std::vector<Attribution> replayed,
+                                          std::vector<std::string> const& partitions,
+                                          RunResult const& result)
+{
+    std::vector<Attribution> matched;
+    for (std::size_t i = 0; i < partitions.size(); ++i) {
+        check::Violation const& violation = result.violations[i];
+        auto const same = std::ranges::find_if(replayed, [&](Attribution const& each) {
+            return each.invariant == violation.name && each.partition == partitions[i] &&
+                   each.count == violation.count && each.time == violation.time;
+        });
+        if (same == replayed.end())
+            continue;
+        matched.emplace_back(std::move(*same)).violation = i;
+        replayed.erase(same);
+    }
+    for (std::string const& name : unreached_states(result))
+        std::ranges::copy_if(replayed, std::back_inserter(matched),
+                             [&](Attribution const& each) { return each.invariant == name; });
+    return matched;
+}
+
+// Replaces the attributions for single groups with one for each explained final state.
+void accept_final_states(std::vector<Attribution>& attributions, RunResult& result)
+{
+    std::vector<Attribution> const sources = attributions;
+    std::erase_if(attributions, [](Attribution const& each) { return !each.violation; });
+    std::set<std::pair<std::string, std::string>> accepted_places;
+    for (ExpectationResult& state : result.expectations) {
+        auto const found = attribute_final_state(state.name, state.shortfalls, result, sources);
+        if (state.held || !found)
+            continue;
+        attributions.push_back(*found);
+        if (!found->accepted)
+            continue;
+        state.held = true;
+        state.detail = fmt::format("not reached, but its cause {} is accepted: {}",
+                                   found->cause.name, state.detail);
+        for (ExpectationResult::Shortfall const& place : state.shortfalls)
+            accepted_places.emplace(place.partition, place.group);
+    }
+    for (Notice& notice : result.notices) {
+        auto const is_accepted = [&](ExpectationResult::Shortfall const& place) {
+            auto const found = attribute_final_state(notice.name, {place}, result, sources);
+            return found ? found->accepted
+                         : accepted_places.contains({place.partition, place.group});
+        };
+        if (!notice.shortfalls.empty() && std::ranges::all_of(notice.shortfalls, is_accepted))
+            notice.expected = true;
+        if (auto const found =
+                attribute_final_state(notice.name, notice.shortfalls, result, sources)) {
+            notice.what +=
+                fmt::format("; cause: {} ({})", found->cause.name, category_name(found->cause));
+            attributions.push_back(*found);
+        }
+    }
+}
+
+}  // namespace
+
+bool needs_causes(Expect const& expect, RunResult const& result)
+{
+    if (!unreached_states(result).empty())
+        return true;
+    return !result.violations.empty() &&
+           (!expect.allow_causes.empty() || result.verdict == RunResult::Verdict::violated ||
+            std::find(result.expected.begin(), result.expected.end(), false) !=
+                result.expected.end());
+}
+
+std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
+                                                std::vector<std::string> const& partitions,
+                                                RunResult& result,
+                                                std::function<bool()> const& interrupted)
+{
+    std::vector<std::string> invariants(result.violations.size());
+    std::ranges::transform(result.violations, invariants.begin(), &check::Violation::name);
+    std::ranges::copy(unreached_states(result), std::back_inserter(invariants));
+    std::vector<Attribution> attributions =
+        match_violations(attribute_violations(run, invariants, interrupted), partitions, result);
+    std::vector<Allow> const& entries = run.scenario->expect.allow_causes;
+    for (Attribution& found : attributions) {
+        std::vector<Cause> causes = found.causes();
+        for (Cause& cause : causes)
+            cause.allowed = std::ranges::any_of(
+                entries, [&](Allow const& entry) { return entry_covers(entry, found, cause); });
+        set_causes(found, std::move(causes));
+        if (found.accepted && found.violation)
+            result.expected[*found.violation] = true;
+    }
+    for (Allow const& entry : entries)
+        result.expectations.push_back(check_allowed_count(entry, attributions));
+    accept_final_states(attributions, result);
+    if (!entries.empty())
+        decide_verdict(result);
+    return attributions;
+}
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,24 @@
+// Applies the entries of `expect.allow` that name a cause. Causes are found after a run, so
+// Cluster::run() ignores these entries and reports the violations as unexpected.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/causes/attribution.h"
+#include "model/cluster/result.h"
+
+namespace odradek::kafka::explain {
+
+// False if the run has no violation whose cause needs to be reported or counted.
+bool needs_causes(Expect const& expect, RunResult const& result);
+
+// Finds the causes of the result's violations, and of the failed final states that follow from
+// them. Accepts a failure only if all of its causes are known and allowed, and updates the verdict.
+// `partitions` has the partition_name() of each violation. Call it once for a result.
+std::vector<Attribution> find_and_accept_causes(FailedRun const& run,
+                                                std::vector<std::string> const& partitions,
+                                                RunResult& result,
+                                                std::function<bool()> const& interrupted);
+
+}  // namespace odradek::kafka::explain

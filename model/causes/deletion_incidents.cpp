@@ -1,0 +1,151 @@
+#include "model/causes/deletion_incidents.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/base/observations/replica_moves.h"
+
+namespace odradek::kafka::explain {
+
+void DeletionIncidents::Replica::set_start(Offset offset)
+{
+    start = offset;
+    highest_start = std::max(highest_start, offset);
+}
+
+void DeletionIncidents::see(check::Fact const& fact)
+{
+    if (auto const* append = get_if<RecordsAppended>(&fact.is))
+        on_append(fact.time, *append);
+    else if (auto const* leader = get_if<BecameLeader>(&fact.is))
+        on_leader(fact.time, *leader);
+    else if (auto const* deletion = get_if<RecordsDeleted>(&fact.is))
+        on_deletion(fact.time, *deletion);
+    else if (auto const* fenced = get_if<BrokerFenced>(&fact.is))
+        last_fenced_[fenced->broker] = fact.time;
+    else if (auto const* failed = get_if<RecordsFailed>(&fact.is); failed && !failed->definite)
+        partitions_[failed->partition].given_up[failed->client] = fact.time;
+    else
+        track_log_start(fact);
+}
+
+void DeletionIncidents::track_log_start(check::Fact const& fact)
+{
+    auto const replica_of = [&](auto const& event) -> Replica& {
+        return partitions_[event.partition].replicas[event.broker];
+    };
+    if (auto const* raised = get_if<LogStartRaised>(&fact.is)) {
+        replica_of(*raised).set_start(raised->to);
+    } else if (auto const* segment = get_if<SegmentDeleted>(&fact.is)) {
+        Replica& replica = replica_of(*segment);
+        replica.set_start(std::max(replica.start, segment->to));
+    } else if (auto const* recovery = loaded_log(fact.is)) {
+        Replica& replica = replica_of(*recovery);
+        replica.set_start(recovery->log_start);
+        replica.rebuilt_from = replica.start;
+    } else if (auto const* truncation = get_if<LogTruncated>(&fact.is)) {
+        Replica& replica = replica_of(*truncation);
+        // A forward truncation restarts the log at the leader's log start offset.
+        if (truncation->to > truncation->from || truncation->to < replica.start)
+            replica.set_start(truncation->to);
+        replica.rebuilt_from = replica.start;
+    } else if (auto const* removal = get_if<ReplicaDeleted>(&fact.is)) {
+        replica_of(*removal) = {};
+    }
+}
+
+// The leader's metadata can be stale, so a broker that is already unfenced again counts too.
+void DeletionIncidents::on_deletion(sim::Instant time, RecordsDeleted const& deletion)
+{
+    for (auto const& [broker, fenced] : last_fenced_)
+        if (Replica& replica = partitions_[deletion.partition].replicas[broker];
+            replica.highest_start < deletion.low_watermark)
+            replica.missed = MissedDeletion{fenced, time, deletion.low_watermark};
+    // A deposed leader can acknowledge the deletion after its successor was elected.
+    if (auto const& leader = partitions_[deletion.partition].leader)
+        check_leader(time, *leader);
+}
+
+void DeletionIncidents::on_leader(sim::Instant time, BecameLeader const& leader)
+{
+    Partition& partition = partitions_[leader.partition];
+    if (leader.leader_epoch < partition.epoch)
+        return;
+    partition.epoch = leader.leader_epoch;
+    std::erase_if(partition.written,
+                  [&](auto const& batch) { return batch.second.end > leader.log_end; });
+    partition.leader = leader;
+    check_leader(time, leader);
+}
+
+void DeletionIncidents::check_leader(sim::Instant time, BecameLeader const& leader)
+{
+    Replica const& replica = partitions_[leader.partition].replicas[leader.broker];
+    if (!replica.missed || replica.highest_start >= replica.missed->low_watermark ||
+        leader.log_start == leader.log_end)
+        return;
+    evidence_.incidents.push_back(
+        {.cause = Cause{Cause::Kind::design, "fenced-replica-misses-deletion",
+                        "DeleteRecords waits only for replicas on live brokers. A replica that was "
+                        "fenced can become leader with its old log start offset.",
+                        "KIP-107"},
+         .evidence = fmt::format(
+             "broker-{} was fenced at {}, missed the deletion below offset {} at {}, and was the "
+             "leader of {} at {} with log start offset {}",
+             leader.broker.value, to_string(replica.missed->fenced),
+             replica.missed->low_watermark.value, to_string(replica.missed->acknowledged),
+             names_.partition(leader.partition), to_string(time), leader.log_start.value),
+         .time = time,
+         .invariants = "deleted-stays-deleted",
+         .partition = leader.partition,
+         .suspects = "log-start-written-at-once"});
+}
+
+void DeletionIncidents::on_append(sim::Instant time, RecordsAppended const& append)
+{
+    RecordBatch const& batch = *append.batch;
+    Partition& partition = partitions_[append.partition];
+    if (!append.as_leader || !batch.from_producer() || batch.producer_id == no_producer ||
+        batch.leader_epoch < partition.epoch)
+        return;
+    auto const [first, is_new] = partition.written.try_emplace(
+        check::BatchIdentity(batch), Written{batch.end_offset(), batch.producer_epoch, time});
+    if (auto const failure = partition.given_up.find(batch.client);
+        first->second.producer_epoch < batch.producer_epoch &&
+        failure != partition.given_up.end() && failure->second >= first->second.time)
+        evidence_.incidents.push_back(
+            {.cause =
+                 Cause{Cause::Kind::known_bug, "expired-batch-bumps-epoch",
+                       "When a request fails after a batch's delivery.timeout.ms, an idempotent "
+                       "producer bumps its epoch and renumbers the later batches, although they "
+                       "may have been written. Simulated only; not confirmed with a real client."},
+             .evidence = fmt::format(
+                 "{} gave up a batch at {}, and then sent the batch at offset {} again in epoch {}",
+                 names_.client(batch.client), to_string(failure->second),
+                 first->second.end.value - 1, batch.producer_epoch),
+             .time = time,
+             .invariants = "duplicate nonmonotonic-send",
+             .partition = append.partition,
+             .client = batch.client,
+             .suspects = "bump-waits-for-earlier"});
+    Offset const rebuilt_from = partition.replicas[append.broker].rebuilt_from;
+    if (is_new || first->second.end > rebuilt_from ||
+        first->second.producer_epoch != batch.producer_epoch)
+        return;
+    evidence_.incidents.push_back(
+        {.cause = Cause{Cause::Kind::known_bug, "deleted-batch-written-again",
+                        "A replica that rebuilds its producer state after a restart or truncation "
+                        "can forget the batches below its log start offset. It then accepts the "
+                        "retry of such a batch as new."},
+         .evidence = fmt::format("broker-{} rebuilt the producer state of {} with log start offset "
+                                 "{}, and at {} appended a retry of the deleted batch at offset {}",
+                                 append.broker.value, names_.partition(append.partition),
+                                 rebuilt_from.value, to_string(time), first->second.end.value - 1),
+         .time = time,
+         .invariants = "duplicate nonmonotonic-send",
+         .partition = append.partition,
+         .client = batch.client});
+}
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,59 @@
+// Incidents that follow from DeleteRecords or retention: deleted records that return, and retries
+// that a broker no longer recognizes.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "model/causes/incidents.h"
+#include "model/check/replication/ledger.h"
+
+namespace odradek::kafka::explain {
+
+class DeletionIncidents {
+public:
+    DeletionIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence)
+    {
+    }
+    void see(check::Fact const& fact);
+
+private:
+    struct MissedDeletion {
+        sim::Instant fenced;
+        sim::Instant acknowledged;
+        Offset low_watermark;
+    };
+    struct Replica {
+        Offset start{0};
+        Offset highest_start{0};  // A crash can lower `start`.
+        Offset rebuilt_from{0};   // The log start offset when the producer state was last rebuilt.
+        std::optional<MissedDeletion> missed;
+
+        void set_start(Offset offset);
+    };
+    struct Written {
+        Offset end;
+        std::int16_t producer_epoch{0};
+        sim::Instant time;
+    };
+    struct Partition {
+        std::map<BrokerId, Replica> replicas;
+        std::map<check::BatchIdentity, Written> written;  // Without truncated batches.
+        std::map<std::uint32_t, sim::Instant> given_up;   // By client: its last unknown outcome.
+        Epoch epoch{no_epoch};
+        std::optional<BecameLeader> leader;
+    };
+
+    void track_log_start(check::Fact const& fact);
+    void on_deletion(sim::Instant time, RecordsDeleted const& deletion);
+    void on_leader(sim::Instant time, BecameLeader const& leader);
+    void check_leader(sim::Instant time, BecameLeader const& leader);
+    void on_append(sim::Instant time, RecordsAppended const& append);
+
+    Names const& names_;
+    Evidence& evidence_;
+    std::map<TopicPartition, Partition> partitions_;
+    std::map<BrokerId, sim::Instant> last_fenced_;
+};
+
+}  // namespace odradek::kafka::explain

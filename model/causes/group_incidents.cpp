@@ -1,0 +1,68 @@
+#include "model/causes/group_incidents.h"
+
+#include <fmt/format.h>
+
+#include "model/causes/invariant_sets.h"
+
+namespace odradek::kafka::explain {
+
+void GroupIncidents::see(check::Fact const& fact)
+{
+    settings_.see(fact);
+    if (auto const* assigned = get_if<PartitionsAssigned>(&fact.is)) {
+        group_of_client_[assigned->client] = assigned->group;
+        client_of_member_[assigned->member] = assigned->client;
+        fatal_errors_.erase(assigned->group);
+    } else if (auto const* commit = get_if<OffsetCommitted>(&fact.is)) {
+        on_commit(fact.time, *commit);
+    } else if (auto const* error = get_if<ClientError>(&fact.is)) {
+        on_error(fact.time, *error);
+    }
+}
+
+void GroupIncidents::on_commit(sim::Instant time, OffsetCommitted const& commit)
+{
+    auto const client = client_of_member_.find(commit.member);
+    if (commit.generation >= 0 || commit.member.empty() || client == client_of_member_.end())
+        return;
+    evidence_.incidents.push_back(
+        {.cause = Cause{Cause::Kind::known_bug, "former-member-commits",
+                        "A KIP-848 consumer that has left its group or was fenced commits without "
+                        "a member epoch, and an empty group accepts the outdated offset."},
+         .evidence = fmt::format("{} was no longer a member when its commit was applied at {}",
+                                 names_.client(client->second), to_string(time)),
+         .time = time,
+         .invariants = "committed-offset-monotonic",
+         .group = commit.group,
+         .until = time});
+}
+
+void GroupIncidents::on_error(sim::Instant time, ClientError const& error)
+{
+    auto const group = group_of_client_.find(error.client);
+    if (!error.fatal || error.name != to_string(Error::group_id_not_found) ||
+        group == group_of_client_.end())
+        return;
+    fatal_errors_[group->second] = {
+        .cause = Cause{Cause::Kind::design, "missing-group-is-fatal",
+                       "A KIP-848 consumer fails permanently if its coordinator no longer has the "
+                       "group, as after data loss in __consumer_offsets. The application must "
+                       "create a new consumer."},
+        .evidence = fmt::format("{} failed with {} at {}, and no member was assigned partitions "
+                                "afterwards",
+                                names_.client(error.client), error.name, to_string(time)),
+        .time = time,
+        .invariants = std::string{broken_by_dead_member},
+        .group = group->second};
+}
+
+void GroupIncidents::finish()
+{
+    settings_.finish();
+    for (auto& [group, incident] : fatal_errors_) {
+        evidence_.blame_setting("__consumer_offsets", incident);
+        evidence_.incidents.push_back(incident);
+    }
+}
+
+}  // namespace odradek::kafka::explain

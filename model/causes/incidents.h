@@ -1,0 +1,176 @@
+// Incidents: patterns in a run's facts that are known to break invariants. The detectors watch a
+// replay of a failed run, so a passing run pays nothing for them.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/base/observations/clients.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
+#include "model/causes/cause.h"
+#include "model/check/history.h"
+#include "model/scenario/scenario.h"
+#include "sim/trace/note.h"
+
+namespace odradek::kafka::explain {
+
+struct Incident {
+    // Nothing: the incident explains the violations, but no pattern explains the incident.
+    std::optional<Cause> cause;
+    std::string evidence;
+    sim::Instant time;
+    // It explains later violations of these invariants, within this partition, client or group.
+    std::string invariants;
+    std::optional<TopicPartition> partition{};
+    std::optional<std::uint32_t> client{};
+    std::string group{};
+    sim::Instant until{sim::Instant::never()};
+    std::string_view suspects{};  // Bugs that leave the same pattern; they are tried first.
+    std::string lossy_topic{};    // The topic that lost committed records in this incident.
+};
+
+struct Evidence {
+    std::vector<Incident> incidents;
+    bool stale_offset_fetched{false};
+    bool transaction_state_dropped{false};  // A new leader lacked its predecessor's last records.
+    std::map<TopicPartition, std::set<TopicPartition>> outputs;  // Of pipelines, by input.
+    std::set<TopicPartition> transactional;        // Partitions with records of transactions.
+    std::set<TopicPartition> replaced_at_startup;  // A future log replaced the current log.
+    std::set<TopicPartition> elected_uncleanly;    // Other than as the last known leader.
+
+    Incident const* first_loss(std::string const& topic) const;  // Null: none has a cause.
+    // If a setting made `topic` lose records earlier, it becomes the cause of the consequence.
+    void blame_setting(std::string const& topic, Incident& consequence) const;
+};
+
+// Records that replicas lose or store twice.
+class LogIncidents {
+public:
+    LogIncidents(Names const& names, Scenario const& scenario, Evidence& evidence)
+        : names_(names), scenario_(scenario), evidence_(evidence)
+    {
+    }
+    void see(check::Fact const& fact);
+    void finish(check::ClusterEnd const& end);
+
+private:
+    struct DiskLoss {
+        sim::Instant time;
+        Offset from;
+        Offset to;
+        std::size_t incident{0};
+    };
+    struct Replica {
+        Offset end{0};
+        Offset contiguous_from{0};  // Compaction or deletion has left no gap from here on.
+        Epoch last_epoch{no_epoch};
+        std::optional<DiskLoss> loss;            // Until it has caught up again.
+        std::map<std::uint32_t, Offset> led_to;  // By client: the end of its last append as leader.
+        std::map<ProducerId, std::int64_t> batches;  // Since the producer state was loaded.
+        std::set<ProducerId> reloaded;
+        sim::Instant loaded_at{};  // The last time that its log was found on the disk.
+    };
+    // The last known leader was elected without the records below `committed`.
+    struct LossyElection {
+        Epoch epoch;
+        Offset committed;
+        std::size_t incidents_begin{0};
+        std::size_t incidents_end{0};
+    };
+    struct Writer {
+        std::int16_t acks{-1};
+        std::int64_t acknowledged{0};
+        std::int64_t appended{0};
+    };
+    struct Partition {
+        std::map<BrokerId, Replica> replicas;
+        std::map<std::uint32_t, Writer> writers;
+        PartitionChanged state;
+        std::size_t isr_at_election{0};
+        Epoch unclean_epoch{no_epoch};  // Of the last unclean election.
+        BrokerId leader{no_broker};     // The last broker that took the lead,
+        Epoch epoch{no_epoch};          // and its epoch.
+        Offset committed{0};
+        Epoch committed_epoch{no_epoch};
+        BrokerId last_elected{no_broker};  // By the controller; the broker may never have led.
+        bool last_known_elected{false};    // In the last unclean election.
+        std::optional<LossyElection> lossy_election;
+        Epoch deposed_epoch{no_epoch};  // Its leader committed records after an unclean election.
+        bool committed_alone{false};    // Only the leader has the last committed records.
+
+        Cause election_cause() const;  // Of the last unclean election.
+    };
+
+    void on_append(RecordsAppended const& append);
+    void on_high_watermark(HighWatermarkAdvanced const& advance);
+    void on_change(PartitionChanged const& change);
+    void on_leader(BecameLeader const& leader);
+    void on_committed_lost(BecameLeader const& leader, bool unclean);
+    void on_truncation(LogTruncated const& truncation);
+    bool explain_replaced_disk(check::ClusterEnd const& end, check::PartitionEnd const& last);
+    void find_gap(LogRecovered const& recovery);
+    void explain_unaware_leader(check::ClusterEnd const& end, check::PartitionEnd const& last);
+    void on_refusal(BatchRefused const& refusal);
+    void on_log_end(TopicPartition id, BrokerId broker, Offset end);
+    void on_tail_dropped(TopicPartition id, BrokerId broker, Offset from);
+    void reload_producers(TopicPartition id, BrokerId broker);
+    void add_loss(TopicPartition id, std::optional<Cause> const& cause, std::string const& evidence,
+                  std::string_view suspects = {});
+    std::string describe(TopicPartition id, BrokerId broker, DiskLoss const& loss) const;
+    bool has_min_isr_1(TopicPartition id);
+    // The setting that made the partition's records depend on one disk.
+    std::optional<Cause> unsafe_setting(TopicPartition id);
+
+    Names const& names_;
+    Scenario const& scenario_;
+    Evidence& evidence_;
+    sim::Instant now_;
+    std::map<TopicPartition, Partition> partitions_;
+    std::map<BrokerId, sim::Instant> registered_at_;
+    std::map<std::string, std::string> min_isr_;  // Dynamic values, by resource.
+};
+
+// Groups that cannot rebalance, and transactions that end wrongly.
+class ClientIncidents {
+public:
+    ClientIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
+    void see(check::Fact const& fact);
+    void see(sim::Instant time, std::string const& process, sim::Note const& note);
+    void finish(check::ClusterEnd const& end, Scenario const& scenario);
+
+private:
+    struct Member {
+        std::string group;
+        std::optional<sim::Instant> commit_rejected;  // The last time, for an unknown topic.
+        std::optional<sim::Instant> busy_since;  // A pipeline has not committed or aborted since.
+        std::set<TopicPartition> inputs;
+    };
+    struct Transaction {
+        TransactionStateChanged state;
+        std::optional<bool> commit_requested;  // Nothing: the application has not ended it.
+        bool keeps_epoch{false};               // transaction.version is below 2.
+        std::set<TopicPartition> unmarked;     // Partitions with data and no marker after it.
+        std::map<TopicPartition, sim::Instant> skipped;  // Unmarked when a marker was skipped.
+    };
+
+    void add_skipped_marker(std::string const& id, TopicPartition partition, sim::Instant time);
+    bool uses_deleted_topic(Scenario const& scenario, std::string const& pipeline) const;
+    void see_groups(check::Fact const& fact);
+    void on_state(sim::Instant time, TransactionStateChanged const& change);
+    void on_append(sim::Instant time, RecordsAppended const& append);
+
+    Names const& names_;
+    Evidence& evidence_;
+    std::map<std::string, Member> members_;  // By process.
+    std::map<std::pair<std::string, TopicPartition>, Offset> committed_;
+    std::map<std::string, Transaction, std::less<>> transactions_;
+    std::map<std::uint32_t, std::string> id_of_client_;
+    std::map<ProducerId, std::string> id_of_producer_;
+    std::set<TopicId> deleted_;
+};
+
+}  // namespace odradek::kafka::explain

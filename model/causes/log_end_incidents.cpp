@@ -1,0 +1,164 @@
+// The settings behind a loss, and the losses that only the final state of a partition shows.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/base/protocol/list_of_brokers.h"
+#include "model/base/protocol/transaction_state.h"
+#include "model/causes/incidents.h"
+#include "model/causes/loss_causes.h"
+
+namespace odradek::kafka::explain {
+
+Incident const* Evidence::first_loss(std::string const& topic) const
+{
+    for (Incident const& incident : incidents)
+        if (incident.lossy_topic == topic && incident.cause)
+            return &incident;
+    return nullptr;
+}
+
+void Evidence::blame_setting(std::string const& topic, Incident& consequence) const
+{
+    Incident const* const loss = first_loss(topic);
+    if (loss == nullptr || loss->time > consequence.time || !loss->cause ||
+        loss->cause->kind != Cause::Kind::setting)
+        return;
+    consequence.cause = loss->cause;
+    consequence.evidence = loss->evidence + "; " + consequence.evidence;
+}
+
+Cause LogIncidents::Partition::election_cause() const
+{
+    return last_known_elected ? last_known_leader_cause() : unclean_election_cause();
+}
+
+bool LogIncidents::has_min_isr_1(TopicPartition id)
+{
+    if (!scenario_.cluster.zookeeper)
+        return partitions_[id].state.min_isr == 1;
+    // A ZooKeeper controller does not know the value.
+    std::string const topic = names_.topic(id.topic);
+    bool const is_state = topic == transaction_state_topic_name;
+    std::string value = is_state ? "2" : "1";
+    auto const apply = [&](auto const& config, std::string const& key) {
+        if (auto const set = config.find(key); set != config.end() && !set->second.empty())
+            value = set->second;
+    };
+    apply(scenario_.cluster.config,
+          is_state ? "transaction.state.log.min.isr" : "min.insync.replicas");
+    if (!is_state)
+        apply(min_isr_, "broker ");
+    for (auto const& declared : scenario_.topics)
+        if (declared.name == topic)
+            apply(declared.config, "min.insync.replicas");
+    apply(min_isr_, "topic " + topic);
+    return value == "1";
+}
+
+std::optional<Cause> LogIncidents::unsafe_setting(TopicPartition id)
+{
+    Partition const& partition = partitions_[id];
+    if (partition.state.replicas.size() == 1)
+        return single_replica_cause(names_.topic(id.topic));
+    if (partition.committed_alone && has_min_isr_1(id))
+        return min_isr_cause(names_.topic(id.topic));
+    return std::nullopt;
+}
+
+// The controller holds an election when it unfences the broker, but the replica is then still
+// assigned to the old directory (KIP-858).
+bool LogIncidents::explain_replaced_disk(check::ClusterEnd const& end,
+                                         check::PartitionEnd const& last)
+{
+    Partition& partition = partitions_[last.partition];
+    BrokerId const broker = partition.last_elected;
+    check::ReplicaEnd const* const replica = end.replica(last.partition, broker);
+    bool const only_candidate =
+        last.elr.empty() && (last.isr.empty() || last.isr == std::vector{broker});
+    if (end.znodes != nullptr || !only_candidate || replica == nullptr || !replica->running ||
+        replica->log_end != Offset{0} ||
+        partition.replicas[broker].loaded_at >= registered_at_[broker])
+        return false;
+    Incident incident{
+        .cause = unsafe_setting(last.partition).value_or(replaced_disk_cause()),
+        .evidence = fmt::format("broker-{}, the last leader of {}, registered at {} without its "
+                                "log, and no other replica is in the ISR or ELR",
+                                broker.value, names_.partition(last.partition),
+                                to_string(registered_at_[broker])),
+        .time = registered_at_[broker],
+        .invariants = "lost-write unseen led-when-possible replicas-identical-after-settle "
+                      "hanging-transaction",
+        .partition = last.partition};
+    evidence_.incidents.push_back(incident);
+    // An offline internal partition leaves its groups or transactions without a coordinator.
+    incident.partition.reset();
+    if (names_.topic(last.partition.topic) == consumer_offsets_topic_name)
+        incident.invariants = "group-owns-all group-rebalance-ends";
+    else if (names_.topic(last.partition.topic) == transaction_state_topic_name)
+        incident.invariants = "hanging-transaction unseen";
+    else
+        return true;
+    evidence_.incidents.push_back(std::move(incident));
+    return true;
+}
+
+// The final read uses the controller's choice, even if that broker never learned of its election.
+void LogIncidents::explain_unaware_leader(check::ClusterEnd const& end,
+                                          check::PartitionEnd const& last)
+{
+    TopicPartition const id = last.partition;
+    check::ReplicaEnd const* const log = end.replica(id, last.leader);
+    auto const& loss = partitions_[id].replicas[last.leader].loss;
+    if (log != nullptr && !log->leads && loss && log->log_end < partitions_[id].committed)
+        add_loss(id, unsafe_setting(id).value_or(disk_loss_cause()),
+                 describe(id, last.leader, *loss) + ", and is its leader at the end of the run");
+}
+
+void LogIncidents::finish(check::ClusterEnd const& end)
+{
+    for (check::PartitionEnd const& last : end.partitions) {
+        TopicPartition const id = last.partition;
+        Partition const& partition = partitions_[id];
+        auto const add = [&](Cause cause, std::string evidence, std::string invariants) {
+            evidence_.incidents.push_back(
+                {std::move(cause), std::move(evidence), {}, std::move(invariants), id});
+        };
+        for (auto const& [client, writer] : partition.writers)
+            if (writer.acks == 0 && writer.acknowledged > writer.appended)
+                add(weak_acks_cause(0),
+                    fmt::format("{} sent {} records to {}, and leaders appended {}",
+                                names_.client(client), writer.acknowledged, names_.partition(id),
+                                writer.appended),
+                    "lost-write unseen lost-processing");
+        explain_unaware_leader(end, last);
+        if (last.leader != no_broker || explain_replaced_disk(end, last) ||
+            partition.leader == no_broker)
+            continue;
+        check::ReplicaEnd const* const replica = end.replica(id, partition.leader);
+        bool const runs =
+            std::any_of(end.nodes.begin(), end.nodes.end(), [&](check::NodeEnd const& node) {
+                return node.broker == partition.leader && node.running;
+            });
+        if (contains(last.replicas, partition.leader)) {
+            if (runs && (replica == nullptr || replica->log_end < partition.committed))
+                add(unsafe_setting(id).value_or(disk_loss_cause()),
+                    fmt::format("broker-{}, the last leader of {}, no longer has the committed "
+                                "records, and no other replica was elected",
+                                partition.leader.value, names_.partition(id)),
+                    "lost-write unseen led-when-possible replicas-identical-after-settle "
+                    "hanging-transaction");
+        } else if (end.znodes != nullptr && !last.isr.empty() &&
+                   !contains(last.isr, partition.leader)) {
+            add({Cause::Kind::known_bug, "leader-moved-away",
+                 "With ZooKeeper, changing a running reassignment can remove the leader, and no "
+                 "new one is elected.",
+                 "KAFKA-14808"},
+                fmt::format("broker-{}, the last leader of {}, was removed from its replicas",
+                            partition.leader.value, names_.partition(id)),
+                "led-when-possible unseen replicas-identical-after-settle");
+        }
+    }
+}
+
+}  // namespace odradek::kafka::explain

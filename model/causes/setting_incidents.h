@@ -1,0 +1,42 @@
+// Detects the client and retention settings that make a group skip records, read aborted records or
+// stop, and producers that fence each other.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/causes/incidents.h"
+#include "model/check/groups/group_progress.h"
+
+namespace odradek::kafka::explain {
+
+class SettingIncidents {
+public:
+    SettingIncidents(Names const& names, Evidence& evidence) : names_(names), evidence_(evidence) {}
+    void see(check::Fact const& fact);
+    void finish();
+
+private:
+    void on_reset(sim::Instant time, OffsetReset const& reset);
+    void on_fatal_error(sim::Instant time, ClientError const& error);
+    void explain_group(std::string const& name, check::GroupProgress::Group const& group);
+    void explain_skip(std::string const& group, TopicPartition id,
+                      check::GroupProgress::Skip const& skip);
+    void explain_shared_ids();
+
+    Names const& names_;
+    Evidence& evidence_;
+    check::GroupProgress progress_;
+    std::map<std::uint32_t, std::string> group_of_client_;
+    std::set<std::pair<std::string, TopicPartition>> pipeline_inputs_;  // With the group.
+    std::map<std::string, std::set<std::uint32_t>> clients_of_id_;      // By transactional ID.
+    std::map<ProducerId, std::string> id_of_producer_;
+    // The moments at which a producer was fenced or had a request refused, with its ID.
+    std::vector<std::pair<sim::Instant, std::string>> fencings_;
+};
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,76 @@
+// The patterns of share groups that arise in the consumer.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/causes/share/detector.h"
+
+namespace odradek::kafka::explain {
+
+void ShareDetector::on_consumer(ShareConsumerEvent const& event)
+{
+    using Kind = ShareConsumerEvent::Kind;
+    Consumer& consumer = consumers_[event.client];
+    if (event.kind == Kind::started)
+        consumer = {event.group, now_, {}, {}, {}};
+    else if (event.kind == Kind::delivered)
+        consumer.sources[event.partition] = partitions_[{event.group, event.partition}].last_source;
+    else if (event.kind == Kind::acknowledged)
+        consumer.pending[{event.partition, event.first}] = consumer.sources[event.partition];
+    else if (event.kind == Kind::completed)
+        consumer.pending.erase({event.partition, event.first});
+}
+
+void ShareDetector::on_fatal_error(ClientError const& error)
+{
+    if (error.name == to_string(Error::group_id_not_found))
+        consumers_[error.client].lost_group = now_;
+}
+
+// The member may have failed before any leader loaded the group's share partitions.
+void ShareDetector::explain_lost_group(std::uint32_t client, Consumer const& consumer)
+{
+    if (!consumer.lost_group || consumer.group.empty())
+        return;
+    for (TopicPartition const id : led_) {
+        auto const known = partitions_.find({consumer.group, id});
+        bool const has_successor =
+            std::any_of(consumers_.begin(), consumers_.end(), [&](auto const& other) {
+                return other.second.group == consumer.group && !other.second.lost_group;
+            });
+        if (has_successor && known != partitions_.end() && known->second.stall)
+            continue;
+        Incident failure{
+            .cause = Cause{Cause::Kind::design, "missing-group-is-fatal",
+                           "A share consumer fails permanently if its coordinator no longer has "
+                           "the group, as after data loss in __consumer_offsets."},
+            .evidence = fmt::format("{} failed with GROUP_ID_NOT_FOUND at {}",
+                                    names_.client(client), to_string(*consumer.lost_group)),
+            .time = *consumer.lost_group,
+            .invariants = "share-group-drains",
+            .partition = id};
+        evidence_.blame_setting("__consumer_offsets", failure);
+        evidence_.incidents.push_back(std::move(failure));
+    }
+}
+
+void ShareDetector::explain_pending(std::uint32_t client, Consumer const& consumer)
+{
+    for (auto const& [range, broker] : consumer.pending) {
+        if (unfenced_at_[broker] <= consumer.metadata_at)
+            continue;
+        Incident& added = evidence_.incidents.emplace_back(
+            incident(range.first,
+                     {Cause::Kind::known_bug, "share-acknowledgement-awaits-broker",
+                      "Acknowledgements for the next fetch have no outcome while their broker is "
+                      "missing from the consumer's metadata.",
+                      "KAFKA-20736", "4.4"},
+                     "share-acknowledgement-completes",
+                     fmt::format("the metadata of {} was older than the return of broker-{}",
+                                 names_.client(client), broker.value)));
+        added.until = sim::Instant::never();
+        added.suspects = "share-unsent-acknowledgements-fail";
+    }
+}
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,345 @@
+#include "model/causes/share/detector.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::explain {
+
+void ShareDetector::see(check::Fact const& fact)
+{
+    now_ = fact.time;
+    if (auto const* change = get_if<SharePartitionChanged>(&fact.is))
+        on_change(*change);
+    else if (auto const* stored = get_if<ShareStateStored>(&fact.is))
+        on_stored(*stored);
+    else if (auto const* leader = get_if<BecameLeader>(&fact.is))
+        on_election(*leader);
+    else if (auto const* decision = get_if<ShareGroupEvent>(&fact.is);
+             decision && decision->kind == ShareGroupEvent::Kind::deleting)
+        for (TopicPartition const id : decision->partitions) {
+            partitions_[{decision->group, id}].deletion_requested = true;
+            partitions_[{decision->group, id}].deletion_overtaken = false;
+        }
+    else if (auto const* event = get_if<ShareConsumerEvent>(&fact.is))
+        on_consumer(*event);
+    else if (auto const* error = get_if<ClientError>(&fact.is); error && error->fatal)
+        on_fatal_error(*error);
+    else if (auto const* refresh = get_if<MetadataRefreshed>(&fact.is))
+        consumers_[refresh->client].metadata_at = now_;
+    else if (auto const* unfenced = get_if<BrokerUnfenced>(&fact.is))
+        unfenced_at_[unfenced->broker] = now_;
+}
+
+void ShareDetector::finish()
+{
+    for (auto& [key, partition] : partitions_)
+        if (!partition.stall && partition.compacted.contains(partition.start))
+            partition.stall = incident(
+                key.partition,
+                {Cause::Kind::known_bug, "share-compaction-blocks-start",
+                 "The start offset of a share partition does not pass an unfinished batch that "
+                 "compaction has removed, so the window fills."},
+                "share-group-drains",
+                fmt::format("group {} still started at offset {}, which compaction had removed",
+                            key.group, partition.start.value));
+    for (auto const& [client, consumer] : consumers_)
+        explain_lost_group(client, consumer);
+    if (scenario_.run.kafka < KafkaVersion{4, 4})
+        for (auto const& [client, consumer] : consumers_)
+            explain_pending(client, consumer);
+    for (auto& [key, partition] : partitions_)
+        if (partition.stall) {
+            partition.stall->until = sim::Instant::never();
+            evidence_.incidents.push_back(*partition.stall);
+        }
+}
+
+Incident ShareDetector::incident(TopicPartition id, Cause cause, std::string invariants,
+                                 std::string const& evidence) const
+{
+    return {.cause = std::move(cause),
+            .evidence =
+                fmt::format("in {} at {}, {}", names_.partition(id), to_string(now_), evidence),
+            .time = now_,
+            .invariants = std::move(invariants),
+            .partition = id,
+            .until = now_};
+}
+
+void ShareDetector::on_change(SharePartitionChanged const& change)
+{
+    Partition& partition = partitions_[{change.group, change.partition}];
+    if (change.change == ShareChange::acquired)
+        partition.last_source = change.broker;
+    on_archived(change);
+    on_last_attempt(change, partition);
+    if (change.change == ShareChange::log_start)
+        partition.log_start = change.start_offset;
+    if (change.change == ShareChange::start_moved && change.start_offset < partition.log_start &&
+        change.start_offset == change.end_offset)
+        evidence_.incidents.push_back(incident(
+            change.partition,
+            {Cause::Kind::known_bug, "share-start-survives-clearing",
+             "When the last tracked record finishes, the start offset moves to the next offset, "
+             "even if that is below the log start offset. Clients are not affected. This follows "
+             "from Kafka's source, and was not observed on real brokers."},
+            "share-start-offset",
+            fmt::format("broker-{} cleared its tracked records below the log start offset {}",
+                        change.broker.value, partition.log_start.value)));
+    if (change.leader_epoch < partition.leader_epoch || change.change == ShareChange::unloaded)
+        return;
+    partition.leader_epoch = change.leader_epoch;
+    partition.end = std::max(partition.end, change.end_offset);
+    switch (change.change) {
+    case ShareChange::loaded:
+        on_load(change, partition);
+        [[fallthrough]];
+    case ShareChange::start_moved:
+        partition.start = change.start_offset;
+        partition.start_is_aborted = false;
+        [[fallthrough]];
+    case ShareChange::acquired:
+        if (change.change != ShareChange::start_moved || !partition.read_fails)
+            partition.stall.reset();
+        break;
+    case ShareChange::compacted:
+        partition.compacted.insert(change.offset);
+        for (ShareStateBatch const& range : change.ranges)
+            partition.compacted.insert(range.first);
+        break;
+    case ShareChange::aborted:
+        for (ShareStateBatch const& range : change.ranges)
+            partition.start_is_aborted |= range.first <= change.start_offset;
+        break;
+    case ShareChange::window_full:
+    case ShareChange::read_failed:
+        partition.read_fails = change.change == ShareChange::read_failed;
+        on_blocked(change, partition);
+        break;
+    default:
+        on_gap_finished(change, partition);
+    }
+}
+
+// The record at the start offset can also finish after the load, within a gap.
+void ShareDetector::on_gap_finished(SharePartitionChanged const& change, Partition& partition)
+{
+    if (change.change == ShareChange::writing || change.change == ShareChange::log_start ||
+        change.start_offset >= partition.loaded_end)
+        return;
+    partition.loaded.insert(partition.loaded.end(), change.ranges.begin(), change.ranges.end());
+    if (partition.read_fails || change.end_offset - change.start_offset < change.window_limit)
+        return;
+    SharePartitionChanged full = change;
+    full.change = ShareChange::window_full;
+    full.error = Error::none;
+    on_blocked(full, partition);
+}
+
+void ShareDetector::on_load(SharePartitionChanged const& load, Partition& partition)
+{
+    partition.deleted_since_load = false;
+    partition.read_fails = false;
+    partition.loaded = load.ranges;
+    partition.loaded_end = load.ranges.empty() ? no_offset : load.end_offset;
+    if (load.offset == no_offset && partition.start != no_offset &&
+        load.start_offset > partition.start)
+        evidence_.incidents.push_back(incident(
+            load.partition,
+            {Cause::Kind::known_bug, "share-start-persisted",
+             "The start offset from share.auto.offset.reset is not stored before the first "
+             "acknowledgement, so the next load of the share partition resolves it again."},
+            "share-record-skipped",
+            fmt::format("broker-{} found no stored start offset and chose {}, although the group "
+                        "had started at {}",
+                        load.broker.value, load.start_offset.value, partition.start.value)));
+}
+
+void ShareDetector::on_blocked(SharePartitionChanged const& change, Partition& partition)
+{
+    auto const stall = [&](char const* name, char const* summary, std::string const& evidence) {
+        partition.stall = incident(change.partition, {Cause::Kind::known_bug, name, summary},
+                                   "share-group-drains",
+                                   fmt::format("broker-{} {}", change.broker.value, evidence));
+    };
+    partition.filter_failed |= change.read_committed && change.error == Error::unknown_server_error;
+    bool const start_was_finished = std::any_of(
+        partition.loaded.begin(), partition.loaded.end(), [&](ShareStateBatch const& range) {
+            return is_terminal(range.state) && range.first <= change.start_offset &&
+                   change.start_offset <= range.last;
+        });
+    if (change.change == ShareChange::window_full && start_was_finished)
+        stall("share-start-passes-filled-gap",
+              "The start offset does not pass the stored ranges after a gap until new records are "
+              "acquired, which a full window prevents.",
+              fmt::format("had a full window that began with the finished offset {}",
+                          change.start_offset.value));
+    else if (change.change == ShareChange::window_full && partition.start_is_aborted)
+        stall("share-aborted-moves-start",
+              "Archiving aborted records does not advance the start offset, so an aborted "
+              "transaction that fills the window stops the share group.",
+              fmt::format("had a full window that began with the aborted offset {}",
+                          change.start_offset.value));
+    else if (change.error == Error::offset_out_of_range && change.offset < change.start_offset &&
+             change.offset < partition.loaded_end)
+        stall("share-gap-follows-log-start",
+              "If the log start offset moves into a gap between stored ranges, the leader keeps "
+              "reading at the deleted beginning of the gap.",
+              fmt::format("read offset {}, below its start offset {}", change.offset.value,
+                          change.start_offset.value));
+    else if (change.error == Error::fenced_leader_epoch)
+        stall("share-stale-epoch-reloads",
+              "A share partition keeps its first leader epoch while its broker stays leader, so it "
+              "cannot look up a new log start offset.",
+              fmt::format("failed to look up the log start offset with the old leader epoch {}",
+                          change.leader_epoch.value));
+}
+
+void ShareDetector::on_last_attempt(SharePartitionChanged const& change, Partition const& partition)
+{
+    auto const range =
+        std::find_if(change.ranges.begin(), change.ranges.end(), [&](ShareStateBatch const& each) {
+            return each.state >= RecordState::archiving &&
+                   each.delivery_count >= change.delivery_limit;
+        });
+    if (range == change.ranges.end() || change.change == ShareChange::loaded)
+        return;
+    evidence_.incidents.push_back(
+        incident(change.partition,
+                 partition.filter_failed
+                     ? Cause{Cause::Kind::known_bug, "share-aborted-batch-spans-start",
+                             "A fetch that begins inside an aborted batch fails after it has "
+                             "acquired the records, which uses up their delivery attempts."}
+                     : Cause{Cause::Kind::design, "share-attempts-without-delivery",
+                             "Every acquisition counts as a delivery attempt, even if the response "
+                             "is lost or the consumer ends before poll() returns the record.",
+                             "KIP-932"},
+                 "share-record-skipped",
+                 fmt::format("broker-{} archived offset {} after {} acquisitions",
+                             change.broker.value, range->first.value, range->delivery_count)));
+}
+
+void ShareDetector::on_archived(SharePartitionChanged const& change)
+{
+    if (!change.has_dead_letter_topic || change.error == Error::none)
+        return;
+    if (change.change == ShareChange::dead_lettered || change.change == ShareChange::rolled_back)
+        evidence_.incidents.push_back(incident(
+            change.partition,
+            {Cause::Kind::design, "share-dead-letters-retried",
+             "The dead-letter topic is written on a best-effort basis: after a failure, the record "
+             "is archived without a dead letter.",
+             "KIP-1191"},
+            "share-dead-letter-written",
+            fmt::format("the write to {} failed with {}",
+                        change.change == ShareChange::dead_lettered ? "the dead-letter topic"
+                                                                    : "the share coordinator",
+                        to_string(change.error))));
+}
+
+void ShareDetector::on_stored(ShareStateStored const& stored)
+{
+    Partition& partition = partitions_[{stored.group, stored.partition}];
+    if (stored.kind == ShareStateStored::Kind::initialized)
+        partition.deletion_overtaken = partition.deletion_requested;
+    if (stored.kind == ShareStateStored::Kind::deleted && partition.deletion_overtaken) {
+        evidence_.incidents.push_back(incident(
+            stored.partition,
+            {Cause::Kind::known_bug, "share-late-deletion",
+             "A delayed DeleteShareGroupState deletes a newer state, which the group coordinator "
+             "never initializes again."},
+            "share-group-drains",
+            fmt::format("broker-{} deleted a state that was initialized after the request",
+                        stored.broker.value)));
+        evidence_.incidents.back().until = sim::Instant::never();
+    }
+    partition.deleted_since_load |= stored.kind == ShareStateStored::Kind::deleted;
+    if (stored.kind == ShareStateStored::Kind::written &&
+        std::exchange(partition.deleted_since_load, false)) {
+        evidence_.incidents.push_back(incident(
+            stored.partition,
+            {Cause::Kind::known_bug, "share-deleted-group-overwrites",
+             "A recreated share group starts its epochs over, so it does not fence a leader that "
+             "still has the state of the deleted group."},
+            "share-state-epoch share-record-skipped",
+            fmt::format("broker-{} applied a write although no leader had loaded the new state",
+                        stored.broker.value)));
+        evidence_.incidents.back().until = sim::Instant::never();
+    }
+    auto const last = std::exchange(partition.stored, stored);
+    if (last && stored.kind == ShareStateStored::Kind::written &&
+        stored.state.start < last->state.start &&
+        !scenario_.protocol.share_stored_start_never_falls)
+        evidence_.incidents.push_back(
+            incident(stored.partition,
+                     {Cause::Kind::known_bug,
+                      "share-stored-start-never-falls",
+                      "The share coordinator stores the start offset of a delayed write, even if "
+                      "it is lower than the stored one.",
+                      {},
+                      "4.4"},
+                     "share-start-offset",
+                     fmt::format("broker-{} applied a write with the old start offset {}",
+                                 stored.broker.value, stored.state.start.value)));
+    if (last)
+        explain_retried_initialization(*last, stored);
+    if (!last || stored.initialized_at <= last->initialized_at ||
+        last->kind == ShareStateStored::Kind::deleted ||
+        stored.state.state_epoch != last->state.state_epoch ||
+        last->record_offset == last->initialized_at)
+        return;
+    evidence_.incidents.push_back(incident(
+        stored.partition,
+        {Cause::Kind::known_bug, "share-initialization-idempotent",
+         "The share coordinator applies a repeated initialization with the stored state epoch, "
+         "which erases the group's progress."},
+        "share-start-offset share-delivery-count share-acknowledged-final share-record-skipped",
+        fmt::format("broker-{} initialized the state again with state epoch {}",
+                    stored.broker.value, stored.state.state_epoch)));
+    evidence_.incidents.back().until = sim::Instant::never();
+}
+
+void ShareDetector::explain_retried_initialization(ShareStateStored const& last,
+                                                   ShareStateStored const& stored)
+{
+    if (stored.initialized_at > last.initialized_at && last.record_offset == last.initialized_at &&
+        last.state.start == Offset{0} && stored.state.start == no_offset)
+        evidence_.incidents.push_back(
+            incident(stored.partition,
+                     {Cause::Kind::known_bug, "share-initialization-changes-start",
+                      "Two attempts to initialize a share partition can choose different start "
+                      "offsets, 0 or share.auto.offset.reset, and the later one replaces the "
+                      "earlier. Simulated only; not confirmed on real brokers."},
+                     "share-start-offset",
+                     fmt::format("broker-{} initialized an unused state again with state epoch {}",
+                                 stored.broker.value, stored.state.state_epoch)));
+}
+
+void ShareDetector::on_election(BecameLeader const& leader)
+{
+    led_.insert(leader.partition);
+    for (auto const& [key, partition] : partitions_) {
+        if (key.partition != leader.partition || leader.leader_epoch <= partition.leader_epoch ||
+            leader.log_end >= partition.end)
+            continue;
+        evidence_.incidents.push_back(incident(
+            leader.partition,
+            {Cause::Kind::known_bug, "share-truncation-resets-start",
+             "A share group does not detect log truncation, and applies the state of the lost "
+             "records to the new records at their offsets."},
+            "share-record-skipped share-group-drains",
+            fmt::format(
+                "broker-{} became leader with log end offset {}, after group {} had reached {}",
+                leader.broker.value, leader.log_end.value, key.group, partition.end.value)));
+        evidence_.incidents.back().until = sim::Instant::never();
+    }
+}
+
+std::unique_ptr<ShareIncidents> make_share_incidents(Names const& names, Scenario const& scenario,
+                                                     Evidence& evidence)
+{
+    return std::make_unique<ShareDetector>(names, scenario, evidence);
+}
+
+}  // namespace odradek::kafka::explain

@@ -1,0 +1,371 @@
+// What a broker does when the controller of a cluster with ZooKeeper tells it something: each
+// request has a place in the order of controllers, of the broker's lives and of leaders, and what
+// comes too late is refused. Source: ReplicaManager (becomeLeaderOrFollower, stopReplicas,
+// maybeUpdateMetadataCache), KafkaApis, RequestHandlerHelper.onLeadershipChange; KIP-380, KIP-570.
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "model/base/protocol/client_quota_entity.h"
+#include "model/base/protocol/list_of_brokers.h"
+#include "model/base/words/kafka_server.h"
+#include "model/kafka/broker/broker.h"
+#include "model/kafka/broker/coordinator_room.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// Of the topic that a log belongs to ("orders-0"): its metadata may not have come yet.
+class ConfigsByLog final : public TopicConfigs {
+public:
+    ConfigsByLog(KafkaVersion version, MetadataImage const& image, BrokerConfig const& server)
+        : version_(version), image_(image), server_(server)
+    {
+    }
+    sim::Ref<TopicConfig> config_of(TopicId /*topic*/, std::string_view log) const override
+    {
+        return of_topic(log.substr(0, log.rfind('-')));
+    }
+    sim::Ref<TopicConfig> of_topic(std::string_view name) const
+    {
+        return resolve_topic_config(version_, image_.topic_configs(name), server_);
+    }
+
+private:
+    KafkaVersion version_;
+    MetadataImage const& image_;
+    BrokerConfig const& server_;
+};
+
+// Names of the topics of a request, by id.
+class NamesById {
+public:
+    explicit NamesById(std::vector<NamedTopic> const& topics)
+    {
+        for (NamedTopic const& topic : topics)
+            names_.emplace(topic.topic, &topic.name);
+    }
+    std::string const& operator[](TopicId id) const
+    {
+        static std::string const none;
+        auto const at = names_.find(id);
+        return at != names_.end() ? *at->second : none;
+    }
+
+private:
+    std::map<TopicId, std::string const*> names_;
+};
+
+// Of all logs that are here, of whatever topic; listed when somebody asks.
+class LogNames {
+public:
+    explicit LogNames(PartitionTable const& partitions) : partitions_(partitions) {}
+    bool contain(std::string const& topic, std::int32_t partition)
+    {
+        if (names_.empty())
+            for (std::uint32_t slot = 0; slot < partitions_.slots(); ++slot)
+                if (Partition const* const one = partitions_.at(slot))
+                    names_.insert(one->name());
+        return names_.contains(topic + "-" + std::to_string(partition));
+    }
+
+private:
+    PartitionTable const& partitions_;
+    std::set<std::string_view, std::less<>> names_;
+};
+
+PartitionState state_of(LeaderAndIsrPartition const& told, std::string const& topic,
+                        sim::Ref<TopicConfig> config)
+{
+    return {.partition = told.partition,
+            .topic_name = topic,
+            .leader = told.leader,
+            .leader_epoch = told.leader_epoch,
+            .partition_epoch = told.partition_epoch,
+            .replicas = told.replicas,
+            .isr = told.isr,
+            .recovery = told.recovery,
+            // One that is not new may be in a directory that is offline.
+            .directory = told.is_new ? unassigned_directory : migrating_directory,
+            .topic = std::move(config)};
+}
+
+}  // namespace
+
+// Those that it may believe are told nothing: the caller goes on.
+Error Broker::refuses(ControllerHeader const& from) const
+{
+    ProtocolSwitches const& rules = config_.switches;
+    BrokerEpoch const mine = from.is_kraft ? kraft_epoch_ : epoch_;
+    if (from.broker_epoch != no_broker_epoch && rules.control_names_broker_epoch &&
+        (from.broker_epoch < mine ||
+         (from.broker_epoch > mine && !rules.later_broker_epoch_accepted)))
+        return Error::stale_broker_epoch;
+    if (from.controller_epoch < controller_epoch_ && rules.controller_epochs_compared)
+        return Error::stale_controller_epoch;
+    return Error::none;
+}
+
+// Who may have a broker of another epoch: each kind of controller registers it by itself.
+void Broker::obey(ControllerHeader const& from)
+{
+    controller_epoch_ = std::max(controller_epoch_, from.controller_epoch);
+    if (from.is_kraft == has_kraft_controller_)
+        return;
+    has_kraft_controller_ = from.is_kraft;
+    auto_topics_.hand_over(!from.is_kraft);
+    replicas_.set_broker_epoch(from.is_kraft ? kraft_epoch_ : epoch_);
+}
+
+void Broker::set_kraft_epoch(BrokerEpoch epoch)
+{
+    kraft_epoch_ = epoch;
+    if (has_kraft_controller_)
+        replicas_.set_broker_epoch(epoch);
+}
+
+// -- Start ----------------------------------------------------------------------------------------
+// It hosts nothing until it is told to, but its logs are open. Strays are nobody's business.
+void Broker::open_logs(Env const& env, Out& out)
+{
+    ConfigsByLog const configs(config_.version, image_, *config_.broker);
+    replicas_.load(env, configs, out);
+    // Until somebody says who leads them, which may take a session, they are retained and cleaned.
+    std::map<TopicId, std::string> topics;
+    for (std::uint32_t slot = 0; slot < replicas_.partitions().slots(); ++slot)
+        if (Partition const* const one = replicas_.partitions().at(slot))
+            topics.emplace(one->id().topic, one->name());
+    for (auto const& [id, log] : topics)
+        replicas_.on_topic_config(env, id, configs.config_of(id, log), out);
+    look_at_directories(out);
+}
+
+void Broker::configure(Env const& env, std::string const& resource, ConfigMap configs, Out& out)
+{
+    constexpr std::string_view topic_resource = "topic ";
+    if (is_quota_resource(resource))
+        quotas_.meter_all_types(resource);
+    else if (life_ == Life::starting && resource.starts_with(topic_resource))
+        startup_topics_.push_back(resource.substr(topic_resource.size()));
+    MetadataImage image = image_;
+    image.set_configs(resource, std::move(configs));
+    MetadataDelta delta;
+    delta.configs = {resource};
+    on_metadata(env, image, delta, out);
+}
+
+// -- LeaderAndIsr ---------------------------------------------------------------------------------
+std::vector<std::string> Broker::topics_to_configure(LeaderAndIsrRequest const& message) const
+{
+    std::vector<std::string> topics;
+    if (refuses(message.from) != Error::none)
+        return topics;
+    std::set<TopicId> wanted;
+    for (LeaderAndIsrPartition const& told : message.partitions)
+        if (contains(told.replicas, config_.id) && replicas_.partition(told.partition) == nullptr)
+            wanted.insert(told.partition.topic);
+    for (NamedTopic const& topic : message.topics)
+        if (wanted.contains(topic.topic))
+            topics.push_back(topic.name);
+    return topics;
+}
+
+// Of one partition that is in no directory which has failed.
+Error Broker::refuses(LeaderAndIsrPartition const& told, bool is_kraft) const
+{
+    Partition const* const known = replicas_.partition(told.partition);
+    auto const without_log = without_log_.find(told.partition);
+    Epoch const epoch = known != nullptr                    ? known->leader_epoch()
+                        : without_log != without_log_.end() ? without_log->second
+                                                            : no_epoch;
+    bool const may_repeat = is_kraft && config_.switches.quorum_obeyed_in_same_epoch;
+    if (told.leader_epoch < epoch || (told.leader_epoch == epoch && !may_repeat))
+        return Error::stale_controller_epoch;
+    return contains(told.replicas, config_.id) ? Error::none : Error::unknown_topic_or_partition;
+}
+
+LeaderAndIsrResponse Broker::become_leader_or_follower(Env const& env,
+                                                       LeaderAndIsrRequest const& message,
+                                                       std::vector<std::string> const& unread,
+                                                       Out& out)
+{
+    LeaderAndIsrResponse response;
+    response.error = refuses(message.from);
+    if (response.error != Error::none) {
+        out.note(words::ControlRefused{"LeaderAndIsr", message.from.controller,
+                                       message.from.controller_epoch, response.error});
+        return response;
+    }
+    obey(message.from);
+    NamesById const names(message.topics);
+    ConfigsByLog const configs(config_.version, image_, *config_.broker);
+    LogNames logs(replicas_.partitions());
+    sim::Ref<TopicConfig> config;  // Of the last partition's topic.
+    TopicId configured;
+    std::vector<PartitionState> leads;
+    std::vector<PartitionState> follows;
+    std::set<TopicPartition> goes_on;
+    for (LeaderAndIsrPartition const& told : message.partitions) {
+        std::string const& topic = names[told.partition.topic];
+        bool const is_new = replicas_.partition(told.partition) == nullptr;
+        Error const error = replicas_.partitions().is_offline(told.partition)
+                                ? Error::kafka_storage_error
+                            : is_new && logs.contain(topic, told.partition.partition)
+                                ? Error::inconsistent_topic_id
+                                : refuses(told, message.from.is_kraft);
+        response.partitions.push_back({told.partition, error});
+        if (error != Error::none)
+            continue;
+        if (is_new && std::find(unread.begin(), unread.end(), topic) != unread.end()) {
+            if (!config_.switches.epoch_taken_with_log)
+                without_log_[told.partition] = told.leader_epoch;
+            continue;
+        }
+        if (!config || told.partition.topic != configured)
+            config = configs.of_topic(topic);
+        configured = told.partition.topic;
+        if (Partition const* const known = replicas_.partition(told.partition);
+            known != nullptr && told.leader_epoch == known->leader_epoch())
+            goes_on.insert(told.partition);
+        PartitionState state = state_of(told, topic, config);
+        if (told.leader == config_.id)
+            leads.push_back(std::move(state));
+        else if (image_.broker(told.leader) != nullptr)
+            follows.push_back(std::move(state));
+        else if (is_new)  // Nobody to follow; what is known of others stays as it was.
+            replicas_.make_replica(env, state, out);
+    }
+    std::move(follows.begin(), follows.end(), std::back_inserter(leads));
+    replicas_.apply(env, leads, not_named_in(message), out);
+    replicas_.take_assignments();  // Of directories nobody is told.
+    for (auto& told : response.partitions)
+        if (told.error == Error::none && replicas_.partitions().is_offline(told.partition))
+            told.error = Error::kafka_storage_error;
+    // Who goes on in the same epoch has read everything (KIP-866).
+    std::erase_if(leads,
+                  [&](PartitionState const& state) { return goes_on.contains(state.partition); });
+    change_coordinators(env, leads, out);
+    settle(env, out);
+    look_at_directories(out);
+    return response;
+}
+
+// A full request names all that it is to have (KAFKA-15605).
+std::vector<TopicPartition> Broker::not_named_in(LeaderAndIsrRequest const& message) const
+{
+    std::vector<TopicPartition> strays;
+    if (!message.full || !config_.switches.full_requests_remove)
+        return strays;
+    std::set<TopicPartition> named;
+    for (LeaderAndIsrPartition const& told : message.partitions)
+        named.insert(told.partition);
+    for (std::uint32_t slot = 0; slot < replicas_.partitions().slots(); ++slot)
+        if (Partition const* const one = replicas_.partitions().at(slot))
+            if (!named.contains(one->id()))
+                strays.push_back(one->id());
+    return strays;
+}
+
+void Broker::change_coordinators(Env const& env, std::vector<PartitionState> const& states,
+                                 Out& out)
+{
+    for (Coordinator* const one : coordinators())
+        for (PartitionState const& state : states) {
+            if (state.topic_name != one->kind().topic)
+                continue;
+            CoordinatorContext const& at = CoordinatorRoom(*this, *one, env, out).at;
+            if (state.leader == config_.id)
+                one->on_election(at, state.partition.partition, state.leader_epoch,
+                                 state.partition.topic);
+            else
+                one->on_resignation(at, state.partition.partition);
+        }
+}
+
+// -- StopReplica ----------------------------------------------------------------------------------
+StopReplicaResponse Broker::stop_replicas(Env const& env, StopReplicaRequest const& message,
+                                          Out& out)
+{
+    StopReplicaResponse response;
+    response.error = refuses(message.from);
+    if (response.error != Error::none) {
+        out.note(words::ControlRefused{"StopReplica", message.from.controller,
+                                       message.from.controller_epoch, response.error});
+        return response;
+    }
+    obey(message.from);
+    ProtocolSwitches const& rules = config_.switches;
+    std::vector<TopicPartition> stopped;
+    std::vector<TopicPartition> deleted;
+    for (StopReplicaPartition const& told : message.partitions) {
+        Partition const* const known = replicas_.partition(told.partition);
+        Error error = Error::none;
+        if (replicas_.partitions().is_offline(told.partition))
+            error = Error::kafka_storage_error;
+        else if (known != nullptr && told.leader_epoch >= Epoch{0} &&
+                 rules.stop_replica_names_leader_epoch &&
+                 (told.leader_epoch < known->leader_epoch() ||
+                  (told.leader_epoch == known->leader_epoch() &&
+                   !rules.stop_replica_in_same_epoch)))
+            error = Error::fenced_leader_epoch;
+        response.partitions.push_back({told.partition, error});
+        if (error == Error::none)
+            (told.deletes ? deleted : stopped).push_back(told.partition);
+    }
+    replicas_.stop_fetching(env, stopped, out);
+    for (Coordinator* const one : coordinators())
+        for (TopicPartition const id : deleted)
+            if (auto const topic = image_.topic(one->kind().topic);
+                topic && topic->id() == id.topic)
+                one->on_resignation(CoordinatorRoom(*this, *one, env, out).at, id.partition);
+    replicas_.apply(env, {}, deleted, out);
+    settle(env, out);
+    look_at_directories(out);
+    return response;
+}
+
+// -- UpdateMetadata -------------------------------------------------------------------------------
+UpdateMetadataResponse Broker::update_metadata(Env const& env, UpdateMetadataRequest const& message,
+                                               Out& out)
+{
+    if (Error const error = refuses(message.from); error != Error::none) {
+        out.note(words::ControlRefused{"UpdateMetadata", message.from.controller,
+                                       message.from.controller_epoch, error});
+        return {error};
+    }
+    obey(message.from);
+    controller_ = message.from.controller;
+    MetadataImage const before = image_;
+    MetadataDelta delta;
+    image_.apply_update(*message.update, message.full && config_.switches.full_requests_remove,
+                        delta);
+    std::vector<std::string> deleted;
+    for (TopicId const id : delta.topics_deleted)
+        if (auto const topic = before.topic(id)) {
+            deleted.push_back(topic->name());
+            image_.set_configs("topic " + topic->name(), {});
+        }
+    apply_startup_throttles(env, out);
+    std::vector<BrokerEntry> changed;
+    std::vector<BrokerId> gone;
+    for (BrokerId const id : delta.brokers)
+        if (BrokerRegistration const* const one = image_.broker(id))
+            changed.push_back({id, one->node, no_broker_epoch, false, false, one->rack});
+        else
+            gone.push_back(id);
+    if (!delta.brokers.empty())
+        replicas_.on_brokers_changed(env, changed, gone, out);
+    BrokerRegistration const* const controller = image_.broker(controller_);
+    if (!has_kraft_controller_)
+        set_controller(env, controller == nullptr ? std::nullopt : std::optional{controller->node},
+                       out);
+    forget_topics(env, deleted, out);
+    publish_coordinators(env, {}, out);  // Somebody may lead what nobody led.
+    settle(env, out);
+    return {};
+}
+
+}  // namespace odradek::kafka

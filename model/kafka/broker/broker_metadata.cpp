@@ -1,0 +1,329 @@
+// What a broker does about new metadata. Source: BrokerMetadataPublisher, DynamicBrokerConfig.
+#include "model/kafka/broker/broker.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "model/base/config/keys.h"
+#include "model/base/config/reconfiguration.h"
+#include "model/base/protocol/client_quota_entity.h"
+#include "model/base/words/broker.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// What topics are configured as, from the broker's own metadata.
+class ImageTopics final : public TopicConfigs {
+public:
+    ImageTopics(KafkaVersion version, MetadataImage const& image, BrokerConfig const& server)
+        : version_(version), image_(image), server_(server)
+    {
+    }
+    sim::Ref<TopicConfig> config_of(TopicId id, std::string_view /*log*/) const override
+    {
+        auto const topic = image_.topic(id);
+        return topic ? config_of(*topic) : server_.topic;
+    }
+    sim::Ref<TopicConfig> config_of(TopicView const& topic) const
+    {
+        return resolve_topic_config(version_, image_.topic_configs(topic.name()), server_);
+    }
+
+private:
+    KafkaVersion version_;
+    MetadataImage const& image_;
+    BrokerConfig const& server_;
+};
+
+BrokerEntry entry_of(BrokerRegistration const& broker)
+{
+    return {broker.id,  broker.node, broker.epoch, broker.fenced, broker.in_controlled_shutdown,
+            broker.rack};
+}
+
+}  // namespace
+
+struct Broker::MetadataPublisher {
+    Broker& broker;
+    Env const& env;
+    Out& out;
+    MetadataImage const& image{broker.image_};
+    ReplicaManager& replicas{broker.replicas_};
+    BrokerId self{broker.config_.id};
+
+    // All that is known, at first.
+    void publish_all()
+    {
+        replicas.load(env, topics(), out);
+        reconfigure();
+        BrokerDirectory known;
+        for (BrokerRegistration const& one : image.brokers())
+            known.put(entry_of(one));
+        replicas.on_brokers_changed(env, known, out);
+        for (TopicView const& topic : image.topics())
+            throttle(topic);
+        replicas.apply(env, states_of(image.replicas_of(self).list()), {}, out);
+        replicas.delete_strays(env, out);
+    }
+
+    // What is new.
+    void publish(MetadataDelta const& delta)
+    {
+        if (!delta.brokers.empty())
+            publish_brokers(delta.brokers);
+        publish_partitions(delta);
+        if (!delta.configs.empty())
+            publish_configs(delta.configs);
+        for (TopicId const deleted : delta.topics_deleted)
+            replicas.on_topic_deleted(deleted);
+    }
+
+private:
+    // As the broker is configured now.
+    ImageTopics topics() const { return {broker.config_.version, image, *broker.config_.broker}; }
+
+    PartitionState state_of(TopicPartition partition, PartitionRegistration const& registration,
+                            TopicView const& topic, sim::Ref<TopicConfig> const& config) const
+    {
+        return {.partition = partition,
+                .topic_name = topic.name(),
+                .leader = registration.leader,
+                .leader_epoch = registration.leader_epoch,
+                .partition_epoch = registration.partition_epoch,
+                .replicas = registration.replicas,
+                .isr = registration.isr,
+                .recovery = registration.recovery,
+                .directory = registration.directory_of(self),
+                .topic = config};
+    }
+
+    void publish_brokers(std::vector<BrokerId> const& changed)
+    {
+        std::vector<BrokerEntry> known;
+        std::vector<BrokerId> gone;
+        for (BrokerId const id : changed)
+            if (BrokerRegistration const* const one = image.broker(id))
+                known.push_back(entry_of(*one));
+            else
+                gone.push_back(id);
+        replicas.on_brokers_changed(env, known, gone, out);
+    }
+
+    // Of those that are here, or are to be.
+    std::vector<PartitionState> states_of(std::vector<TopicPartition> const& partitions) const
+    {
+        std::vector<PartitionState> states;
+        states.reserve(partitions.size());
+        std::optional<TopicView> topic;  // Of the last partition, with its configuration.
+        sim::Ref<TopicConfig> config;
+        for (TopicPartition const partition : partitions) {
+            PartitionRegistration const* const registration = image.partition(partition);
+            if (registration == nullptr ||
+                (!registration->has_replica(self) && replicas.partition(partition) == nullptr))
+                continue;
+            if (!topic || topic->id() != partition.topic) {
+                topic = image.topic(partition.topic);
+                config = topics().config_of(*topic);
+            }
+            states.push_back(state_of(partition, *registration, *topic, config));
+        }
+        return states;
+    }
+
+    // Those that are here or are to be, ascending.
+    std::vector<TopicPartition> own_partitions() const
+    {
+        PartitionTable const& table = replicas.partitions();
+        std::vector<TopicPartition> own = image.replicas_of(self).list();
+        auto const here = std::count_if(own.begin(), own.end(), [&](TopicPartition partition) {
+            return table.slot_of(partition) != PartitionTable::none;
+        });
+        if (static_cast<std::size_t>(here) == table.size())
+            return own;
+        for_each_replica([&](TopicPartition const partition) { own.push_back(partition); });
+        std::sort(own.begin(), own.end());
+        own.erase(std::unique(own.begin(), own.end()), own.end());
+        return own;
+    }
+
+    // What has changed of those; where little has, of others too.
+    std::vector<TopicPartition> of_interest(MetadataDelta const& delta) const
+    {
+        if (delta.partitions.size() <= replicas.partitions().size() / 8)
+            return delta.partitions;
+        std::vector<TopicPartition> own = own_partitions();
+        std::erase_if(own, [&](TopicPartition partition) { return !delta.changes(partition); });
+        return own;
+    }
+
+    void publish_partitions(MetadataDelta const& delta)
+    {
+        std::vector<PartitionState> const changed = states_of(of_interest(delta));
+        std::vector<TopicPartition> removed;
+        if (!delta.topics_deleted.empty())
+            for_each_replica([&](TopicPartition const partition) {
+                if (std::binary_search(delta.topics_deleted.begin(), delta.topics_deleted.end(),
+                                       partition.topic))
+                    removed.push_back(partition);
+            });
+        if (!changed.empty() || !removed.empty())
+            replicas.apply(env, changed, removed, out);
+    }
+
+    template <class F>
+    void for_each_replica(F f) const
+    {
+        replicas.partitions().for_each_id(f);
+    }
+
+    // -- Dynamic configuration ----------------------------------------------------------------
+    // Of all brokers, then this one's own.
+    std::array<std::string, 2> own_resources() const
+    {
+        return {"broker ", "broker " + std::to_string(self.value)};
+    }
+
+    void publish_configs(std::vector<std::string> const& resources)
+    {
+        auto const own = own_resources();
+        if (std::find_first_of(resources.begin(), resources.end(), own.begin(), own.end()) !=
+            resources.end())
+            reconfigure();
+        if (std::any_of(resources.begin(), resources.end(), is_quota_resource))
+            broker.quotas_.configure(image);
+        for (std::string const& resource : resources) {
+            static constexpr std::string_view prefix = "topic ";
+            if (!std::string_view(resource).starts_with(prefix))
+                continue;
+            if (auto const topic = image.topic(std::string_view(resource).substr(prefix.size()))) {
+                replicas.on_topic_config(env, topic->id(), topics().config_of(*topic), out);
+                throttle(*topic);
+            }
+        }
+    }
+
+public:
+    void reconfigure()
+    {
+        KafkaVersion const version = broker.config_.version;
+        auto const own = own_resources();
+        ConfigMap merged = with_dynamic(version, broker.config_.server, image.configs(own[0]),
+                                        image.configs(own[1]));
+        if (merged == broker.server_)
+            return;
+        // Who alters it asks before; but one that has just been started compares with what its file
+        // says, and takes nothing (KAFKA-20890). With ZooKeeper nobody compares then.
+        if (std::string const why = objection_to_change(version, broker.server_, merged);
+            !why.empty() && !broker.config_.zookeeper) {
+            out.note(words::NotReconfigured{why});
+            return;
+        }
+        // What the controller wrote down may be what was so before.
+        auto const was = [&](std::string const& key) {
+            auto const found = broker.server_.find(key);
+            return found != broker.server_.end()
+                       ? found->second
+                       : find_key(key, Scope::broker)->default_in(version).value_or("");
+        };
+        bool const differs = merged.size() < broker.server_.size() ||
+                             std::any_of(merged.begin(), merged.end(), [&](auto const& entry) {
+                                 return was(entry.first) != entry.second;
+                             });
+        broker.server_ = std::move(merged);
+        BrokerConfig changed = resolve_broker_config(version, broker.server_);
+        changed.segment_limits = broker.config_.broker->segment_limits;  // Its machine's.
+        broker.config_.broker = sim::share<BrokerConfig>(std::move(changed));
+        replicas.set_config(broker.config_.broker);
+        if (differs)
+            out.note(words::BrokerStep::reconfigured);
+        // It is the default of the topics that are here.
+        std::vector<TopicId> here;
+        for_each_replica([&](TopicPartition const partition) { here.push_back(partition.topic); });
+        std::sort(here.begin(), here.end());
+        here.erase(std::unique(here.begin(), here.end()), here.end());
+        for (TopicId const id : here)
+            if (auto const topic = image.topic(id))
+                replicas.on_topic_config(env, id, topics().config_of(*topic), out);
+    }
+
+    void throttle(TopicView const& topic)
+    {
+        ConfigMap const& configs = image.topic_configs(topic.name());
+        auto const list = [&](std::string_view key) {
+            auto const found = configs.find(key);
+            return found == configs.end() ? ThrottledPartitions{}
+                                          : throttled_on(self, found->second);
+        };
+        replicas.set_throttled(topic.id(), list("leader.replication.throttled.replicas"),
+                               list("follower.replication.throttled.replicas"));
+    }
+};
+
+void Broker::apply_broker_config(Env const& env, Out& out)
+{
+    MetadataPublisher{*this, env, out}.reconfigure();
+}
+
+// ZkConfigManager.startup
+void Broker::apply_startup_throttles(Env const& env, Out& out)
+{
+    std::erase_if(startup_topics_, [&](std::string const& name) {
+        auto const topic = image_.topic(name);
+        if (topic)
+            MetadataPublisher{*this, env, out}.throttle(*topic);
+        return topic.has_value();
+    });
+}
+
+// Once its metadata is as new as the cluster's and its logs are read.
+void Broker::maybe_publish_first(Env const& env, Out& out)
+{
+    if (life_ != Life::recovering || !replicas_.may_load())
+        return;
+    life_ = Life::serving;
+    quotas_.configure(image_);
+    for (auto& one : services_)
+        one->before_load(service_context(env, out));
+    if (config_.zookeeper) {
+        open_logs(env, out);
+        start_services(env, out);
+        return settle_services(env, out);
+    }
+    MetadataPublisher{*this, env, out}.publish_all();
+    start_services(env, out);
+    publish_coordinators(env, out);
+    settle_services(env, out);
+    send_assignments(env, out);
+    look_at_directories(out);
+}
+
+void Broker::on_metadata(Env const& env, MetadataImage const& image, MetadataDelta const& delta,
+                         Out& out)
+{
+    for (auto& one : services_)
+        if (serves() && one->defers_metadata(service_context(env, out), image, delta))
+            return settle_services(env, out);
+    std::vector<std::string> deleted;
+    if (groups_.coordinates_anything())
+        for (TopicId const id : delta.topics_deleted)
+            if (auto const topic = image_.topic(id))
+                deleted.emplace_back(topic->name());
+    image_ = image;
+    if (!serves())
+        return;
+    forget_topics(env, deleted, out);
+    MetadataPublisher{*this, env, out}.publish(delta);
+    if (!delta.partitions.empty())
+        publish_coordinators(env, delta.partitions, out);
+    for (auto& one : services_)
+        one->on_metadata(service_context(env, out), delta);
+    settle(env, out);
+    send_assignments(env, out);
+    look_at_directories(out);
+}
+
+}  // namespace odradek::kafka

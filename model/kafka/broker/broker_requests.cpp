@@ -1,0 +1,117 @@
+// What brokers are asked, each request with what is done about it. Source: kafka.server.KafkaApis.
+#include <algorithm>
+
+#include "model/base/messages/any.h"
+#include "model/kafka/broker/broker.h"
+#include "model/kafka/broker/image_leaders.h"
+#include "model/kafka/broker/metadata_requests.h"
+
+namespace odradek::kafka {
+
+struct Broker::Answers {
+    Broker& broker;
+    Env const& env;
+    RequestId request;
+    Out& out;
+    ImageLeaders leaders{broker.image_};
+
+    void operator()(ProduceRequest const& asked) const
+    {
+        broker.replicas_.on_produce(env, request, asked, leaders, out);
+    }
+    void operator()(FetchRequest const& asked) const
+    {
+        broker.replicas_.on_fetch(env, request, asked, leaders, out);
+    }
+    void operator()(ListOffsetsRequest const& asked) const
+    {
+        broker.replicas_.on_list_offsets(env, request, asked, leaders, out);
+    }
+    void operator()(OffsetsForLeaderEpochRequest const& asked) const
+    {
+        broker.replicas_.on_offsets_for_leader_epoch(env, request, asked, leaders, out);
+    }
+    void operator()(DeleteRecordsRequest const& asked) const
+    {
+        broker.replicas_.on_delete_records(env, request, asked, leaders, out);
+    }
+    void operator()(WriteTxnMarkersRequest const& asked) const
+    {
+        broker.replicas_.on_write_txn_markers(env, request, asked, leaders, out);
+    }
+    void operator()(DescribeLogDirsRequest const&) const
+    {
+        out.reply(request, broker.replicas_.describe_log_dirs());
+    }
+    // Who asks for a topic that is created now is told that there is none, and asks again.
+    void operator()(MetadataRequest const& asked) const
+    {
+        if (broker.config_.broker->auto_create_topics_enable)
+            for (std::string const& name : asked.creates.value)
+                if (!broker.image_.topic(name))
+                    broker.auto_topics_.create(env, name, *broker.config_.broker, out);
+        out.reply(request, answer_metadata(broker.image_, asked));
+    }
+    void operator()(FindCoordinatorRequest const& asked) const
+    {
+        broker.find_coordinator(env, request, asked, out);
+    }
+    void operator()(InitProducerIdRequest const& asked) const
+    {
+        broker.on_init_producer_id(env, request, asked, out);
+    }
+    void operator()(TransactionRequests, Message const& message) const
+    {
+        broker.ask(broker.transactions_, env, request, message, out);
+    }
+    // The coordinator is given it once the transaction is known to have offsets of the group.
+    void operator()(TxnOffsetCommitRequest const& asked) const
+    {
+        broker.verify_offset_commit(env, request, asked, out);
+    }
+    void operator()(GroupRequests, Message const& message) const
+    {
+        broker.ask(broker.groups_, env, request, message, out);
+    }
+    // No service took it. Kafka closes the connection on a request for a disabled API.
+    void operator()(ServiceRequests, Message const& /*message*/) const { out.hang_up(request); }
+};
+
+// A consumer is not given more at once than a window allows.
+void Broker::answer_within_quota(Message const& message, Answers const& answers)
+{
+    auto const* const asked = get_if<FetchRequest>(&message);
+    if (asked == nullptr)
+        return BrokerRequests::answer(message, answers);
+    FetchRequest fetch = *asked;
+    fetch.max_bytes = quotas_.max_fetch_bytes(answers.request, fetch.max_bytes);
+    fetch.min_bytes = std::min(fetch.min_bytes, fetch.max_bytes);
+    answers(fetch);
+}
+
+void Broker::identify_client(RequestId request, std::string const& user,
+                             std::string const& client_id)
+{
+    if (quotas_.enabled())
+        quotas_.identify(request, user, client_id);
+}
+
+void Broker::on_request(Env const& env, RequestId request, Message const& message, Out& out)
+{
+    // Unlike Kafka, where the port is not open yet and connecting is refused.
+    if (!serves())
+        return out.hang_up(request);
+    Answers const answers{*this, env, request, out};
+    if (quotas_.enabled())
+        quotas_.on_request(env, request, message);
+    if (services_.empty() || !offer_to_services(env, request, message, out)) {
+        if (quotas_.enabled())
+            answer_within_quota(message, answers);
+        else
+            BrokerRequests::answer(message, answers);
+    }
+    settle(env, out);
+    look_at_directories(out);
+}
+
+}  // namespace odradek::kafka

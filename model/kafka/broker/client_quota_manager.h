@@ -1,0 +1,111 @@
+// How much clients may send to a broker, fetch from it and have it work (KIP-13, KIP-124). A client
+// that is beyond a quota is answered at once, told for how long it is to wait, and not listened to
+// for so long (KIP-219). Source: org.apache.kafka.server.quota.{ClientQuotaManager,
+// ClientRequestQuotaManager, QuotaUtils}, metrics.stats.Rate; what is counted when: KafkaApis.
+//
+// Unlike Kafka: a fetch that is answered without records for it still tells what else is new. Only
+// the answers to Produce and Fetch say the time; after the others, too, nobody listens. External
+// clients get the time in every response that has the field.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/base/config/server_config.h"
+#include "model/base/process/out.h"
+#include "model/base/switches/switches.h"
+#include "model/kafka/broker/client_directory.h"
+#include "model/kafka/metadata/image.h"
+#include "model/kafka/replica/sampled_sum.h"
+
+namespace odradek::kafka {
+
+class ClientQuotaManager {
+public:
+    // Without a directory nobody is known, and nothing counted.
+    ClientQuotaManager(BrokerId broker, BrokerConfig const& config,
+                       sim::Ref<ClientDirectory> clients, ProtocolSwitches const& switches = {});
+
+    // These are the quotas from here on.
+    void configure(MetadataImage const& image);
+    // With ZooKeeper any change of an entity starts the metering of all quota types
+    // (QuotaConfigHandler.updateQuotaConfig). Call configure() next.
+    void meter_all_types(std::string_view entity);
+    // True once any quota type has been metered in this process.
+    bool enabled() const { return enabled_; }
+
+    // Names the sender of the next request, in place of its entry in the client directory.
+    void identify(RequestId request, std::string const& user, std::string const& client_id);
+    void on_request(Env const& env, RequestId request, Message const& message);
+    // More than that a consumer is not given at once. Call on_request() first.
+    std::int32_t max_fetch_bytes(RequestId request, std::int32_t asked);
+    // Looks at what was answered in this call.
+    void on_answers(Env const& env, Out& out);
+
+private:
+    enum class Type : std::uint8_t { produce, fetch, request };
+    static constexpr std::size_t types = 3;
+    static constexpr std::int64_t unlimited = -1;
+
+    // What counts together: a client id, a user, or a client id of a user.
+    struct Sensor {
+        Type type{};
+        std::string owner;  // "client-id greedy"
+        SampledSum used;    // Bytes, or nanoseconds.
+        std::int64_t per_second{unlimited};
+        std::optional<Instant> throttled_until;
+        Instant paid_until{};  // By then the quota has allowed all that was used.
+        Instant last_used{};
+    };
+    struct Sender : sim::Shared {
+        RequestId request;
+        std::string user;
+        std::string client_id;
+        bool continues_call{false};  // One wire request can become several model requests.
+    };
+    struct Asked {
+        RequestId request;
+        Type type{Type::request};  // produce, fetch; or neither.
+        std::int64_t bytes{0};
+        std::int64_t worked_ns{0};
+        sim::Ref<Sender> sender;
+    };
+
+    Sensor& sensor_of(Asked const& asked, Type type);
+    std::size_t find_or_add_sensor(std::string const& user, std::string const& client_id,
+                                   Type type);
+    void expire_sensors(Env const& env);
+    // How long the client has to wait now that it has used so much more.
+    Duration record(Env const& env, Sensor& sensor, std::int64_t used) const;
+    Duration owe(Env const& env, Sensor& sensor, std::int64_t bytes) const;
+    Duration window() const;
+    void answer(Env const& env, Asked const& asked, Message* answer, Out& out);
+    void tell(Env const& env, NodeId client, Sensor& sensor, Duration throttle, Out& out) const;
+    void observe(Env const& env, Asked const& asked, Sensor const& sensor, std::int64_t bytes,
+                 Out& out) const;
+
+    BrokerId broker_;
+    std::int32_t samples_;
+    Duration sample_;
+    sim::Ref<ClientDirectory> clients_;
+    bool is_owed_;  // shared-quota-is-owed
+    bool removal_stops_metering_;
+    bool enabled_{false};
+    // By type, a bit for each entity level with a quota; 0: not metered (quotaTypesEnabled).
+    std::array<unsigned, types> levels_{};
+    // By type, then by entity.
+    std::array<std::map<std::string, std::int64_t, std::less<>>, types> limits_;
+    std::vector<Sensor> sensors_;
+    // By client and type: its place among the sensors, found again after each change.
+    std::vector<std::size_t> found_;
+    std::vector<Asked> asked_;  // One for each connection at most.
+    sim::Ref<Sender> identified_;
+};
+
+}  // namespace odradek::kafka

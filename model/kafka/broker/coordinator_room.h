@@ -1,0 +1,92 @@
+// The broker as one of its coordinators sees it, while one of its handlers runs.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "model/kafka/broker/broker.h"
+#include "model/kafka/broker/image_leaders.h"
+
+namespace odradek::kafka {
+
+class Broker::CoordinatorRoom final : public CoordinatorBroker {
+public:
+    // `guard`: of the transaction that the handler writes for, once it was verified (KIP-890).
+    CoordinatorRoom(Broker& broker, Coordinator const& whose, Env const& env, Out& out,
+                    VerificationGuard guard = no_guard)
+        : at{broker.config_.id,
+             broker.config_.version,
+             *broker.config_.broker,
+             broker.config_.switches,
+             broker.image_,
+             *this,
+             env,
+             out},
+          broker_(broker),
+          acks_(whose.kind().acks),
+          guard_(guard)
+    {
+    }
+    CoordinatorContext const at;
+
+    Error append(TopicPartition partition, BatchRef batch, Duration timeout,
+                 std::uint64_t ticket) override
+    {
+        return broker_.replicas_.append_internal(at.env, partition, std::move(batch), acks_,
+                                                 timeout, ticket, ImageLeaders(at.image), at.out,
+                                                 guard_);
+    }
+    std::vector<BatchRef> read(TopicPartition id) const override
+    {
+        std::vector<BatchRef> batches;
+        if (Log const* const log = log_of(id))
+            log->for_each_batch([&](BatchRef const& batch) {
+                if (batch->end_offset() > log->start())
+                    batches.push_back(batch);
+            });
+        return batches;
+    }
+    Offset end(TopicPartition id) const override
+    {
+        Log const* const log = log_of(id);
+        return log == nullptr ? Offset{} : log->end();
+    }
+    Offset high_watermark(TopicPartition id) const override
+    {
+        Log const* const log = log_of(id);
+        return log == nullptr ? Offset{} : log->high_watermark();
+    }
+    std::size_t in_first_segment(TopicPartition id) const override
+    {
+        Log const* const log = log_of(id);
+        return log == nullptr ? 0 : log->segments().front().batches().size();
+    }
+    bool committed(TopicPartition id) const override
+    {
+        Log const* const log = log_of(id);
+        if (log == nullptr)
+            return false;
+        auto const& epochs = log->epochs().entries();
+        return epochs.empty() || log->high_watermark() >= epochs.back().start;
+    }
+    std::optional<ProducerId> next_producer_id() override
+    {
+        return broker_.producer_ids_.generate(at.env, broker_.epoch_, at.out);
+    }
+
+private:
+    Log const* log_of(TopicPartition id) const
+    {
+        Partition const* const partition = broker_.replicas_.partition(id);
+        return partition == nullptr ? nullptr : &partition->log();
+    }
+
+    Broker& broker_;
+    std::int16_t acks_;
+    VerificationGuard guard_;
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,28 @@
+// A leader's periodic application of retention to the remote segments. It raises the log start
+// offset before it deletes, and does not wait for followers. Source: RLMExpirationTask.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "model/kafka/broker/tiered/segment_deletion.h"
+
+namespace odradek::kafka::tiered {
+
+class ExpirationTask {
+public:
+    // Starts a run, which poll() continues until it returns false. `uploading` may be null.
+    void begin(TaskContext const& at, Partition& partition, RemoteSegmentRef const& uploading);
+    bool poll(TaskContext const& at, Partition const& partition);
+    void cancel(TaskContext const& at);
+
+private:
+    void add_unreferenced(TaskContext const& at, Partition const& partition);
+
+    std::vector<RemoteSegmentRef> expired_;
+    std::size_t next_{0};
+    bool checks_unreferenced_{false};  // The last step of this run is still to come.
+    std::optional<SegmentDeletion> deletion_;
+};
+
+}  // namespace odradek::kafka::tiered

@@ -1,0 +1,42 @@
+// What groups have committed, of any kind of group: written, then it counts; what a transaction
+// commits counts from its marker on. Source: OffsetMetadataManager, GroupCoordinatorService;
+// KIP-98, KIP-211, KIP-447, KIP-496.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "model/base/messages/groups/describe_groups.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/messages/groups/offset_fetch.h"
+#include "model/kafka/group/group_part.h"
+
+namespace odradek::kafka {
+
+class GroupOffsets : public GroupPart {
+public:
+    using GroupPart::GroupPart;
+
+    void commit(RequestId request, OffsetCommitRequest const& message);
+    void commit_in_transaction(RequestId request, TxnOffsetCommitRequest const& message);
+    Error may_commit(TxnOffsetCommitRequest const& message) const;
+    // What a transaction has committed in that partition is decided.
+    void on_marker(Entry& in, ProducerId producer, bool committed);
+    void fetch(RequestId request, OffsetFetchRequest const& message);
+
+    void remove(RequestId request, OffsetDeleteRequest const& message);
+    // With all that it has committed.
+    void remove_group(RequestId request, DeleteGroupsRequest const& message);
+    void on_topic_deleted(Entry& in, std::string const& name);
+    void expire(Entry& in);
+    // What a batch says counts from here on.
+    void on_replicated(CoordinatorRuntime::Written const& written);
+
+private:
+    void forget_if_unused(Entry const& in, Group const& group,
+                          std::vector<CoordinatorRecord>& records) const;
+    void expire_of(Entry& in, Group const& group);
+    void write(Entry& in, std::vector<CoordinatorRecord> records, DeferredAnswer answer);
+};
+
+}  // namespace odradek::kafka

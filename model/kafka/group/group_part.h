@@ -1,0 +1,71 @@
+// A part of the group coordinator, made for one input: what each kind of group decides is a class
+// of its own, and all of them read the same shards, append to the same log, and are woken by the
+// same timer.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/kafka/coordinator/internal_topic.h"
+#include "model/kafka/group/group_coordinator.h"
+
+namespace odradek::kafka {
+
+class GroupPart {
+public:
+    using Entry = GroupCoordinator::Entry;
+
+    GroupPart(GroupCoordinator& coordinator, CoordinatorContext const& at)
+        : coordinator_(coordinator), at_(at)
+    {
+    }
+
+protected:
+    using Due = GroupCoordinator::Due;
+    using DueKind = GroupCoordinator::DueKind;
+
+    // Where that group is; null: nobody here may act for it, and why.
+    std::pair<Entry*, Error> find(std::string const& group) const
+    {
+        auto const [known, error] = coordinator_.active(at_, group);
+        return {static_cast<Entry*>(known), error};
+    }
+    void append(Entry& entry, std::vector<CoordinatorRecord> records,
+                sim::Ref<DeferredEvent> then = {})
+    {
+        coordinator_.append(at_, entry, std::move(records), std::move(then));
+    }
+    void append(Entry& entry, std::vector<CoordinatorRecord> records, DeferredAnswer answer)
+    {
+        coordinator_.append(at_, entry, std::move(records), std::move(answer));
+    }
+    void append_in_transaction(Entry& entry, std::vector<CoordinatorRecord> records,
+                               DeferredAnswer answer, ProducerId producer, std::int16_t epoch)
+    {
+        coordinator_.append_in_transaction(at_, entry, std::move(records), std::move(answer),
+                                           producer, epoch);
+    }
+    // When all that was decided is replicated.
+    void answer(Entry& entry, DeferredAnswer answer)
+    {
+        coordinator_.answer(at_, entry, std::move(answer));
+    }
+    void defer(Entry& entry, sim::Ref<DeferredEvent> then)
+    {
+        coordinator_.defer(at_, entry, std::move(then));
+    }
+    std::vector<Entry>& entries() { return coordinator_.shards_.entries(); }
+    void look_at_log(Entry& entry) { coordinator_.look_at_log(at_, entry); }
+    void plan(Instant when, DueKind kind, std::string const& group, std::string const& member = {})
+    {
+        auto const in = internal_partition_in(at_.image, coordinator_.kind().topic, group);
+        coordinator_.plan(at_, {when, in ? in->partition : 0, kind, group, member});
+    }
+
+    GroupCoordinator& coordinator_;
+    CoordinatorContext const& at_;
+};
+
+}  // namespace odradek::kafka

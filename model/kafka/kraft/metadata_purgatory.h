@@ -1,0 +1,59 @@
+// Fetches of the metadata log that wait for more. Source: ThresholdPurgatory.
+#pragma once
+
+#include <cstddef>
+#include <utility>
+#include <vector>
+
+#include "model/base/messages/fetch.h"
+#include "model/base/process/out.h"
+
+namespace odradek::kafka {
+
+struct ParkedFetch {
+    RequestId request;
+    ReplicaKey replica;
+    FetchPartition wanted;
+    Offset high_watermark;  // What it is told when nothing comes.
+    Instant deadline;
+};
+
+class MetadataPurgatory {
+public:
+    void add(ParkedFetch fetch);
+    // Something has come that they may wait for.
+    void wake() { awake_ = true; }
+    bool is_awake() const { return awake_; }
+    bool is_due(Instant now) const { return awake_ || now >= deadline(); }
+    // Of the first; never(): nobody waits.
+    Instant deadline() const
+    {
+        return fetches_.empty() ? Instant::never() : fetches_.front().deadline;
+    }
+    // Calls answer(fetch) with each, which says whether it has answered it.
+    template <class Answer>
+    void answer(Answer&& answer)
+    {
+        awake_ = false;
+        std::size_t kept = 0;
+        for (std::size_t i = 0; i < fetches_.size(); ++i) {
+            if (answer(fetches_[i]))
+                continue;
+            if (kept != i)
+                fetches_[kept] = std::move(fetches_[i]);
+            ++kept;
+        }
+        fetches_.erase(fetches_.begin() + static_cast<std::ptrdiff_t>(kept), fetches_.end());
+    }
+    std::vector<ParkedFetch> take_all()
+    {
+        awake_ = false;
+        return std::exchange(fetches_, {});
+    }
+
+private:
+    std::vector<ParkedFetch> fetches_;  // By deadline.
+    bool awake_{false};
+};
+
+}  // namespace odradek::kafka

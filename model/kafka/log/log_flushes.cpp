@@ -1,0 +1,87 @@
+#include "model/kafka/log/log_flushes.h"
+
+#include <algorithm>
+
+#include "model/kafka/log/log.h"
+
+namespace odradek::kafka {
+
+bool LogFlushes::any_of(sim::FileId file) const
+{
+    for (std::size_t i = 0; i < under_way_.size(); ++i)
+        if (under_way_[i].file == file)
+            return true;
+    return false;
+}
+
+void LogFlushes::ask(Offset end, sim::FileId file)
+{
+    asked_to_ = std::max(asked_to_, end);
+    under_way_.push({end, file});
+    ++count_;
+}
+
+bool LogFlushes::on_flushed()
+{
+    if (under_way_.empty())
+        return false;
+    ++done_;
+    Offset const end = under_way_.front().end;
+    under_way_.pop();
+    if (end <= recovery_point_)
+        return false;
+    recovery_point_ = end;
+    return true;
+}
+
+void LogFlushes::cut(Offset end)
+{
+    recovery_point_ = std::min(recovery_point_, end);
+    asked_to_ = std::min(asked_to_, end);
+    for (std::size_t i = 0; i < under_way_.size(); ++i)
+        under_way_[i].end = std::min(under_way_[i].end, end);
+}
+
+// -- What a log flushes ---------------------------------------------------------------------------
+void Log::flush(Env const& env, Out& out)
+{
+    for (LogSegment& segment : segments_)
+        if (segment.end() > flushes_.asked_to() && &segment != &active())
+            segment.flush(env, false, out);
+    active().flush(env, true, out);
+    flushes_.set_last(env.now);
+    flushes_.ask(end_, active().file());
+}
+
+void Log::flush_rolled(Env const& env, Out& out)
+{
+    Offset const end = active().base();
+    if (flushes_.asked_to() >= end)
+        return;
+    if (segments_.size() == 1)
+        return;  // Retention has taken what was to be flushed.
+    if (auto const snapshot = env.disk->find(LogSegment::path(*path_, end, ".snapshot")))
+        out.flush(*snapshot);
+    for (std::size_t i = 0; i + 1 < segments_.size(); ++i)
+        if (segments_[i].end() > flushes_.asked_to() || i + 2 == segments_.size())
+            segments_[i].flush(env, i + 2 == segments_.size(), out);
+    flushes_.ask(end, segments_[segments_.size() - 2].file());
+}
+
+std::optional<sim::FileId> Log::close(Env const& env, Out& out)
+{
+    finish_swap(env, out);
+    bool const flushes = dirty();
+    active().close(env, out);
+    if (flushes)
+        flush(env, out);
+    if (!snapshots_.empty() && snapshots_.back() >= end_)
+        return flushes ? std::optional(active().file()) : std::nullopt;
+    // After a clean shutdown, the producer state is restored only from this snapshot.
+    take_snapshot(env, false, out);
+    sim::FileId const snapshot = env.open(LogSegment::path(*path_, end_, ".snapshot"));
+    out.flush(snapshot, true);
+    return snapshot;
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,405 @@
+#include "model/kafka/machine/broker_machine.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/base/messages/zk/leader_and_isr.h"
+#include "model/base/messages/zk/stop_replica.h"
+#include "model/kafka/machine/batch_load.h"
+#include "model/kafka/machine/costs.h"
+
+namespace odradek::kafka {
+
+using costs::Load;
+
+namespace {
+
+// What a broker allocates: a buffer for all that it receives, and what it works with.
+constexpr std::uint64_t allocated_by_request = 16'000;
+constexpr std::uint64_t allocated_hundredths = 107;
+
+// As good as never.
+constexpr Duration for_good{std::int64_t{50} * 365 * 86'400 * 1'000'000'000};
+// What a fetcher waits after an error (replica.fetch.backoff.ms).
+constexpr Duration fetcher_backoff{1'000'000'000};
+
+std::size_t count_of(std::int32_t threads) { return static_cast<std::size_t>(threads); }
+
+Load load_of_bytes(std::uint64_t bytes) { return {.bytes = static_cast<std::int64_t>(bytes)}; }
+
+Duration time_for_partitions(Message const& message)
+{
+    Duration all;
+    if (auto const* const leads = get_if<LeaderAndIsrRequest>(&message)) {
+        for (LeaderAndIsrPartition const& one : leads->partitions)
+            all += one.is_new ? costs::make_log : costs::take_partition;
+    } else if (auto const* const stops = get_if<StopReplicaRequest>(&message)) {
+        for (StopReplicaPartition const& one : stops->partitions)
+            all += one.deletes ? costs::delete_log : costs::take_partition;
+    }
+    return all;
+}
+
+// Validation and append. A batch in another codec than the log's is rebuilt under the log's lock
+// (LogValidator.buildRecordsAndAssignOffsets), at the cost that a producer has for that codec.
+Duration time_to_append(RecordBatch const& batch, Codec stored)
+{
+    std::int64_t const raw = raw_bytes(batch);
+    Duration time{raw * costs::cost_of(batch.codec).validate / 1'000};
+    Load load = load_of(batch);
+    if (stored != batch.codec) {
+        costs::CodecCost const cost = costs::cost_of(stored);
+        time += Duration{raw * cost.compress / 1'000 + batch.record_count * cost.compress_record};
+        load.bytes = raw;
+    }
+    return time + costs::append.of(load);
+}
+
+bool has_records(FetchResponse const& response)
+{
+    return std::any_of(response.partitions.begin(), response.partitions.end(),
+                       [](FetchPartitionResponse const& one) { return !one.batches.empty(); });
+}
+
+}  // namespace
+
+BrokerMachine::BrokerMachine(MachineSpec const& machine, ThreadConfig const& threads,
+                             std::uint64_t seed)
+    : processor_(machine, seed),
+      network_(count_of(threads.num_network_threads)),
+      handlers_(count_of(threads.num_io_threads)),
+      sends_at_once_(
+          std::min<std::int64_t>(threads.socket_send_buffer_bytes, machine.sysctl.wmem_max)),
+      receives_at_once_(
+          std::min<std::int64_t>(threads.socket_receive_buffer_bytes, machine.sysctl.rmem_max)),
+      fetches_at_once_(std::min<std::int64_t>(threads.replica_socket_receive_buffer_bytes,
+                                              machine.sysctl.rmem_max)),
+      fetchers_for_leader_(count_of(threads.num_replica_fetchers)),
+      memory_(threads.queued_max_request_bytes),
+      heap_(machine),
+      queue_(count_of(threads.queued_max_requests))
+{
+}
+
+// -- What comes -----------------------------------------------------------------------------------
+
+Instant BrokerMachine::takes(Instant now, Arriving const& input)
+{
+    if (input.message == nullptr)
+        return processor_.collector().awake(now);
+    use_.bytes_in += input.bytes;
+    allocate(now, input.bytes);
+    if (input.kind == sim::InputKind::request)
+        return take_request(now, input);
+    if (auto const* const fetched = get_if<FetchResponse>(input.message))
+        return take_fetched(now, input.peer, *fetched, input.bytes);
+    return processor_.collector().awake(now);
+}
+
+bool BrokerMachine::is_lost(Instant now, std::size_t network_thread) const
+{
+    return network_.free_at(network_thread) - now > for_good / 2;
+}
+
+// For something that has been coming in since `begun` and is read then. False:
+// java.lang.OutOfMemoryError.
+bool BrokerMachine::makes_room(Instant now, Instant begun, Instant read, std::uint64_t bytes)
+{
+    auto const size = static_cast<std::int64_t>(bytes);
+    bool const is_large = size >= RequestMemory::large;
+    if (!is_large && heap_.room_for(size, memory_.held()) == Heap::Room::enough)
+        return true;
+    std::int64_t const requests = memory_.held_beside(is_large ? begun : now, read);
+    Heap::Room const room = heap_.room_for(size, requests);
+    // G1 tries it twice before it gives up.
+    for (int i = room == Heap::Room::none ? 2 : room == Heap::Room::in_pieces ? 1 : 0; i > 0; --i)
+        stand_still(now, processor_.collector().collect_fully(now, heap_.live(requests)));
+    if (room != Heap::Room::none)
+        return true;
+    ++out_of_memory_;
+    no_room_for_ = bytes;
+    return false;
+}
+
+Instant BrokerMachine::take_request(Instant now, Arriving const& input)
+{
+    ++use_.requests;
+    Connection& connection = connection_of(input.request);
+    Instant const arrival = memory_.enter(now);
+    // A network thread that finds no room reads nothing else either. Whenever something more comes
+    // it tries again. Unlike Kafka's, it is lost for good even if there is room by then.
+    bool const is_lost_already = is_lost(now, connection.thread);
+    if (is_lost_already && processor_.collector().awake(now) == now)
+        makes_room(now, now, now, no_room_for_);
+    if (is_lost_already ||
+        !makes_room(now, input.begun, std::max(arrival, network_.free_at(connection.thread)),
+                    input.bytes)) {
+        network_.reserve(connection.thread, now, now + for_good);
+        return now + for_good;
+    }
+    Duration const before = network_.busy() + handlers_.busy();
+    Instant const read = work(network_, connection.thread, arrival,
+                              costs::read_request.of(load_of_bytes(input.bytes))) +
+                         processor_.in_pieces(input.bytes, receives_at_once_);
+    Instant const queued = queue_.enter(read);
+    if (queued > read)
+        network_.occupy(connection.thread, read, queued);
+
+    std::size_t const handler = handlers_.first_free();
+    Instant const begun = processor_.begin(handlers_, handler, queued, busy_at(queued));
+    queue_.take(begun);
+    Instant done = begun;
+    if (auto const* const produce = get_if<ProduceRequest>(input.message)) {
+        done = append(begun, *produce);
+        Duration const stand = expected_stand(now);
+        handlers_.reserve(handler, begun, done + stand);
+        for (ProducePartition const& one : produce->partitions) {
+            if (stand > Duration{})
+                locks_.free_at(one.partition) =
+                    std::max(locks_.free_at(one.partition), done + stand);
+            run(now, {done, one.partition, handler});
+        }
+    } else if (auto const* const fetch = get_if<FetchRequest>(input.message)) {
+        done = go_on(begun, costs::fetch.of({}));
+        connection.is_follower = fetch->replica != no_broker;
+        if (connection.is_follower)  // Moves the high watermark.
+            for (FetchPartition const& one : fetch->partitions)
+                done = wait_for_lock(done, one.partition);
+    } else {
+        done = go_on(begun, costs::other_request.of(load_of_bytes(input.bytes)) +
+                                time_for_partitions(*input.message));
+    }
+    handlers_.occupy(handler, begun, done);
+    memory_.hold(input.bytes, arrival, done);
+    connection.worked += network_.busy() + handlers_.busy() - before;
+    return done;
+}
+
+Instant BrokerMachine::append(Instant then, ProduceRequest const& request)
+{
+    std::size_t const others = busy_at(then);
+    Instant done = processor_.go_on(then, costs::produce.of({}), others);
+    Duration first = costs::first_append;
+    for (ProducePartition const& one : request.partitions) {
+        if (!one.batch)
+            continue;
+        auto const configured = topic_codecs_.find(one.partition.topic);
+        Codec const stored =
+            configured != topic_codecs_.end() ? configured->second : one.batch->codec;
+        done = processor_.go_on(
+            wait_for_lock(done, one.partition),
+            time_to_append(*one.batch, stored) + std::exchange(first, Duration{}), others);
+        locks_.free_at(one.partition) = done;
+    }
+    return done;
+}
+
+Instant BrokerMachine::wait_for_lock(Instant then, TopicPartition partition)
+{
+    Instant const free = std::max(then, locks_.free_at(partition));
+    use_.waited_for_locks += free - then;
+    return free;
+}
+
+// A fetcher for each part of the partitions, which they append one after the other.
+Instant BrokerMachine::take_fetched(Instant now, Peer leader, FetchResponse const& response,
+                                    std::uint64_t bytes)
+{
+    Threads& threads = fetchers_of(leader).threads;
+    // If there is no room it asks again, until there is.
+    Instant const arrived = makes_room(now, now, now, bytes)
+                                ? now
+                                : processor_.collector().awake(now) + fetcher_backoff;
+    Instant const received =
+        work(threads, 0, arrived, costs::receive_fetched.of(load_of_bytes(bytes))) +
+        processor_.in_pieces(bytes, fetches_at_once_);
+    std::size_t const others = busy_at(received);
+    Instant last = received;
+    for (FetchPartitionResponse const& one : response.partitions) {
+        if (one.batches.empty())
+            continue;
+        std::size_t const thread =
+            (one.partition.topic.value + static_cast<std::size_t>(one.partition.partition)) %
+            threads.count();
+        Load load{.requests = 0};
+        for (BatchRef const& batch : one.batches) {
+            ++load.batches;
+            load.bytes += batch->size_bytes;
+        }
+        Instant const begun = std::max(received, threads.free_at(thread));
+        Instant const done = processor_.go_on(wait_for_lock(begun, one.partition),
+                                              costs::append_fetched.of(load), others);
+        locks_.free_at(one.partition) = done;
+        threads.occupy(thread, begun, done);
+        last = std::max(last, done);
+    }
+    for (FetchPartitionResponse const& one : response.partitions)
+        if (!one.batches.empty())
+            run(now, {last, one.partition, std::nullopt});
+    return last;
+}
+
+// -- What is said ---------------------------------------------------------------------------------
+
+Instant BrokerMachine::sends(Instant now, Sending const& message)
+{
+    use_.bytes_out += message.bytes;
+    if (message.is_answer)
+        return write(now, message);
+    if (!holds_alternative<FetchRequest>(message.message))
+        return processor_.collector().awake(now);
+    // The fetcher that has just appended.
+    Instant const asked = go_on(now, costs::ask_leader.of({}));
+    fetchers_of(message.peer).threads.occupy(0, now, asked);
+    return asked;
+}
+
+// Who has something for a fetch that waits, looks it up: the handler that runs now.
+Instant BrokerMachine::write(Instant now, Sending const& answer)
+{
+    Connection& connection = connection_of(answer.request);
+    if (is_lost(now, connection.thread))
+        return now + for_good;
+    Duration const before = network_.busy() + handlers_.busy();
+    Instant ready = now;
+    costs::Cost cost = costs::write_answer;
+    if (auto const* const fetched = get_if<FetchResponse>(&answer.message)) {
+        cost = costs::write_fetched;
+        if (has_records(*fetched)) {
+            if (speaks_at_ != now)
+                speaks_until_ = speaks_at_ = now;
+            costs::Cost const& looks_up =
+                connection.is_follower ? costs::find_fetched : costs::find_consumed;
+            ready = go_on(speaks_until_, looks_up.of(load_of_bytes(answer.bytes)));
+            handlers_.add(now, ready - speaks_until_);
+            speaks_until_ = ready;
+        }
+    }
+    Instant const written =
+        work(network_, connection.thread, ready, cost.of(load_of_bytes(answer.bytes))) +
+        processor_.in_pieces(answer.bytes, sends_at_once_);
+    if (loads_at_ == now)
+        network_.occupy(connection.thread, written,
+                        written + std::exchange(loads_for_, Duration{}));
+    connection.worked += network_.busy() + handlers_.busy() - before;
+    return written;
+}
+
+// -- Threads --------------------------------------------------------------------------------------
+
+Instant BrokerMachine::work(Threads& threads, std::size_t thread, Instant arrival, Duration cost)
+{
+    Instant const begun = processor_.begin(threads, thread, arrival, busy_at(arrival));
+    Instant const done = go_on(begun, cost);
+    threads.occupy(thread, begun, done);
+    return done;
+}
+
+BrokerMachine::Connection& BrokerMachine::connection_of(RequestId const& request)
+{
+    auto place = std::lower_bound(
+        connections_.begin(), connections_.end(), request.connection,
+        [](Connection const& known, std::uint32_t number) { return known.number < number; });
+    if (place == connections_.end() || place->number != request.connection)
+        place = connections_.insert(place, {request.connection, request.generation + 1, 0, false});
+    if (place->generation != request.generation) {
+        place->generation = request.generation;
+        place->thread = next_thread_;
+        next_thread_ = (next_thread_ + 1) % network_.count();
+    }
+    return *place;
+}
+
+BrokerMachine::Fetchers& BrokerMachine::fetchers_of(Peer leader)
+{
+    auto const known = std::find_if(fetchers_.begin(), fetchers_.end(),
+                                    [&](Fetchers const& one) { return one.leader == leader; });
+    return known != fetchers_.end()
+               ? *known
+               : fetchers_.emplace_back(Fetchers{leader, Threads(fetchers_for_leader_)});
+}
+
+std::size_t BrokerMachine::busy_at(Instant then) const
+{
+    std::size_t const all =
+        network_.count() + handlers_.count() + fetchers_.size() * fetchers_for_leader_;
+    return all + processor_.beside() < processor_.cores() ? 0 : working_at(then);
+}
+
+std::size_t BrokerMachine::working_at(Instant then) const
+{
+    std::size_t busy = network_.busy_at(then) + handlers_.busy_at(then);
+    for (Fetchers const& one : fetchers_)
+        busy += one.threads.busy_at(then);
+    return busy;
+}
+
+std::size_t BrokerMachine::busy(Instant now) const
+{
+    return working_at(now) + processor_.compiles(now);
+}
+
+void BrokerMachine::allocate(Instant now, std::uint64_t bytes)
+{
+    Duration const pause = processor_.collector().allocate(
+        now, static_cast<std::int64_t>(bytes * allocated_hundredths / 100 + allocated_by_request),
+        heap_.live(memory_.held()));
+    if (pause != Duration{})
+        stand_still(now, pause);
+}
+
+void BrokerMachine::stand_still(Instant from, Duration length)
+{
+    network_.stand_still(from, length);
+    handlers_.stand_still(from, length);
+    for (Fetchers& one : fetchers_)
+        one.threads.stand_still(from, length);
+    locks_.stand_still(from, length);
+}
+
+void BrokerMachine::run(Instant now, Running const& running)
+{
+    std::erase_if(running_, [&](Running const& one) { return one.until < now; });
+    running_.push_back(running);
+}
+
+Duration BrokerMachine::expected_stand(Instant now)
+{
+    // None, if an append has been done since that did not stand.
+    for (Running const& one : running_)
+        if (one.until < now && one.until > stands_at_)
+            stands_until_ = stands_at_;
+    return stands_until_ - stands_at_;
+}
+
+void BrokerMachine::blocks(Instant now, Instant until)
+{
+    Instant const from = stands_at_ == now ? stands_until_ : now;
+    if (until <= from)
+        return;
+    stands_at_ = now;
+    stands_until_ = until;
+    bool is_known = false;  // Which handler it is; it may have appended to several logs.
+    for (Running const& one : running_) {
+        if (one.until != now)
+            continue;
+        locks_.free_at(one.log) = std::max(locks_.free_at(one.log), until);
+        if (!one.handler || std::exchange(is_known, true))
+            continue;
+        handlers_.occupy(*one.handler, from, until);
+        use_.waited_for_disk += until - from;
+    }
+}
+
+void BrokerMachine::loads(Instant now, Instant until)
+{
+    loads_at_ = now;
+    loads_for_ = std::max(loads_for_, until - now);
+}
+
+Duration BrokerMachine::worked(RequestId const& request)
+{
+    return std::exchange(connection_of(request).worked, Duration{});
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,64 @@
+// What a machine is told of its process while that lives: that it begins, stands still, or has
+// other threads. And what it has been used for. Source: SocketServer.DataPlaneAcceptor,
+// KafkaRequestHandlerPool.resizeThreadPool, AbstractFetcherManager.resizeThreadPool.
+#include <utility>
+
+#include "model/kafka/machine/broker_machine.h"
+
+namespace odradek::kafka {
+
+void BrokerMachine::paused(Instant from, Instant to) { stand_still(from, to - from); }
+
+std::vector<RequestId> BrokerMachine::set_threads(Instant now, ThreadConfig const& threads)
+{
+    auto const as_count = [](std::int32_t number) { return static_cast<std::size_t>(number); };
+    network_.resize(as_count(threads.num_network_threads), now);
+    next_thread_ %= network_.count();
+    handlers_.resize(as_count(threads.num_io_threads), now);
+    fetchers_for_leader_ = as_count(threads.num_replica_fetchers);
+    for (Fetchers& one : fetchers_)
+        one.threads.resize(fetchers_for_leader_, now);
+    // Who is to end does what it has begun.
+    for (Running& one : running_)
+        if (one.handler && *one.handler >= handlers_.count())
+            one.handler.reset();
+    std::vector<RequestId> closed;
+    std::erase_if(connections_, [&](Connection const& one) {
+        if (one.thread >= network_.count())
+            closed.push_back({one.number, one.generation, 0, {}});
+        return one.thread >= network_.count();
+    });
+    return closed;
+}
+
+void BrokerMachine::begin_life(Instant now)
+{
+    processor_.begin_life(now);
+    network_.begin_life(now);
+    handlers_.begin_life(now);
+    fetchers_.clear();
+    memory_.begin_life();
+    queue_.begin_life();
+    locks_.begin_life();
+    connections_.clear();
+    running_.clear();
+}
+
+MachineUse BrokerMachine::use(Instant now) const
+{
+    MachineUse use = use_;
+    MachineUse::Kind fetchers{"replica fetchers", {}, 0};
+    for (Fetchers const& one : fetchers_) {
+        fetchers.busy += one.threads.busy();
+        fetchers.threads += static_cast<std::int64_t>(one.threads.count());
+    }
+    use.threads = {
+        {"network threads", network_.busy(), static_cast<std::int64_t>(network_.count())},
+        {"request handlers", handlers_.busy(), static_cast<std::int64_t>(handlers_.count())},
+        fetchers};
+    use.collections = processor_.collector().collections(now);
+    use.paused = processor_.collector().paused(now);
+    return use;
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,150 @@
+#include "model/kafka/machine/client_machine.h"
+
+#include <algorithm>
+
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/kafka/machine/batch_load.h"
+#include "model/kafka/machine/costs.h"
+
+namespace odradek::kafka {
+
+using costs::Load;
+
+namespace {
+
+// As brokers do.
+constexpr std::uint64_t allocated_by_message = 16'000;
+
+void add(Load& load, RecordBatch const& batch)
+{
+    Load const more = load_of(batch);
+    load.batches += more.batches;
+    load.records += more.records;
+    load.bytes += more.bytes;
+}
+
+Duration time_to_send(ProduceRequest const& request)
+{
+    Load load;
+    for (ProducePartition const& one : request.partitions)
+        if (one.batch)
+            add(load, *one.batch);
+    return costs::send_batches.of(load);
+}
+
+Duration time_to_unpack(FetchResponse const& response)
+{
+    Load load;
+    std::int64_t decompresses = 0;
+    for (FetchPartitionResponse const& one : response.partitions)
+        for (BatchRef const& batch : one.batches) {
+            add(load, *batch);
+            decompresses += raw_bytes(*batch) * costs::cost_of(batch->codec).decompress / 1'000;
+        }
+    return costs::poll_records.of(load) + Duration{decompresses};
+}
+
+}  // namespace
+
+ClientMachine::ClientMachine(MachineSpec const& machine, SocketConfig const& sockets,
+                             std::uint64_t seed, Duration send)
+    : processor_(machine, seed),
+      sends_at_once_(std::min<std::int64_t>(sockets.send_buffer_bytes, machine.sysctl.wmem_max)),
+      receives_at_once_(
+          std::min<std::int64_t>(sockets.receive_buffer_bytes, machine.sysctl.rmem_max)),
+      send_(send)
+{
+}
+
+Instant ClientMachine::takes(Instant now, sim::Arriving<Message> const& input)
+{
+    if (input.message == nullptr)
+        return processor_.collector().awake(now);
+    use_.bytes_in += input.bytes;
+    allocate(now, input.bytes);
+    if (auto const* const fetched = get_if<FetchResponse>(input.message))
+        return work(poll_, now, time_to_unpack(*fetched)) +
+               processor_.in_pieces(input.bytes, receives_at_once_);
+    if (holds_alternative<ProduceResponse>(*input.message))
+        return work(sender_, now, costs::take_answer.of({}));
+    return processor_.collector().awake(now);
+}
+
+Instant ClientMachine::sends(Instant now, sim::Sending<Message> const& message)
+{
+    ++use_.requests;
+    use_.bytes_out += message.bytes;
+    if (auto const* const produce = get_if<ProduceRequest>(&message.message)) {
+        allocate(now, message.bytes);
+        prepare(now, *produce);
+        return work(sender_, now, time_to_send(*produce)) +
+               processor_.in_pieces(message.bytes, sends_at_once_);
+    }
+    if (holds_alternative<FetchRequest>(message.message))
+        return work(poll_, now, costs::ask_records.of({}));
+    return processor_.collector().awake(now);
+}
+
+void ClientMachine::prepare(Instant now, ProduceRequest const& request)
+{
+    std::int64_t records = 0;
+    for (ProducePartition const& one : request.partitions)
+        records += one.batch ? one.batch->record_count : 0;
+    if (send_ != Duration{} && records != 0)
+        application_.occupy(0, now, processor_.go_on(now, send_ * records, sender_.busy_at(now)));
+}
+
+Instant ClientMachine::work(Threads& thread, Instant arrival, Duration cost)
+{
+    Instant const begun = processor_.begin(thread, 0, arrival,
+                                           application_.busy_at(arrival) +
+                                               sender_.busy_at(arrival) + poll_.busy_at(arrival));
+    Instant const done = processor_.go_on(
+        begun, cost, application_.busy_at(begun) + sender_.busy_at(begun) + poll_.busy_at(begun));
+    thread.occupy(0, begun, done);
+    return done;
+}
+
+void ClientMachine::allocate(Instant now, std::uint64_t bytes)
+{
+    Duration const pause = processor_.collector().allocate(
+        now, static_cast<std::int64_t>(bytes + allocated_by_message));
+    if (pause != Duration{})
+        stand_still(now, pause);
+}
+
+void ClientMachine::stand_still(Instant from, Duration length)
+{
+    sender_.stand_still(from, length);
+    poll_.stand_still(from, length);
+}
+
+void ClientMachine::begin_life(Instant now)
+{
+    processor_.begin_life(now);
+    application_.begin_life(now);
+    sender_.begin_life(now);
+    poll_.begin_life(now);
+}
+
+MachineUse ClientMachine::use(Instant now) const
+{
+    MachineUse use = use_;
+    use.threads = {{"sender", sender_.busy()}, {"poll()", poll_.busy()}};
+    use.collections = processor_.collector().collections(now);
+    use.paused = processor_.collector().paused(now);
+    return use;
+}
+
+Duration time_of_send(Codec codec, std::int64_t record_bytes, std::int64_t batch_bytes)
+{
+    costs::CodecCost const packs = costs::cost_of(codec);
+    Load const load{.records = 1, .bytes = record_bytes};
+    return Duration{costs::send_record.of(load).ns +
+                    costs::send_record.batch * std::min(record_bytes, batch_bytes) /
+                        std::max<std::int64_t>(batch_bytes, 1) +
+                    packs.compress_record + packs.compress * record_bytes / 1'000};
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,142 @@
+#include "model/kafka/machine/collector.h"
+
+#include <algorithm>
+#include <array>
+
+namespace odradek::kafka {
+
+namespace {
+
+// Of a young collection of G1, in microseconds of CPU time: as many in each sixteenth.
+constexpr std::array<std::int64_t, 16> collection_cpu{
+    9'100,  13'100, 16'200, 18'900, 21'700, 24'400, 27'300, 30'400,
+    33'700, 37'500, 42'000, 47'300, 54'000, 63'300, 78'000, 112'000};
+constexpr std::int64_t alone = 2'000;  // What one thread does while the others wait.
+constexpr std::int64_t most_threads = 8;
+constexpr Duration zgc_pause{20'000};
+// Of a full one, in nanoseconds of CPU time for each KB that lives.
+constexpr std::int64_t full_cpu = 2'600;
+
+std::uint64_t mixed(std::uint64_t value)
+{
+    value = (value ^ value >> 30) * 0xbf58476d1ce4e5b9;
+    value = (value ^ value >> 27) * 0x94d049bb133111eb;
+    return value ^ value >> 31;
+}
+
+std::int64_t pause_us(std::int64_t cpu, std::int64_t threads, std::int64_t speed)
+{
+    return (alone + cpu / threads) * 1'000 / speed;
+}
+
+// Between 5 and 60 % of the heap, by how far the usual pause stays below the target.
+std::int64_t young_space(MachineSpec const& machine, std::int64_t threads)
+{
+    constexpr std::int64_t least = 5;
+    constexpr std::int64_t most = 60;
+    if (machine.collector != Collector::g1)
+        return machine.heap_bytes / 2;
+    std::int64_t const usual = pause_us(collection_cpu[14], threads, machine.speed_thousandths);
+    std::int64_t const room = machine.max_pause.us() - usual;
+    return machine.heap_bytes / 100 *
+           std::clamp(least + room * (most - least) / usual, least, most);
+}
+
+}  // namespace
+
+GarbageCollector::GarbageCollector(MachineSpec const& machine, std::uint64_t seed)
+    : seed_(mixed(seed + 0x9e3779b97f4a7c15)),
+      kind_(machine.collector),
+      threads_(std::min<std::int64_t>(machine.cores, most_threads)),
+      speed_(machine.speed_thousandths),
+      heap_bytes_(machine.heap_bytes),
+      young_bytes_(young_space(machine, threads_))
+{
+    if (!machine.pauses)
+        return;
+    // Processes that are alike do not pause together.
+    every_ = machine.pauses->every;
+    from_ = Instant{static_cast<std::int64_t>(seed_ % static_cast<std::uint64_t>(every_.ns))};
+    until_ = from_ + machine.pauses->length;
+}
+
+Duration GarbageCollector::next_pause()
+{
+    if (kind_ == Collector::zgc)
+        return zgc_pause;
+    std::uint64_t const draw = mixed(seed_ + static_cast<std::uint64_t>(count_));
+    return Duration{pause_us(collection_cpu[draw % collection_cpu.size()], threads_, speed_) *
+                    1'000};
+}
+
+void GarbageCollector::stand_still(Instant now, Duration length)
+{
+    if (now > until_)
+        from_ = now;  // Else the last one goes on.
+    until_ = std::max(now, until_) + length;
+    ++count_;
+    total_ += length;
+}
+
+Duration GarbageCollector::collect_fully(Instant now, std::int64_t live)
+{
+    if (kind_ != Collector::g1 || every_ != Duration{})
+        return {};
+    young_used_ = 0;
+    Duration const length{live / 1'000 * full_cpu / threads_ * 1'000 / speed_};
+    stand_still(now, length);
+    return length;
+}
+
+Duration GarbageCollector::allocate(Instant now, std::int64_t bytes, std::int64_t live)
+{
+    if (kind_ == Collector::none || every_ != Duration{})
+        return {};
+    young_used_ += bytes;
+    std::int64_t const least = heap_bytes_ / 100;
+    std::int64_t const room = std::max((heap_bytes_ - live) / 100 * 60, least);
+    if (young_used_ < std::min(young_bytes_, room))
+        return {};
+    young_used_ = 0;
+    Duration const length = next_pause();
+    stand_still(now, length);
+    return length;
+}
+
+Instant GarbageCollector::awake(Instant then) const
+{
+    if (then < from_)
+        return then;
+    if (every_ == Duration{})
+        return std::max(then, until_);
+    Duration const into = (then - from_) % every_;
+    return into < until_ - from_ ? then + (until_ - from_ - into) : then;
+}
+
+Instant GarbageCollector::done(Instant then, Duration work) const
+{
+    Instant const begins = awake(then);
+    if (every_ == Duration{})
+        return begins + work;
+    Duration const length = until_ - from_;
+    Duration const before_next =
+        begins < from_ ? from_ - begins : every_ - (begins - from_) % every_;
+    if (work <= before_next)
+        return begins + work;
+    std::int64_t const pauses = 1 + (work - before_next - Duration{1}) / (every_ - length);
+    return begins + work + length * pauses;
+}
+
+std::int64_t GarbageCollector::collections(Instant until) const
+{
+    if (every_ == Duration{})
+        return count_;
+    return until < from_ ? 0 : 1 + (until - from_) / every_;
+}
+
+Duration GarbageCollector::paused(Instant until) const
+{
+    return every_ == Duration{} ? total_ : (until_ - from_) * collections(until);
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,50 @@
+// The locks of a broker's logs: one append to a partition at a time, be it a producer's or that of
+// a fetcher. Source: org.apache.kafka.storage.internals.log.UnifiedLog.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+#include "model/base/protocol/types.h"
+#include "sim/time.h"
+
+namespace odradek::kafka {
+
+using sim::Duration;
+using sim::Instant;
+
+class LogLocks {
+public:
+    // From when on nobody holds it or waits for it.
+    Instant& free_at(TopicPartition partition)
+    {
+        // Who waits for it takes it next.
+        if (last_ < locks_.size() && locks_[last_].partition == partition)
+            return locks_[last_].free_at;
+        auto place = std::lower_bound(
+            locks_.begin(), locks_.end(), partition,
+            [](Lock const& lock, TopicPartition one) { return lock.partition < one; });
+        if (place == locks_.end() || place->partition != partition)
+            place = locks_.insert(place, {partition, {}});
+        last_ = static_cast<std::size_t>(place - locks_.begin());
+        return place->free_at;
+    }
+    void stand_still(Instant from, Duration length)
+    {
+        for (Lock& lock : locks_)
+            if (lock.free_at > from)
+                lock.free_at = lock.free_at + length;
+    }
+    void begin_life() { locks_.clear(); }
+
+private:
+    struct Lock {
+        TopicPartition partition;
+        Instant free_at;
+    };
+    std::vector<Lock> locks_;  // Sorted by partition.
+    std::size_t last_{0};      // Which was asked for last.
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,60 @@
+// The machine under a server or a client, as the engine asks it (sim/engine/machine.h). What it is
+// made of only machine.cpp knows: who holds a process does not compile it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "model/base/process/message.h"
+#include "model/base/protocol/codec.h"
+#include "model/base/protocol/types.h"
+#include "model/kafka/machine/use.h"
+#include "sim/engine/machine.h"
+#include "sim/time.h"
+
+namespace odradek::kafka {
+
+struct MachineSpec;
+struct SocketConfig;
+struct ThreadConfig;
+
+class Machine {
+public:
+    // Of a server, and of a client. `seed`: another one for each process.
+    Machine(MachineSpec const& machine, ThreadConfig const& threads, std::uint64_t seed);
+    // `send`: what one send() takes its application, on a core of speed 1.
+    Machine(MachineSpec const& machine, SocketConfig const& sockets, std::uint64_t seed,
+            sim::Duration send = {});
+    Machine(Machine const& other);
+    Machine(Machine&& other) noexcept;
+    Machine& operator=(Machine const& other);
+    Machine& operator=(Machine&& other) noexcept;
+    ~Machine();
+
+    sim::Instant takes(sim::Instant now, sim::Arriving<Message> const& input);
+    sim::Instant sends(sim::Instant now, sim::Sending<Message> const& message);
+    void begin_life(sim::Instant now);
+    void blocks(sim::Instant now, sim::FileId file, sim::Instant until);
+    void loads(sim::Instant now, sim::Instant until);
+    void paused(sim::Instant from, sim::Instant to);
+    sim::Duration worked(sim::RequestId const& request);
+    std::size_t busy(sim::Instant now) const;
+    void runs_beside(std::size_t threads);
+
+    // Of a server: see BrokerMachine.
+    std::vector<sim::RequestId> set_threads(sim::Instant now, ThreadConfig const& threads);
+    void set_topic_codecs(std::map<TopicId, Codec> const& codecs);
+    void keep(std::int64_t heap_bytes);
+    std::int64_t out_of_memory() const;
+
+    MachineUse use(sim::Instant now) const;
+
+private:
+    struct Parts;
+    std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,256 @@
+#include "model/kafka/metadata/image.h"
+
+#include "model/base/protocol/client_quota_entity.h"
+#include "model/kafka/metadata/image_state.h"
+#include "sim/ensure.h"
+
+namespace odradek::kafka {
+
+using sim::Ref;
+
+// -- Topics -----------------------------------------------------------------------------------
+
+TopicId TopicView::id() const { return topic_->id; }
+std::string const& TopicView::name() const { return topic_->name; }
+std::int32_t TopicView::partition_count() const { return topic_->count; }
+
+PartitionRegistration const& TopicView::partition(std::int32_t index) const
+{
+    return topic_->at(index);
+}
+
+// -- The image --------------------------------------------------------------------------------
+
+MetadataImage::MetadataImage() = default;
+MetadataImage::MetadataImage(MetadataImage const& other) = default;
+MetadataImage::MetadataImage(MetadataImage&& other) noexcept = default;
+MetadataImage::~MetadataImage() = default;
+
+MetadataImage& MetadataImage::operator=(MetadataImage other) noexcept
+{
+    std::swap(state_, other.state_);
+    return *this;
+}
+
+void MetadataImage::apply(RecordBatch const& batch, MetadataDelta* delta)
+{
+    ENSURE(batch.base_offset == end_offset(), "the metadata log is applied without gaps");
+    MetadataRecords const& contents = metadata_contents_of(batch);
+    if (delta != nullptr)
+        delta->add(batch);
+    if (delta != nullptr && state_)
+        for (std::uint32_t const place : contents.others)
+            if (auto const* cleared = std::get_if<ClearElrRecord>(&contents.records[place]))
+                for (TopicPartition const partition : state_->with_elr(*cleared))
+                    delta->add(partition);
+    sim::Digest history = state_ ? state_->history : sim::Digest{};
+    history.add(static_cast<std::uint64_t>(batch.base_offset.value));
+    history.add(static_cast<std::uint64_t>(batch.leader_epoch.value));
+    history.add(contents.digest.low());
+    history.add(contents.digest.high());
+    if (contents.applied) {
+        auto const* known = static_cast<MetadataState const*>(contents.applied.get());
+        if (known->history == history) {
+            state_ = Ref<MetadataState>(known);
+            return;
+        }
+    }
+    // What nobody else can see goes on from batch to batch; what others see stays as it is.
+    if (!state_ || !state_.sole())
+        state_ = Ref<MetadataState>(state_ ? new MetadataState(*state_) : new MetadataState);
+    auto* next = const_cast<MetadataState*>(state_.get());
+    next->fold(batch);
+    next->history = history;
+}
+
+void MetadataImage::remember_in(RecordBatch const& batch) const
+{
+    ENSURE(batch.end_offset() == end_offset(), "an image is cached in the batch that produced it");
+    metadata_contents_of(batch).applied = state_;
+}
+
+void MetadataImage::forget_in(RecordBatch const& batch)
+{
+    metadata_contents_of(batch).applied = {};
+}
+
+Offset MetadataImage::end_offset() const { return state_ ? state_->end : Offset{0}; }
+Epoch MetadataImage::last_epoch() const { return state_ ? state_->last_epoch : no_epoch; }
+
+BrokerList MetadataImage::brokers() const
+{
+    return state_ && state_->brokers ? BrokerList(state_->brokers->list) : BrokerList();
+}
+
+BrokerRegistration const* MetadataImage::broker(BrokerId id) const
+{
+    if (!state_ || !state_->brokers)
+        return nullptr;
+    auto const at = state_->brokers->place_of(id);
+    return at != state_->brokers->list.end() && (*at)->registration.id == id ? &(*at)->registration
+                                                                             : nullptr;
+}
+
+bool MetadataImage::is_active(BrokerId id) const
+{
+    BrokerRegistration const* registration = broker(id);
+    return registration != nullptr && registration->active();
+}
+
+std::vector<TopicView> MetadataImage::topics() const
+{
+    std::vector<TopicView> views;
+    if (!state_ || !state_->topics)
+        return views;
+    for (Ref<TopicState> const& topic : state_->topics->by_id)
+        if (topic)
+            views.emplace_back(topic.get());
+    return views;
+}
+
+std::optional<TopicView> MetadataImage::topic(TopicId id) const
+{
+    if (!state_ || !state_->topics || id.value < 1 || id.value > state_->topics->by_id.size())
+        return std::nullopt;
+    Ref<TopicState> const& topic = state_->topics->by_id[id.value - 1];
+    return topic ? std::optional<TopicView>(TopicView(topic.get())) : std::nullopt;
+}
+
+std::optional<TopicView> MetadataImage::topic(std::string_view name) const
+{
+    if (!state_ || !state_->names)
+        return std::nullopt;
+    auto const at = state_->names->ids.find(name);
+    return at != state_->names->ids.end() ? topic(at->second) : std::nullopt;
+}
+
+ZkMigrationState MetadataImage::zk_migration() const
+{
+    return state_ ? state_->zk_migration : ZkMigrationState::none;
+}
+bool MetadataImage::in_transaction() const { return state_ && state_->before_transaction; }
+TopicId MetadataImage::next_topic_id() const { return state_ ? state_->next_topic : TopicId{1}; }
+
+PartitionRegistration const* MetadataImage::partition(TopicPartition partition) const
+{
+    std::optional<TopicView> const owner = topic(partition.topic);
+    if (!owner || partition.partition < 0 || partition.partition >= owner->partition_count())
+        return nullptr;
+    PartitionRegistration const& found = owner->partition(partition.partition);
+    return found.replicas.empty() ? nullptr : &found;  // A gap: image_update.cpp.
+}
+
+std::string MetadataImage::name_of(TopicPartition partition) const
+{
+    std::optional<TopicView> const owner = topic(partition.topic);
+    return owner ? fmt::format("{}-{}", owner->name(), partition.partition)
+                 : fmt::format("topic {}-{}", partition.topic.value, partition.partition);
+}
+
+namespace {
+
+PartitionSet const no_partitions;
+
+MetadataState::BrokerPartitions const* partitions_of(MetadataState const* state, BrokerId broker)
+{
+    if (state == nullptr || !state->index)
+        return nullptr;
+    auto const at = state->index->place_of(broker);
+    return at != state->index->brokers.end() && (*at)->broker == broker ? at->get() : nullptr;
+}
+
+}  // namespace
+
+PartitionSet const& MetadataImage::replicas_of(BrokerId broker) const
+{
+    MetadataState::BrokerPartitions const* const found = partitions_of(state_.get(), broker);
+    return found != nullptr ? found->replicas : no_partitions;
+}
+
+std::int32_t MetadataImage::leaderships(BrokerId broker) const
+{
+    MetadataState::BrokerPartitions const* const found = partitions_of(state_.get(), broker);
+    return found != nullptr ? found->leads : 0;
+}
+
+PartitionSet const& MetadataImage::leaderless() const
+{
+    return state_ && state_->index ? state_->index->leaderless : no_partitions;
+}
+
+PartitionSet const& MetadataImage::imbalanced() const
+{
+    return state_ && state_->index ? state_->index->imbalanced : no_partitions;
+}
+
+PartitionSet const& MetadataImage::reassigning() const
+{
+    return state_ && state_->index ? state_->index->reassigning : no_partitions;
+}
+
+std::map<std::string, std::int16_t, std::less<>> const& MetadataImage::features() const
+{
+    static std::map<std::string, std::int16_t, std::less<>> const none;
+    return state_ && state_->features ? state_->features->levels : none;
+}
+
+std::int16_t MetadataImage::feature(std::string_view name) const
+{
+    auto const at = features().find(name);
+    return at != features().end() ? at->second : std::int16_t{0};
+}
+
+MetadataVersion MetadataImage::metadata_version() const
+{
+    return {feature(metadata_version_feature)};
+}
+
+ConfigMap const& MetadataImage::configs(std::string const& resource) const
+{
+    static ConfigMap const none;
+    if (!state_ || !state_->configs)
+        return none;
+    auto const at = state_->configs->by_resource.find(resource);
+    return at != state_->configs->by_resource.end() ? at->second : none;
+}
+
+ConfigMap const& MetadataImage::topic_configs(std::string_view topic) const
+{
+    return configs(topic_resource(topic));
+}
+
+std::vector<std::string> MetadataImage::configured_groups() const
+{
+    static constexpr std::string_view prefix = "group ";
+    std::vector<std::string> groups;
+    if (!state_ || !state_->configs)
+        return groups;
+    auto const& all = state_->configs->by_resource;
+    for (auto at = all.lower_bound(prefix); at != all.end() && at->first.starts_with(prefix); ++at)
+        groups.push_back(at->first.substr(prefix.size()));
+    return groups;
+}
+
+std::vector<std::string> MetadataImage::configured_quotas() const
+{
+    std::vector<std::string> entities;
+    if (state_ && state_->configs)
+        for (auto const& [resource, config] : state_->configs->by_resource)
+            if (is_quota_resource(resource))
+                entities.push_back(resource);
+    return entities;
+}
+
+ProducerId MetadataImage::next_producer_id() const
+{
+    return state_ ? state_->next_producer : ProducerId{0};
+}
+
+bool MetadataImage::same_as(MetadataImage const& other) const
+{
+    if (!state_ || !other.state_)
+        return !state_ && !other.state_;
+    return state_->history == other.state_->history;
+}
+
+}  // namespace odradek::kafka

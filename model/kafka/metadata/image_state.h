@@ -1,0 +1,122 @@
+// What an image of the metadata is made of: pieces that are shared between images until one of them
+// changes. Seen by the image and by what folds records into it, and by nobody else.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "model/kafka/metadata/image.h"
+#include "sim/trace/digest.h"
+
+namespace odradek::kafka {
+
+struct PartitionNode final : sim::Shared {
+    explicit PartitionNode(PartitionRegistration r) : registration(std::move(r)) {}
+    PartitionRegistration registration;
+};
+
+struct TopicState final : sim::Shared {
+    // Partitions that are copied together when one of them changes.
+    static constexpr std::size_t chunk_size = 32;
+    struct Chunk final : sim::Shared {
+        std::vector<sim::Ref<PartitionNode>> partitions;
+    };
+
+    TopicId id;
+    std::string name;
+    std::int32_t count{0};
+    std::vector<sim::Ref<Chunk>> chunks;
+
+    PartitionRegistration const& at(std::int32_t index) const
+    {
+        auto const i = static_cast<std::size_t>(index);
+        return chunks[i / chunk_size]->partitions[i % chunk_size]->registration;
+    }
+};
+
+// Where that broker is in a list that ascends by id, or would be. Ids mostly follow each other.
+template <class T, class IdOf>
+auto place_among(std::vector<sim::Ref<T>> const& list, BrokerId id, IdOf id_of)
+{
+    std::int64_t const guess = list.empty() ? 0 : std::int64_t{id.value} - id_of(*list[0]).value;
+    if (guess >= 0 && guess < std::ssize(list) && id_of(*list.begin()[guess]) == id)
+        return list.begin() + guess;
+    return std::partition_point(list.begin(), list.end(),
+                                [&](sim::Ref<T> const& one) { return id_of(*one) < id; });
+}
+
+struct MetadataState final : sim::Shared {
+    struct Brokers final : sim::Shared {
+        std::vector<sim::Ref<BrokerNode>> list;  // Ascending by id.
+
+        auto place_of(BrokerId id) const
+        {
+            return place_among(list, id,
+                               [](BrokerNode const& node) { return node.registration.id; });
+        }
+    };
+    struct Topics final : sim::Shared {
+        std::vector<sim::Ref<TopicState>> by_id;  // Topic n at n - 1; empty when it was deleted.
+    };
+    struct NamedTopics final : sim::Shared {
+        std::map<std::string, TopicId, std::less<>> ids;
+    };
+    struct Configs final : sim::Shared {
+        std::map<std::string, ConfigMap, std::less<>> by_resource;
+    };
+    struct Features final : sim::Shared {
+        std::map<std::string, std::int16_t, std::less<>> levels;
+    };
+    // What one broker has to do with: found without walking all partitions.
+    struct BrokerPartitions final : sim::Shared {
+        BrokerId broker;
+        PartitionSet replicas;
+        std::int32_t leads{0};
+    };
+    struct Index final : sim::Shared {
+        std::vector<sim::Ref<BrokerPartitions>> brokers;  // Ascending by id.
+        PartitionSet leaderless;
+        PartitionSet imbalanced;
+        PartitionSet reassigning;
+
+        auto place_of(BrokerId broker) const
+        {
+            return place_among(brokers, broker,
+                               [](BrokerPartitions const& entry) { return entry.broker; });
+        }
+    };
+
+    Offset end;
+    Epoch last_epoch{no_epoch};
+    sim::Digest history;  // Of every batch applied: equal histories make equal images.
+    sim::Ref<Brokers> brokers;
+    sim::Ref<Topics> topics;
+    sim::Ref<NamedTopics> names;
+    sim::Ref<Configs> configs;
+    sim::Ref<Features> features;
+    sim::Ref<Index> index;
+    TopicId next_topic{1};
+    ProducerId next_producer{0};
+    ZkMigrationState zk_migration{ZkMigrationState::none};
+    // What there was before the transaction that is open (KIP-868); empty: none is.
+    sim::Ref<MetadataState> before_transaction;
+    // Of a metadata cache: a sum over its topics, partitions and brokers. Equal caches have equal
+    // sums, whatever they were told on their way.
+    std::uint64_t sum_low{0};
+    std::uint64_t sum_high{0};
+
+    // Partitions of the record's topic, or of all, that remember eligible leaders.
+    std::vector<TopicPartition> with_elr(ClearElrRecord const& record) const;
+    // Folds one batch into a state that nobody else can see yet.
+    void fold(RecordBatch const& batch);
+};
+
+inline std::string topic_resource(std::string_view name) { return "topic " + std::string(name); }
+
+}  // namespace odradek::kafka

@@ -1,0 +1,50 @@
+// In which slot a broker has the replica of a partition. Takes room for those that were ever here,
+// not for all of their topics: a broker among a thousand has 15 partitions of 5,000.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "model/base/protocol/types.h"
+
+namespace odradek::kafka {
+
+class SlotIndex {
+public:
+    static constexpr std::uint32_t none = 0xffffffff;
+
+    std::uint32_t find(TopicPartition partition) const
+    {
+        // An event asks for the same one several times.
+        if (std::uint64_t const key = in_one_word(partition); key != last_.key)
+            last_ = {key, entries_[place_of(key)].slot};
+        return last_.slot;
+    }
+    // `none`: it is in no slot any more.
+    void set(TopicPartition partition, std::uint32_t slot);
+
+private:
+    static constexpr std::uint64_t unused = UINT64_MAX;
+    struct Entry {
+        std::uint64_t key{unused};
+        std::uint32_t slot{none};
+    };
+
+    // Where that key is, or the unused place where it would be.
+    std::size_t place_of(std::uint64_t key) const
+    {
+        std::size_t const mask = entries_.size() - 1;
+        auto place = static_cast<std::size_t>(key * 0x9e3779b97f4a7c15 >> 32) & mask;
+        while (entries_[place].key != key && entries_[place].key != unused)
+            place = (place + 1) & mask;
+        return place;
+    }
+
+    // Open addressing, a power of two, at most half full; looked up in, never walked in order.
+    std::vector<Entry> entries_ = std::vector<Entry>(16);
+    mutable Entry last_;
+    std::size_t used_{0};
+};
+
+}  // namespace odradek::kafka

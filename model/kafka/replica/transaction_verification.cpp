@@ -1,0 +1,171 @@
+#include "model/kafka/replica/transaction_verification.h"
+
+#include <algorithm>
+
+#include "model/base/words/leader.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// What a producer is told when its coordinator could not vouch for it: where another attempt may
+// do, an error that every client tries again after. `told_to_wait`: it knows what it means that its
+// last transaction is still ending.
+Error to_producer(Error said, bool told_to_wait)
+{
+    switch (said) {
+    case Error::concurrent_transactions:
+        return told_to_wait ? said : Error::not_enough_replicas;
+    case Error::network_exception:
+    case Error::coordinator_load_in_progress:
+    case Error::coordinator_not_available:
+    case Error::not_coordinator:
+        return Error::not_enough_replicas;
+    case Error::producer_fenced:
+        return Error::invalid_producer_epoch;
+    default:
+        return said;
+    }
+}
+
+}  // namespace
+
+void TransactionVerification::verify(ReplicaContext const& at, PartitionTable& partitions,
+                                     AddPartitionsToTxnTransaction const& asked,
+                                     AppendTicket ticket)
+{
+    auto* batch = new RecordBatch;
+    batch->producer_id = asked.producer_id;
+    batch->producer_epoch = asked.producer_epoch;
+    batch->transactional = true;
+    ProduceRequest question;
+    question.transactional_id.value = asked.transactional_id;
+    question.adds_partitions.value = !asked.verify_only;
+    for (TopicPartition const partition : asked.partitions)
+        question.partitions.push_back({partition, BatchRef(batch)});
+    std::vector<Error> errors;
+    if (!begin(at, partitions, {}, question, errors, ticket))
+        vouched_.push_back({ticket, errors.empty() ? Error::none : errors.front(), no_guard});
+}
+
+// Where the leader itself adds partitions (transaction.version 2) it has to ask in any case.
+bool TransactionVerification::begin(ReplicaContext const& at, PartitionTable& partitions,
+                                    RequestId request, ProduceRequest const& message,
+                                    std::vector<Error>& errors, std::optional<AppendTicket> asker)
+{
+    if (!at.config.transaction_verification_enable && !message.adds_partitions.value)
+        return false;
+    WaitingProduce waiting;
+    waiting.message = message;
+    if (!open(at, partitions, waiting)) {
+        errors = std::move(waiting.errors);
+        return false;
+    }
+    waiting.number = ++last_number_;
+    waiting.request = request;
+    waiting.asker = asker;
+    waiting.begun = at.env.now;
+    ask(waiting);
+    at.out.note(words::AsksCoordinator{.transactional_id = message.transactional_id.value,
+                                       .adds_partitions = message.adds_partitions.value});
+    waiting_.push_back(std::move(waiting));
+    return true;
+}
+
+bool TransactionVerification::open(ReplicaContext const& at, PartitionTable& partitions,
+                                   WaitingProduce& waiting)
+{
+    ProduceRequest const& message = waiting.message;
+    waiting.guards.assign(message.partitions.size(), no_guard);
+    waiting.errors.assign(message.partitions.size(), Error::none);
+    bool any = false;
+    for (std::size_t i = 0; i < message.partitions.size(); ++i) {
+        Partition* const partition = partitions.find(message.partitions[i].partition);
+        if (partition == nullptr)
+            continue;
+        Partition::Verifying const opened = partition->begin_verification(
+            at, *message.partitions[i].batch, message.adds_partitions.value);
+        waiting.guards[i] = opened.guard;
+        waiting.errors[i] = opened.error;
+        any = any || opened.guard != no_guard;
+    }
+    return any;
+}
+
+void TransactionVerification::ask(WaitingProduce const& waiting)
+{
+    VerificationWish& wish = wishes_.emplace_back();
+    wish.number = waiting.number;
+    wish.asked.transactional_id = waiting.message.transactional_id.value;
+    wish.asked.verify_only = !waiting.message.adds_partitions.value;
+    for (std::size_t i = 0; i < waiting.guards.size(); ++i) {
+        if (waiting.guards[i] == no_guard)
+            continue;
+        ProducePartition const& part = waiting.message.partitions[i];
+        wish.asked.producer_id = part.batch->producer_id;
+        wish.asked.producer_epoch = part.batch->producer_epoch;
+        wish.asked.partitions.push_back(part.partition);
+    }
+}
+
+std::optional<WaitingProduce>
+TransactionVerification::on_verified(ReplicaContext const& at, std::uint64_t number,
+                                     std::vector<AddedPartition> const& said)
+{
+    auto const at_number =
+        std::find_if(waiting_.begin(), waiting_.end(),
+                     [number](WaitingProduce const& known) { return known.number == number; });
+    if (at_number == waiting_.end())
+        return std::nullopt;
+    WaitingProduce& waiting = *at_number;
+    if (waiting.asker) {
+        vouched_.push_back({*waiting.asker,
+                            said.empty() ? waiting.errors.front() : said.front().error,
+                            waiting.guards.front()});
+        waiting_.erase(at_number);
+        return std::nullopt;
+    }
+    bool const adds = waiting.message.adds_partitions.value;
+    bool ending = false;
+    for (AddedPartition const& answer : said) {
+        ending = ending || answer.error == Error::concurrent_transactions;
+        if (answer.error != Error::none)
+            waiting.coordinator_error = answer.error;
+        for (std::size_t i = 0; i < waiting.errors.size(); ++i)
+            if (waiting.message.partitions[i].partition == answer.partition)
+                waiting.errors[i] =
+                    to_producer(answer.error, adds && at.switches.concurrent_transactions_told);
+    }
+    // The transaction before has yet to end: the producer need not be troubled (KIP-890).
+    if (ending && adds && at.env.now - waiting.begun < at.config.add_partitions_retry_backoff_max) {
+        waiting.again_at = at.env.now + at.config.add_partitions_retry_backoff;
+        arm(at);
+        return std::nullopt;
+    }
+    WaitingProduce done = std::move(waiting);
+    waiting_.erase(at_number);
+    return done;
+}
+
+void TransactionVerification::arm(ReplicaContext const& at) const
+{
+    Instant next = Instant::never();
+    for (WaitingProduce const& waiting : waiting_)
+        next = std::min(next, waiting.again_at);
+    if (next != Instant::never())
+        at.out.arm(timer(TimerKind::add_partitions_retry), std::max(next - at.env.now, Duration{}));
+}
+
+void TransactionVerification::ask_again(ReplicaContext const& at, PartitionTable& partitions)
+{
+    for (WaitingProduce& waiting : waiting_)
+        if (waiting.again_at <= at.env.now) {
+            waiting.again_at = Instant::never();
+            // The marker of the transaction before, which it waits for, takes guards along.
+            open(at, partitions, waiting);
+            ask(waiting);
+        }
+    arm(at);
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,119 @@
+#include "model/kafka/server/controlled_shutdown.h"
+
+#include "model/base/words/kafka_server.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+NetworkClient::Config shutdown_network(ControlledShutdown::Config const& config)
+{
+    NetworkClient::Config network;
+    network.channel = Channel::lifecycle;
+    network.reconnect_backoff = network.reconnect_backoff_max = Duration{0};
+    network.request_timeout = config.socket_timeout;
+    network.max_in_flight = 1;
+    return network;
+}
+
+constexpr Timer retry = timer(TimerKind::controlled_shutdown);
+
+}  // namespace
+
+ControlledShutdown::ControlledShutdown(Config config)
+    : config_(config), client_(shutdown_network(config))
+{
+}
+
+void ControlledShutdown::begin(ControlledShutdownRequest request, Out& out)
+{
+    if (state_ != State::idle)
+        return;
+    request_ = request;
+    left_ = config_.max_retries;
+    state_ = State::waiting;
+    out.note(words::ServerStep::asks_controller);
+}
+
+void ControlledShutdown::attempt(Env const& env, Controller controller, Out& out)
+{
+    if (state_ != State::waiting)
+        return;
+    if (left_ == 0)
+        return failed(out);
+    --left_;
+    // Whoever was asked before is asked again if the metadata names nobody.
+    if (controller && controller != asked_) {
+        if (asked_)
+            client_.close(*asked_, out);
+        asked_ = controller;
+    }
+    if (!asked_) {
+        out.note(words::ServerStep::knows_no_controller);
+        return failed(out);
+    }
+    state_ = State::asking;
+    send(env, out);
+}
+
+void ControlledShutdown::send(Env const& env, Out& out)
+{
+    if (state_ == State::asking && client_.in_flight() == 0 &&
+        client_.make_ready(env, *asked_, out))
+        client_.send(env, *asked_, request_, 0, out);
+}
+
+void ControlledShutdown::failed(Out& out)
+{
+    if (left_ == 0) {
+        out.note(words::ServerStep::stops_anyway);
+        return end(out);
+    }
+    state_ = State::waiting;
+    out.arm(retry, config_.retry_backoff);
+}
+
+void ControlledShutdown::end(Out& out)
+{
+    state_ = State::over;
+    client_.close_all(out);
+    out.cancel(retry);
+}
+
+void ControlledShutdown::on_channel(Env const& env, ChannelEvent const& event, Out& out)
+{
+    auto const lost = [&] {
+        if (state_ != State::asking)
+            return;
+        out.note(words::ShutdownNotGranted{});
+        failed(out);
+    };
+    switch (event.kind) {
+    case ChannelEvent::Kind::connected:
+        client_.on_connected(env, event.peer, out);
+        return send(env, out);
+    case ChannelEvent::Kind::disconnected:
+        client_.on_disconnected(env, event.peer, out);
+        return lost();
+    case ChannelEvent::Kind::timer:
+        if (!client_.on_timer(env, out).empty())
+            lost();
+        return;
+    case ChannelEvent::Kind::response:
+        break;
+    }
+    if (!client_.on_response(env, event.peer, event.correlation) || state_ != State::asking)
+        return;
+    auto const& response = get<ControlledShutdownResponse>(*event.message);
+    if (response.error == Error::none && response.remaining.empty()) {
+        out.note(words::ServerStep::may_stop);
+        return end(out);
+    }
+    if (response.error != Error::none)
+        out.note(words::ShutdownNotGranted{response.error});
+    else
+        out.note(words::StillLeads{response.remaining.size()});
+    failed(out);
+}
+
+}  // namespace odradek::kafka

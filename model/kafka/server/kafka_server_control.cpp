@@ -1,0 +1,63 @@
+// What a controller tells the broker is done in the order in which it comes. A log that is made for
+// it needs its topic's configuration, which only ZooKeeper has. Source: KafkaApis, ReplicaManager,
+// ZkConfigRepository.
+#include <algorithm>
+#include <utility>
+
+#include "model/base/words/kafka_server.h"
+#include "model/kafka/server/kafka_server.h"
+#include "model/kafka/server/zk_requests.h"
+
+namespace odradek::kafka {
+
+void KafkaServer::take_control(Env const& env, RequestId request, Message const& message, Out& out)
+{
+    control_.push_back({request, message});
+    if (control_.size() == 1)
+        work_off_control(env, out);
+}
+
+void KafkaServer::work_off_control(Env const& env, Out& out)
+{
+    while (!control_.empty()) {
+        Control& first = control_.front();
+        auto const* const told = get_if<LeaderAndIsrRequest>(&first.message);
+        if (told != nullptr && !controlling_.waits_for_answers() && first.topics.empty())
+            first.topics = broker_.topics_to_configure(*told);
+        if (!controlling_.go_on(env, client_, out, [&](zookeeper::ResumableTask& task) {
+                answer_control(env, first, task, out);
+            }))
+            return;
+        control_.pop_front();
+    }
+}
+
+void KafkaServer::answer_control(Env const& env, Control const& control,
+                                 zookeeper::ResumableTask& task, Out& out)
+{
+    if (auto const* const update = get_if<UpdateMetadataRequest>(&control.message)) {
+        out.reply(control.request, broker_.update_metadata(env, *update, out));
+        return admin_.on_metadata(admin(env, out));
+    }
+    if (auto const* const stop = get_if<StopReplicaRequest>(&control.message))
+        return out.reply(control.request, broker_.stop_replicas(env, *stop, out));
+    // Unlike Kafka, which reads it for each partition, one after the other.
+    std::vector<zk::Request> reading;
+    for (std::string const& topic : control.topics)
+        reading.push_back(zk::get_data(ConfigEntityZNode::path("topics", topic)));
+    std::vector<zookeeper::ClientResponse> const& answers = task.ask(std::move(reading));
+    std::vector<std::string> unread;
+    for (std::size_t i = 0; i < answers.size(); ++i) {
+        std::string const& topic = control.topics[i];
+        if (answers[i].code == zk::Code::session_expired) {
+            out.note(words::ConfigUnread{topic});
+            unread.push_back(topic);
+        } else {
+            broker_.configure(env, "topic " + topic, zk::config_in(answers[i]), out);
+        }
+    }
+    out.reply(control.request, broker_.become_leader_or_follower(
+                                   env, get<LeaderAndIsrRequest>(control.message), unread, out));
+}
+
+}  // namespace odradek::kafka

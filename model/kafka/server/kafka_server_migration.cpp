@@ -1,0 +1,38 @@
+// A broker in ZooKeeper mode while its cluster leaves ZooKeeper: two kinds of controller know it,
+// and it obeys the one that has spoken last. Source: KafkaServer (startup, controlledShutdown),
+// ZkBrokerEpochManager, MetadataCacheControllerNodeProvider; KIP-866.
+#include "model/kafka/server/kafka_server.h"
+
+namespace odradek::kafka {
+
+void KafkaServer::follow_quorum(Env const& env, Out& out)
+{
+    broker_.set_kraft_epoch(kraft_->epoch());
+    if (!broker_.has_kraft_controller()) {
+        kraft_controller_.reset();
+    } else if (kraft_controller_ != kraft_->controller()) {
+        kraft_controller_ = kraft_->controller();
+        broker_.set_controller(env, kraft_controller_, out);
+    }
+    if (life_ == Life::running && kraft_->may_stop())
+        broker_.stop(env, out);
+}
+
+// What is written to ZooKeeper from now on would be lost (KAFKA-16539).
+bool KafkaServer::is_taken_over() const
+{
+    return kraft_ && (broker_.has_kraft_controller() ||
+                      (broker_.config().switches.changes_refused_in_takeover &&
+                       kraft_->is_quorum(controller_.active_controller())));
+}
+
+// The same channel leads to the controller among the brokers, which is asked before this one stops.
+bool KafkaServer::is_for_quorum(ChannelEvent const& event) const
+{
+    if (!kraft_)
+        return false;
+    return event.kind == ChannelEvent::Kind::timer ? !shutdown_.begun()
+                                                   : kraft_->is_quorum(event.peer.node);
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,57 @@
+// What a broker in ZooKeeper mode has beside it when its cluster is to leave ZooKeeper
+// (zookeeper.metadata.migration.enable): it follows the metadata log without reading what it says,
+// and is registered with the controllers there, too. Source: KafkaServer.startup, KIP-866.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "model/base/network/channel_event.h"
+#include "model/base/process/out.h"
+#include "model/kafka/kraft/raft_client.h"
+#include "model/kafka/server/broker_lifecycle.h"
+
+namespace odradek::kafka {
+
+class KRaftRegistration {
+public:
+    KRaftRegistration(RaftClient raft, BrokerLifecycle::Config lifecycle);
+
+    // Opens the metadata log, and says of which directory it is.
+    DirectoryId open(Env const& env, Out& out);
+    // Registers, with the log directories that are online.
+    void start(Env const& env, std::vector<DirectoryId> directories, Out& out);
+    void on_log_dir_failed(DirectoryId directory, std::uint32_t place, Out& out)
+    {
+        lifecycle_.on_log_dir_failed(directory, place, out);
+    }
+    // The broker serves.
+    void set_ready(Env const& env, Out& out) { lifecycle_.set_ready_to_unfence(env, out); }
+    void begin_controlled_shutdown(Env const& env, Out& out);
+    bool may_stop() const { return may_stop_; }
+
+    bool owns(sim::FileId file) const { return raft_.owns(file); }
+    bool is_quorum(NodeId node) const;
+    bool is_quorum(BrokerId controller) const;
+    void on_channel(Env const& env, ChannelEvent const& event, Out& out);
+    void on_timer(Env const& env, Timer which, Out& out);
+    void on_flushed(Env const& env, sim::FileId file, Out& out);
+    void on_disk_error(Env const& env, sim::FileId file, sim::DiskError error, Out& out);
+
+    BrokerEpoch epoch() const { return lifecycle_.broker_epoch(); }  // -1 until it is registered.
+    std::optional<NodeId> controller() const { return raft_.leader_node(); }
+    RaftClient const& raft() const { return raft_; }
+    BrokerLifecycle const& lifecycle() const { return lifecycle_; }
+
+private:
+    void settle(Env const& env, Out& out);
+    void take(BrokerLifecycle::Progress const& progress) { may_stop_ |= progress.shutdown_granted; }
+
+    RaftClient raft_;
+    BrokerLifecycle lifecycle_;
+    std::optional<NodeId> leader_;  // Of the quorum, as the lifecycle was told.
+    Offset highest_{no_offset};     // Committed.
+    bool may_stop_{false};
+};
+
+}  // namespace odradek::kafka

@@ -1,0 +1,235 @@
+#include "model/kafka/server/zk_admin_manager.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/words/topic.h"
+#include "model/kafka/controller/topics.h"
+#include "model/kafka/server/replica_assignment.h"
+#include "sim/ensure.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+constexpr sim::Site assignment_site("zookeeper.replica-assignment");
+
+}  // namespace
+
+ZkAdminManager::ZkAdminManager(ControllerConfig config, KafkaVersion version,
+                               ProtocolSwitches switches)
+    : config_(std::move(config)), version_(version), switches_(switches)
+{
+}
+
+Message ZkAdminManager::response_to(Message const& request, Problem const& problem)
+{
+    if (holds_alternative<CreateTopicsRequest>(request))
+        return CreateTopicsResponse{problem.error, problem.message};
+    if (holds_alternative<CreatePartitionsRequest>(request))
+        return CreatePartitionsResponse{problem.error, problem.message};
+    if (holds_alternative<DeleteTopicsRequest>(request))
+        return DeleteTopicsResponse{problem.error, problem.message};
+    if (holds_alternative<ReadTopicConfigsRequest>(request))
+        return ReadTopicConfigsResponse{problem.error, {}};
+    if (auto const* const quotas = get_if<AlterClientQuotasRequest>(&request)) {
+        AlterClientQuotasResponse response;
+        for (AlterConfigsResource const& each : quotas->entries)
+            response.entries.push_back({each.resource, problem.error, problem.message});
+        return response;
+    }
+    IncrementalAlterConfigsResponse response;
+    for (AlterConfigsResource const& each : get<IncrementalAlterConfigsRequest>(request).resources)
+        response.resources.push_back({each.resource, problem.error, problem.message});
+    return response;
+}
+
+// -- Before anything is asked of ZooKeeper: what the metadata cache says, and the dice ------------
+struct ZkAdminManager::Begin {
+    ZkAdminManager const& manager;
+    Context const& at;
+    std::vector<std::vector<BrokerId>>& assignment;
+
+    Problem operator()(CreateTopicsRequest const& asked) const
+    {
+        if (at.cache.topic(asked.name))
+            return {Error::topic_already_exists,
+                    fmt::format("Topic '{}' already exists.", asked.name)};
+        if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
+            return {Error::invalid_topic_exception, "Topic name is invalid: " + problem};
+        if (!asked.assignment.empty()) {
+            assignment = asked.assignment;
+            return asked.partitions == -1 && asked.replication_factor == -1
+                       ? check_by_hand()
+                       : Problem{Error::invalid_request,
+                                 "Both numPartitions or replicationFactor and replicasAssignments "
+                                 "were set. Both cannot be used at the same time."};
+        }
+        return assign(asked);
+    }
+    Problem operator()(DeleteTopicsRequest const& asked) const
+    {
+        auto const topic = at.cache.topic(asked.name);
+        if (topic && asked.id.value && topic->id() != *asked.id.value)
+            return {Error::unknown_topic_id, {}};
+        if (topic)
+            return {};
+        return {Error::unknown_topic_or_partition,
+                "This server does not host this topic-partition."};
+    }
+
+private:
+    // AdminZkClient.validateTopicCreate; it does not look whether the brokers are there.
+    Problem check_by_hand() const
+    {
+        for (std::vector<BrokerId> replicas : assignment) {
+            if (replicas.size() != assignment.front().size())
+                return {Error::invalid_replica_assignment,
+                        "All partitions should have the same number of replicas"};
+            std::sort(replicas.begin(), replicas.end());
+            if (std::adjacent_find(replicas.begin(), replicas.end()) != replicas.end())
+                return {Error::invalid_replica_assignment, "Duplicate replica assignment found"};
+        }
+        return {};
+    }
+    Problem assign(CreateTopicsRequest const& asked) const
+    {
+        std::int32_t const partitions =
+            asked.partitions == -1 ? manager.config_.num_partitions : asked.partitions;
+        std::int32_t const factor = asked.replication_factor == -1
+                                        ? manager.config_.default_replication_factor
+                                        : asked.replication_factor;
+        std::vector<BrokerMetadata> brokers;
+        for (BrokerRegistration const& broker : at.cache.brokers())
+            brokers.push_back({broker.id, broker.rack});
+        if (partitions <= 0)
+            return {Error::invalid_partitions, "Number of partitions must be larger than 0."};
+        if (factor <= 0)
+            return {Error::invalid_replication_factor, "Replication factor must be larger than 0."};
+        if (factor > static_cast<std::int32_t>(brokers.size()))
+            return {Error::invalid_replication_factor,
+                    fmt::format("Replication factor: {} larger than available brokers: {}.", factor,
+                                brokers.size())};
+        assignment = assign_replicas_to_brokers(brokers, partitions, factor, [&](std::uint64_t n) {
+            return at.env.below(assignment_site, n);
+        });
+        return {};
+    }
+};
+
+void ZkAdminManager::begin(Context const& at, std::optional<RequestId> request, Message message)
+{
+    // Several clients may ask for a topic that is made already.
+    if (auto const* const wanted = get_if<CreateTopicsRequest>(&message); wanted && !request)
+        for (Call const& other : calls_)
+            if (auto const* const known = get_if<CreateTopicsRequest>(&other.message);
+                known != nullptr && known->name == wanted->name && !known->options.validate_only)
+                return;
+    Call call{request, std::move(message), at.cache};
+    Begin const check{*this, at, call.assignment};
+    Problem problem;
+    if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
+        problem = check(*creation);
+    else if (auto const* const deletion = get_if<DeleteTopicsRequest>(&call.message))
+        problem = check(*deletion);
+    if (problem.error != Error::none)
+        return refuse(at, call, problem);
+    calls_.push_back(std::move(call));
+    if (go_on(at, calls_.back()))
+        calls_.pop_back();
+}
+
+// -- Carried out ----------------------------------------------------------------------------------
+void ZkAdminManager::on_zookeeper(Context const& at, zookeeper::Client::Event const& event)
+{
+    for (auto call = calls_.begin(); call != calls_.end();)
+        if (call->task.take(at.env, at.client, event, at.out) && go_on(at, *call))
+            call = calls_.erase(call);
+        else
+            ++call;
+}
+
+void ZkAdminManager::finish(Context const& at, Call const& call, Message response) const
+{
+    if (call.request)
+        at.out.reply(*call.request, std::move(response));
+}
+
+void ZkAdminManager::refuse(Context const& at, Call const& call, Problem const& problem) const
+{
+    using Wish = words::TopicRefused::Wish;
+    auto const refused = [&](std::string const& topic, Wish wish) {
+        at.out.note(words::TopicRefused{topic, wish, problem.error, problem.message});
+    };
+    if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
+        refused(creation->name, Wish::create);
+    else if (auto const* const growth = get_if<CreatePartitionsRequest>(&call.message))
+        refused(growth->name, Wish::grow);
+    else if (auto const* const deletion = get_if<DeleteTopicsRequest>(&call.message))
+        refused(deletion->name, Wish::remove);
+    finish(at, call, response_to(call.message, problem));
+}
+
+// -- Until the metadata cache shows it ------------------------------------------------------------
+void ZkAdminManager::wait_for(Context const& at, Call const& call, std::string topic,
+                              std::int32_t partitions, Duration timeout, CreatedTopic created)
+{
+    if (!call.request)
+        return;
+    delayed_.push_back({*call.request, std::move(topic), partitions,
+                        holds_alternative<CreatePartitionsRequest>(call.message),
+                        at.env.now + timeout, created});
+    on_metadata(at);
+}
+
+bool ZkAdminManager::is_seen(MetadataImage const& cache, Delayed const& delayed)
+{
+    auto const topic = cache.topic(delayed.topic);
+    if (delayed.partitions == 0)
+        return !topic;
+    for (std::int32_t i = 0; i < delayed.partitions; ++i) {
+        PartitionRegistration const* const one =
+            topic ? cache.partition({topic->id(), i}) : nullptr;
+        if (one == nullptr || one->leader == no_broker)
+            return false;
+    }
+    return true;
+}
+
+void ZkAdminManager::on_metadata(Context const& at)
+{
+    auto const is_over = [&](Delayed const& delayed) {
+        bool const seen = is_seen(at.cache, delayed);
+        if (!seen && at.env.now < delayed.deadline)
+            return false;
+        Error const error = seen ? Error::none : Error::request_timed_out;
+        if (delayed.partitions == 0)
+            at.out.reply(delayed.request, DeleteTopicsResponse{error, {}});
+        else if (delayed.grows)
+            at.out.reply(delayed.request, CreatePartitionsResponse{error, {}});
+        else
+            at.out.reply(delayed.request, CreateTopicsResponse{error, {}, {delayed.created}});
+        return true;
+    };
+    if (delayed_.empty())
+        return;
+    delayed_.erase(std::remove_if(delayed_.begin(), delayed_.end(), is_over), delayed_.end());
+    arm(at);
+}
+
+void ZkAdminManager::on_timer(Context const& at) { on_metadata(at); }
+
+void ZkAdminManager::arm(Context const& at) const
+{
+    Instant deadline = Instant::never();
+    for (Delayed const& delayed : delayed_)
+        deadline = std::min(deadline, delayed.deadline);
+    if (delayed_.empty())
+        at.out.cancel(timer(TimerKind::delayed_create));
+    else
+        at.out.arm(timer(TimerKind::delayed_create), deadline - at.env.now);
+}
+
+}  // namespace odradek::kafka

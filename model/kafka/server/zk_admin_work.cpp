@@ -1,0 +1,314 @@
+// What an operator has asked for, carried out against ZooKeeper: straight-line code, run anew for
+// each answer (model/kafka/zk/zookeeper/resumable_task.h). Source: AdminZkClient, KafkaZkClient.
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/words/topic.h"
+#include "model/kafka/controller/configs.h"
+#include "model/kafka/controller/topics.h"
+#include "model/kafka/server/replica_assignment.h"
+#include "model/kafka/server/zk_admin_manager.h"
+#include "model/kafka/server/zk_requests.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// KafkaZkClient.setOrCreateEntityConfigs. Nobody writes while a KRaft controller has taken over
+// (KAFKA-16539).
+Problem write_configs(zookeeper::ResumableTask& task, std::string const& entity, ConfigMap configs)
+{
+    zookeeper::ClientResponse const& controller =
+        zk::ask(task, zk::get_data(ControllerZNode::path()));
+    auto const moved = [&](std::string_view why) {
+        return Problem{Error::stale_controller_epoch,
+                       fmt::format("Cannot set entity configs for {} {}.", entity, why)};
+    };
+    if (controller.code != zk::Code::ok)
+        return moved("when there is no controller");
+    if (read<ControllerZNode>(controller.results.front().data).kraft_controller_epoch > Epoch{0})
+        return moved("directly when there is a KRaft controller");
+    std::string const path = "/config/" + entity;
+    zookeeper::ContentsRef const data = znode(ConfigEntityZNode{std::move(configs)});
+    zk::Request set{zk::Operation{.verb = zk::Verb::check,
+                                  .path = ControllerZNode::path(),
+                                  .version = controller.results.front().stat.version},
+                    zk::set_data(path, data).front()};
+    zk::Code const code = zk::ask(task, set).code;
+    if (code == zk::Code::no_node)  // A client id of a user is deeper than all else.
+        for (std::size_t end = path.find('/', path.find(entity) + entity.find('/') + 1);
+             end != std::string::npos; end = path.find('/', end + 1))
+            zk::ask(task, zk::create(path.substr(0, end)));
+    if (code == zk::Code::no_node &&
+        zk::ask(task, zk::create(path, data)).code == zk::Code::node_exists)
+        zk::ask(task, std::move(set));
+    return code == zk::Code::bad_version ? moved("while the controller changes") : Problem{};
+}
+
+bool collides(std::string one, std::string other)
+{
+    std::replace(one.begin(), one.end(), '.', '_');
+    std::replace(other.begin(), other.end(), '.', '_');
+    return one == other;
+}
+
+}  // namespace
+
+struct ZkAdminManager::Work {
+    ZkAdminManager& manager;
+    Context const& at;
+    Call const& call;
+    zookeeper::ResumableTask& task;
+
+    void operator()(CreateTopicsRequest const& asked) const
+    {
+        std::vector<ConfigEntry> entries = asked.configs;
+        Problem problem = check_new(asked);
+        if (problem.error == Error::none)
+            problem = check_topic_configs(manager.version_, entries);
+        if (problem.error != Error::none)
+            return manager.refuse(at, call, problem);
+        CreatedTopic created = created_topic({}, call.assignment);
+        if (asked.options.validate_only)
+            return manager.finish(at, call, CreateTopicsResponse{Error::none, {}, {created}});
+        ConfigMap configs;
+        for (ConfigEntry const& config : entries)
+            configs[config.key] = config.value;
+        // This and the next are no transaction: who fails between them leaves a configuration.
+        problem = write_configs(task, "topics/" + asked.name, std::move(configs));
+        if (problem.error != Error::none)
+            return manager.refuse(at, call, problem);
+        TopicZNode topic;
+        for (std::vector<BrokerId> const& replicas : call.assignment)
+            topic.partitions.push_back({replicas});
+        // Unlike Kafka, where an id is drawn: ZooKeeper counts them.
+        topic.topic = created.id = TopicId{static_cast<std::uint32_t>(
+            zk::ask(task, zk::set_data(TopicZNode::parent())).results.front().stat.version)};
+        if (zk::ask(task, zk::create(TopicZNode::path(asked.name), znode(std::move(topic)))).code !=
+            zk::Code::ok)
+            return manager.refuse(at, call, exists(asked.name));
+        at.out.note(words::TopicDecided{asked.name, call.assignment.size(),
+                                        call.assignment.front().size()});
+        manager.wait_for(at, call, asked.name, created.partitions, asked.options.timeout, created);
+    }
+
+    void operator()(DeleteTopicsRequest const& asked) const
+    {
+        if (zk::ask(task, zk::exists(TopicZNode::path(asked.name))).code != zk::Code::ok)
+            return manager.refuse(at, call,
+                                  {Error::unknown_topic_or_partition,
+                                   fmt::format("Topic `{}` to delete does not exist", asked.name)});
+        // Somebody else may have asked for it before: then both wait.
+        zk::ask(task, zk::create(DeleteTopicZNode::path(asked.name)));
+        auto const topic = call.cache.topic(asked.name);
+        at.out.note(words::TopicRemoved{asked.name, topic ? topic->partition_count() : 0});
+        manager.wait_for(at, call, asked.name, 0, asked.options.timeout);
+    }
+
+    void operator()(CreatePartitionsRequest const& asked) const
+    {
+        // The name becomes part of a path.
+        if (std::string const problem = topic_name_problem(asked.name); !problem.empty())
+            return manager.refuse(at, call, {Error::unknown_topic_or_partition, problem});
+        if (zk::ask(task, zk::exists(DeleteTopicZNode::path(asked.name))).code == zk::Code::ok)
+            return manager.refuse(
+                at, call, {Error::invalid_topic_exception, "The topic is queued for deletion."});
+        zookeeper::ClientResponse const& found =
+            zk::ask(task, zk::get_data(TopicZNode::path(asked.name)));
+        if (found.code != zk::Code::ok)
+            return manager.refuse(at, call,
+                                  {Error::unknown_topic_or_partition,
+                                   fmt::format("The topic '{}' does not exist.", asked.name)});
+        TopicZNode topic = read<TopicZNode>(found.results.front().data);
+        auto const before = static_cast<std::int32_t>(topic.partitions.size());
+        if (Problem const problem = add_partitions(asked, topic); problem.error != Error::none)
+            return manager.refuse(at, call, problem);
+        if (asked.options.validate_only)
+            return manager.finish(at, call, CreatePartitionsResponse{});
+        zk::ask(task, zk::set_data(TopicZNode::path(asked.name), znode(std::move(topic))));
+        at.out.note(words::TopicGrows{asked.name, before, asked.count});
+        manager.wait_for(at, call, asked.name, asked.count, asked.options.timeout);
+    }
+
+    void operator()(IncrementalAlterConfigsRequest const& asked) const
+    {
+        manager.finish(at, call,
+                       IncrementalAlterConfigsResponse{alter_each(asked.resources, asked.options)});
+    }
+
+    void operator()(AlterClientQuotasRequest const& asked) const
+    {
+        manager.finish(at, call,
+                       AlterClientQuotasResponse{alter_each(asked.entries, asked.options)});
+    }
+
+    void operator()(ReadTopicConfigsRequest const& asked) const
+    {
+        std::vector<zk::Request> reads;
+        reads.reserve(asked.topics.size());
+        for (std::string const& topic : asked.topics)
+            reads.push_back(zk::get_data("/config/topics/" + topic));
+        ReadTopicConfigsResponse response;
+        for (zookeeper::ClientResponse const& found : zk::ask(task, std::move(reads))) {
+            std::vector<ConfigEntry>& entries = response.configs.emplace_back();
+            for (auto const& [key, value] : zk::config_in(found))
+                entries.push_back({key, value});
+        }
+        manager.finish(at, call, std::move(response));
+    }
+
+private:
+    static Problem exists(std::string const& topic)
+    {
+        return {Error::topic_already_exists, fmt::format("Topic '{}' already exists.", topic)};
+    }
+
+    // AdminZkClient.validateTopicCreate
+    Problem check_new(CreateTopicsRequest const& asked) const
+    {
+        std::vector<zookeeper::ClientResponse> const& there =
+            zk::ask(task, std::vector<zk::Request>{zk::exists(DeleteTopicZNode::path(asked.name)),
+                                                   zk::exists(TopicZNode::path(asked.name))});
+        if (there.front().code == zk::Code::ok)
+            return {Error::topic_already_exists,
+                    fmt::format("Topic '{}' is marked for deletion.", asked.name)};
+        if (there.back().code == zk::Code::ok)
+            return exists(asked.name);
+        if (asked.name.find_first_of("._") == std::string::npos)
+            return {};
+        for (std::string const& other :
+             zk::ask(task, zk::get_children(TopicZNode::parent())).results.front().children)
+            if (collides(other, asked.name))
+                return {
+                    Error::invalid_topic_exception,
+                    fmt::format("Topic '{}' collides with existing topics: {}", asked.name, other)};
+        return {};
+    }
+
+    // They go on where the topic's first partition has begun.
+    Problem add_partitions(CreatePartitionsRequest const& asked, TopicZNode& topic) const
+    {
+        auto const present = static_cast<std::int32_t>(topic.partitions.size());
+        for (ReplicaAssignment const& partition : topic.partitions)
+            if (partition.being_reassigned())
+                return {Error::reassignment_in_progress,
+                        fmt::format("A partition reassignment is in progress for the topic '{}'.",
+                                    asked.name)};
+        if (asked.count < present)
+            return {Error::invalid_partitions,
+                    fmt::format("Topic currently has {} partitions, which is higher than the "
+                                "requested {}.",
+                                present, asked.count)};
+        if (asked.count == present)
+            return {Error::invalid_partitions,
+                    fmt::format("Topic already has {} partitions.", present)};
+        std::int32_t const more = asked.count - present;
+        std::vector<BrokerId> const first = topic.partitions.front().replicas;
+        std::vector<std::vector<BrokerId>> added = asked.assignments;
+        if (added.empty() && !asked.is_manual.value) {
+            std::vector<BrokerMetadata> brokers;
+            std::int32_t start = 0;
+            for (BrokerRegistration const& broker : call.cache.brokers()) {
+                if (broker.id < first.front())
+                    ++start;
+                brokers.push_back({broker.id, broker.rack});
+            }
+            if (first.size() > brokers.size())
+                return {Error::invalid_replication_factor,
+                        fmt::format("Replication factor: {} larger than available brokers: {}.",
+                                    first.size(), brokers.size())};
+            start = start == static_cast<std::int32_t>(brokers.size()) ? 0 : start;
+            added = assign_replicas_to_brokers(
+                brokers, more, static_cast<std::int32_t>(first.size()), {}, {start, present});
+        } else if (added.size() != static_cast<std::size_t>(more)) {
+            return {Error::invalid_replica_assignment,
+                    fmt::format("Increasing the number of partitions by {} but {} assignments "
+                                "provided.",
+                                more, added.size())};
+        }
+        for (std::vector<BrokerId>& replicas : added) {
+            if (Problem problem = check_assignment(call.cache, replicas, first.size());
+                problem.error != Error::none)
+                return problem;
+            topic.partitions.push_back({std::move(replicas)});
+        }
+        return {};
+    }
+
+    // One resource after the other.
+    std::vector<AlterConfigsResourceResponse>
+    alter_each(std::vector<AlterConfigsResource> const& resources,
+               AdminOptions const& options) const
+    {
+        std::vector<AlterConfigsResourceResponse> answers;
+        for (AlterConfigsResource const& resource : resources) {
+            Problem problem = alter(resource, options);
+            answers.push_back({resource.resource, problem.error, std::move(problem.message)});
+        }
+        return answers;
+    }
+
+    Problem alter(AlterConfigsResource const& resource, AdminOptions const& options) const
+    {
+        std::string const entity = zk::entity_of(resource.resource);
+        if (entity.empty())
+            return {Error::invalid_request,
+                    "AlterConfigs is only supported for topics and brokers"};
+        ConfigMap configs = zk::config_in(zk::ask(task, zk::get_data("/config/" + entity)));
+        MetadataImage present = call.cache;
+        present.set_configs(resource.resource, configs);
+        // What is decided is told when it is new.
+        Out unheard;
+        IncrementalAlterConfigsRequest const one{{resource}, options};
+        Decision<IncrementalAlterConfigsResponse> const decided =
+            decide_alter_configs({present, manager.config_, manager.version_, manager.switches_},
+                                 one, task.is_new() && !options.validate_only ? at.out : unheard);
+        AlterConfigsResourceResponse const& said = decided.response.resources.front();
+        if (said.error != Error::none || options.validate_only)
+            return {said.error, said.message};
+        for (MetadataRecord const& record : decided.records)
+            if (auto const* const change = std::get_if<ConfigRecord>(&record)) {
+                if (change->value)
+                    configs[change->key] = *change->value;
+                else
+                    configs.erase(change->key);
+            }
+        Problem problem = write_configs(task, entity, std::move(configs));
+        if (problem.error == Error::none)
+            zk::ask(task, zk::Request{zk::Operation{.verb = zk::Verb::create,
+                                                    .path = ConfigChangeZNode::sequence_path(),
+                                                    .data = znode(ConfigChangeZNode{entity}),
+                                                    .sequential = true}});
+        return problem;
+    }
+};
+
+bool ZkAdminManager::go_on(Context const& at, Call& call)
+{
+    auto const work = [&](zookeeper::ResumableTask& task) {
+        Work const work{*this, at, call, task};
+        if (auto const* const creation = get_if<CreateTopicsRequest>(&call.message))
+            work(*creation);
+        else if (auto const* const deletion = get_if<DeleteTopicsRequest>(&call.message))
+            work(*deletion);
+        else if (auto const* const growth = get_if<CreatePartitionsRequest>(&call.message))
+            work(*growth);
+        else if (auto const* const quotas = get_if<AlterClientQuotasRequest>(&call.message))
+            work(*quotas);
+        else if (auto const* const query = get_if<ReadTopicConfigsRequest>(&call.message))
+            work(*query);
+        else
+            work(get<IncrementalAlterConfigsRequest>(call.message));
+    };
+    try {
+        return call.task.go_on(at.env, at.client, at.out, work);
+    } catch (zk::SessionExpired const&) {
+        refuse(at, call, {Error::unknown_server_error, "The ZooKeeper session has expired."});
+        return true;
+    }
+}
+
+}  // namespace odradek::kafka

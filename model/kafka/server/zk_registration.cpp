@@ -1,0 +1,93 @@
+#include "model/kafka/server/zk_registration.h"
+
+#include <string>
+#include <utility>
+
+#include "model/base/words/kafka_server.h"
+#include "model/kafka/server/zk_requests.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// Unlike Kafka, whose process ends when somebody else is registered, and is started again by
+// whoever watches over it.
+constexpr Duration until_started_again{5'000'000'000};
+
+}  // namespace
+
+void ZkRegistration::begin(Env const& env, BrokerIdZNode node, zookeeper::Client& client, Out& out)
+{
+    node_ = std::move(node);
+    task_ = {};
+    go_on(env, client, out);
+}
+
+std::optional<BrokerEpoch> ZkRegistration::on_zookeeper(Env const& env,
+                                                        zookeeper::Client::Event const& event,
+                                                        zookeeper::Client& client, Out& out)
+{
+    if (node_ && task_.take(env, client, event, out))
+        return go_on(env, client, out);
+    return std::nullopt;
+}
+
+void ZkRegistration::on_timer(Env const& env, zookeeper::Client& client, Out& out)
+{
+    if (node_)
+        go_on(env, client, out);
+}
+
+std::optional<BrokerEpoch> ZkRegistration::go_on(Env const& env, zookeeper::Client& client,
+                                                 Out& out)
+{
+    std::optional<BrokerEpoch> epoch;
+    try {
+        bool const done = task_.go_on(env, client, out, [&](zookeeper::ResumableTask& task) {
+            epoch = create(task, client.session(), out);
+        });
+        if (!done)
+            return std::nullopt;
+    } catch (zk::SessionExpired const&) {
+        task_ = {};  // It is begun again in the next one.
+        return std::nullopt;
+    }
+    if (epoch) {
+        former_ = client.session();
+        node_.reset();
+    } else {
+        found_id_taken_ = true;
+        out.note(words::BrokerIdTaken{node_->broker, until_started_again});
+        out.arm(start_again, until_started_again);
+    }
+    return epoch;
+}
+
+std::optional<BrokerEpoch> ZkRegistration::create(zookeeper::ResumableTask& task,
+                                                  zookeeper::SessionId session, Out& out) const
+{
+    std::string const path = BrokerIdZNode::path(node_->broker);
+    for (;;) {
+        // Its data is written on top, so that its version is never 0.
+        zookeeper::ClientResponse const& made = zk::ask(
+            task,
+            zk::Request{zk::Operation{.verb = zk::Verb::create, .path = path, .ephemeral = true},
+                        zk::set_data(path, znode(BrokerIdZNode(*node_))).front()});
+        if (made.code == zk::Code::ok)
+            return BrokerEpoch{made.results.back().stat.czxid};
+        zookeeper::ClientResponse const& found = zk::ask(task, zk::get_data(path));
+        if (found.code != zk::Code::ok)
+            continue;  // Gone meanwhile.
+        zookeeper::Stat const& stat = found.results.front().stat;
+        bool const is_former = stat.owner == former_ && former_ != zookeeper::no_session;
+        if (stat.owner == session || (is_former && !replaces_former_))
+            return BrokerEpoch{stat.czxid};
+        if (!is_former)
+            return std::nullopt;
+        if (task.is_new())
+            out.note(words::ServerStep::former_session);
+        zk::ask(task, zk::remove(path));
+    }
+}
+
+}  // namespace odradek::kafka

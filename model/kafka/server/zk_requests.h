@@ -1,0 +1,73 @@
+// What the parts of a broker ask ZooKeeper, and how they read the answers. Source: KafkaZkClient.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/kafka/metadata/zk_data.h"
+#include "model/kafka/zk/zookeeper/resumable_task.h"
+
+namespace odradek::kafka::zk {
+
+using Request = zookeeper::ResumableTask::Request;
+using zookeeper::Code;
+using zookeeper::Operation;
+using zookeeper::Verb;
+
+inline Request get_data(std::string path)
+{
+    return {Operation{.verb = Verb::get_data, .path = std::move(path)}};
+}
+inline Request get_children(std::string path, bool watch = false)
+{
+    return {Operation{.verb = Verb::get_children, .path = std::move(path), .watch = watch}};
+}
+inline Request exists(std::string path)
+{
+    return {Operation{.verb = Verb::exists, .path = std::move(path)}};
+}
+inline Request create(std::string path, zookeeper::ContentsRef data = {})
+{
+    return {Operation{.verb = Verb::create, .path = std::move(path), .data = std::move(data)}};
+}
+inline Request set_data(std::string path, zookeeper::ContentsRef data = {})
+{
+    return {Operation{.verb = Verb::set_data, .path = std::move(path), .data = std::move(data)}};
+}
+inline Request remove(std::string path)
+{
+    return {Operation{.verb = Verb::remove, .path = std::move(path)}};
+}
+
+// Thrown where the session has ended on the way: what was begun in it is given up.
+struct SessionExpired {};
+inline std::vector<zookeeper::ClientResponse> const& ask(zookeeper::ResumableTask& task,
+                                                         std::vector<Request> requests)
+{
+    std::vector<zookeeper::ClientResponse> const& answers = task.ask(std::move(requests));
+    for (zookeeper::ClientResponse const& answer : answers)
+        if (answer.code == Code::session_expired)
+            throw SessionExpired{};
+    return answers;
+}
+inline zookeeper::ClientResponse const& ask(zookeeper::ResumableTask& task, Request request)
+{
+    return ask(task, std::vector<Request>{std::move(request)}).front();
+}
+
+// The configuration of an entity; empty if it has none.
+inline ConfigMap config_in(zookeeper::ClientResponse const& answer)
+{
+    if (answer.code != Code::ok || !answer.results.front().data)
+        return {};
+    return read<ConfigEntityZNode>(answer.results.front().data).config;
+}
+
+// "topic orders", "broker 1" and "broker " of an entity in ZooKeeper ("topics/orders",
+// "brokers/<default>"), and back; of a quota as in model/base/protocol/client_quota_entity.h. Empty: of
+// nothing that is simulated.
+std::string resource_of(std::string_view entity);
+std::string entity_of(std::string_view resource);
+
+}  // namespace odradek::kafka::zk

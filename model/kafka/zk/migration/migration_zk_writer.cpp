@@ -1,0 +1,223 @@
+#include "model/kafka/zk/migration/migration_zk_writer.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace odradek::kafka {
+
+namespace {
+
+using zookeeper::Code;
+using zookeeper::Result;
+using zookeeper::Verb;
+
+constexpr std::int32_t ids_in_block = 1000;
+
+TopicZNode topic_node_of(TopicView const& topic)
+{
+    TopicZNode node{topic.id(), {}};
+    for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
+        PartitionRegistration const& is = topic.partition(i);
+        node.partitions.push_back({is.replicas, is.adding, is.removing});
+    }
+    return node;
+}
+
+// Who wrote it does not count.
+bool says(TopicPartitionStateZNode const& state, PartitionRegistration const& is)
+{
+    return state.leader == is.leader && state.leader_epoch == is.leader_epoch &&
+           state.isr == is.isr && state.recovery == is.recovery;
+}
+
+// "topic orders" -> "/config/topics/orders"; groups have none in ZooKeeper.
+std::optional<std::string> path_of_configs(std::string const& resource)
+{
+    std::string const name = resource.substr(resource.find(' ') + 1);
+    if (resource.starts_with("topic "))
+        return ConfigEntityZNode::path("topics", name);
+    if (resource.starts_with("broker "))
+        return ConfigEntityZNode::path("brokers", name.empty() ? "<default>" : name);
+    return std::nullopt;
+}
+
+}  // namespace
+
+// -- Topics ---------------------------------------------------------------------------------------
+
+void MigrationZkWriter::add_partition(TopicView const& topic, std::int32_t partition, bool is_new,
+                                      std::vector<Operation>& into) const
+{
+    PartitionRegistration const& is = topic.partition(partition);
+    if (is_new)
+        into.push_back(
+            {.verb = Verb::create, .path = TopicZNode::partition_path(topic.name(), partition)});
+    into.push_back({.verb = is_new ? Verb::create : Verb::set_data,
+                    .path = TopicPartitionStateZNode::path(topic.name(), partition),
+                    .data = znode(TopicPartitionStateZNode{is.leader, is.leader_epoch, is.isr,
+                                                           zk_.epoch_of_states(), is.recovery})});
+}
+
+void MigrationZkWriter::create_topic(TopicView const& topic)
+{
+    zk_.pass_topic_id(topic.id());
+    std::vector<Operation> operations{
+        {.verb = Verb::create,
+         .path = TopicZNode::path(topic.name()),
+         .data = znode(topic_node_of(topic))},
+        {.verb = Verb::create, .path = TopicZNode::partitions_path(topic.name())}};
+    for (std::int32_t i = 0; i < topic.partition_count(); ++i)
+        add_partition(topic, i, true, operations);
+    zk_.write(std::move(operations));
+}
+
+void MigrationZkWriter::delete_topic(std::string const& name, std::int32_t partitions)
+{
+    auto const remove = [](std::string path) {
+        return Operation{.verb = Verb::remove, .path = std::move(path)};
+    };
+    std::vector<Operation> operations;
+    for (std::int32_t i = 0; i < partitions; ++i) {
+        operations.push_back(remove(TopicPartitionStateZNode::path(name, i)));
+        operations.push_back(remove(TopicZNode::partition_path(name, i)));
+    }
+    operations.push_back(remove(TopicZNode::partitions_path(name)));
+    operations.push_back(remove(ConfigEntityZNode::path("topics", name)));
+    operations.push_back(remove(DeleteTopicZNode::path(name)));
+    operations.push_back(remove(TopicZNode::path(name)));
+    zk_.write(std::move(operations));
+}
+
+void MigrationZkWriter::reconcile_topic(TopicView const& topic)
+{
+    std::vector<std::string> paths{TopicZNode::path(topic.name())};
+    for (std::int32_t i = 0; i < topic.partition_count(); ++i)
+        paths.push_back(TopicPartitionStateZNode::path(topic.name(), i));
+    std::vector<Result> const found = zk_.read_all(paths);
+    if (found.front().code != Code::ok)
+        return create_topic(topic);
+    TopicZNode const wanted = topic_node_of(topic);
+    auto const& known = read<TopicZNode>(found.front().data);
+    if (known.topic != topic.id()) {  // Deleted and made again, while nobody wrote here.
+        delete_topic(topic.name(), static_cast<std::int32_t>(known.partitions.size()));
+        return create_topic(topic);
+    }
+    std::vector<Operation> operations;
+    if (known.partitions != wanted.partitions)
+        operations.push_back({.verb = Verb::set_data,
+                              .path = TopicZNode::path(topic.name()),
+                              .data = znode(TopicZNode(wanted))});
+    for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
+        Result const& state = found[static_cast<std::size_t>(i) + 1];
+        bool const is_new = state.code != Code::ok;
+        if (is_new)  // The first of a topic makes what they lie under, too.
+            operations.push_back(
+                {.verb = Verb::create, .path = TopicZNode::partitions_path(topic.name())});
+        if (is_new || !says(read<TopicPartitionStateZNode>(state.data), topic.partition(i)))
+            add_partition(topic, i, is_new, operations);
+    }
+    zk_.write(std::move(operations));
+}
+
+// -- Configurations, producer ids -----------------------------------------------------------------
+
+// Brokers in ZooKeeper mode are not told: they read it when they start, or make a log.
+void MigrationZkWriter::write_configs(std::string const& resource, ConfigMap const& configs)
+{
+    std::optional<std::string> const path = path_of_configs(resource);
+    if (!path)
+        return;
+    auto const write = [&](Verb verb) {
+        return zk_
+            .write(
+                {Operation{.verb = verb, .path = *path, .data = znode(ConfigEntityZNode{configs})}})
+            .front();
+    };
+    if (write(Verb::set_data) == Code::no_node && !configs.empty())
+        write(Verb::create);
+}
+
+void MigrationZkWriter::write_producer_ids(ProducerId next)
+{
+    if (next.value == 0)
+        return;
+    zk_.write({Operation{.verb = Verb::set_data,
+                         .path = ProducerIdBlockZNode::path(),
+                         .data = znode(ProducerIdBlockZNode{leadership_.controller,
+                                                            ProducerId{next.value - ids_in_block},
+                                                            ProducerId{next.value - 1}})}});
+}
+
+// -- All of it ------------------------------------------------------------------------------------
+
+void MigrationZkWriter::reconcile(MetadataImage const& image)
+{
+    std::vector<std::string> gone;
+    std::vector<std::string> paths;
+    for (std::string const& name : zk_.children(TopicZNode::parent()))
+        if (!image.topic(name)) {
+            gone.push_back(name);
+            paths.push_back(TopicZNode::path(name));
+        }
+    std::vector<Result> const found = zk_.read_all(paths);
+    for (std::size_t i = 0; i < gone.size(); ++i)
+        if (found[i].code == Code::ok)
+            delete_topic(gone[i], static_cast<std::int32_t>(
+                                      read<TopicZNode>(found[i].data).partitions.size()));
+    std::vector<std::string> resources{"broker "};
+    for (BrokerRegistration const& broker : image.brokers())
+        resources.push_back("broker " + std::to_string(broker.id.value));
+    for (TopicView const& topic : image.topics()) {
+        reconcile_topic(topic);
+        resources.push_back("topic " + topic.name());
+    }
+    paths.clear();
+    for (std::string const& resource : resources)
+        paths.push_back(*path_of_configs(resource));
+    std::vector<Result> const configs = zk_.read_all(paths);
+    for (std::size_t i = 0; i < resources.size(); ++i) {
+        ConfigMap const& wanted = image.configs(resources[i]);
+        bool const is_there = configs[i].code == Code::ok && configs[i].data;
+        if (is_there ? read<ConfigEntityZNode>(configs[i].data).config != wanted : !wanted.empty())
+            write_configs(resources[i], wanted);
+    }
+    Result const block = zk_.read(ProducerIdBlockZNode::path());
+    ProducerId const next{block.data ? read<ProducerIdBlockZNode>(block.data).last.value + 1 : 0};
+    if (next != image.next_producer_id())
+        write_producer_ids(image.next_producer_id());
+}
+
+void MigrationZkWriter::write(MetadataImage const& before, MetadataImage const& after,
+                              MetadataDelta const& delta)
+{
+    for (TopicId const id : delta.topics_deleted)
+        if (auto const topic = before.topic(id))
+            delete_topic(topic->name(), topic->partition_count());
+    std::vector<Operation> operations;
+    std::optional<TopicView> topic;
+    for (TopicPartition const partition : delta.partitions) {
+        if (!topic || topic->id() != partition.topic) {
+            topic = after.topic(partition.topic);
+            if (!topic)
+                continue;
+            auto const known = before.topic(partition.topic);
+            if (!known)
+                create_topic(*topic);
+            else if (topic_node_of(*known).partitions != topic_node_of(*topic).partitions)
+                operations.push_back({.verb = Verb::set_data,
+                                      .path = TopicZNode::path(topic->name()),
+                                      .data = znode(topic_node_of(*topic))});
+        }
+        if (before.topic(partition.topic))
+            add_partition(*topic, partition.partition, before.partition(partition) == nullptr,
+                          operations);
+    }
+    zk_.write(std::move(operations));
+    for (std::string const& resource : delta.configs)
+        write_configs(resource, after.configs(resource));
+    if (after.next_producer_id() != before.next_producer_id())
+        write_producer_ids(after.next_producer_id());
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,219 @@
+#include "model/kafka/zk/zk_controller/broker_changes.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "model/base/words/controller.h"
+#include "model/base/words/zk_controller.h"
+#include "model/kafka/metadata/zk_data.h"
+#include "model/kafka/zk/zk_controller/controller_request_batch.h"
+#include "model/kafka/zk/zk_controller/controller_zk_client.h"
+#include "model/kafka/zk/zk_controller/partition_reassignment.h"
+#include "model/kafka/zk/zk_controller/partition_state_machine.h"
+#include "model/kafka/zk/zk_controller/replica_state_machine.h"
+#include "model/kafka/zk/zk_controller/topic_deletion_manager.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+using Replica = ControllerContext::Replica;
+using ReplicaState = ControllerContext::ReplicaState;
+using Seen = words::BrokerSeen;
+using zookeeper::Operation;
+using zookeeper::Verb;
+
+void replicas_became_offline(ControllerThread& thread, std::vector<Replica> const& replicas)
+{
+    ControllerContext& context = thread.context;
+    std::vector<Replica> to_delete;
+    std::vector<Replica> to_keep;
+    for (Replica const replica : replicas)
+        (context.is_to_be_deleted(replica.partition.topic) ? to_delete : to_keep)
+            .push_back(replica);
+    PartitionStateMachine partitions(thread);
+    partitions.change(context.with_offline_leader(), ControllerContext::PartitionState::offline);
+    auto const elections = partitions.trigger_online();
+    ReplicaStateMachine(thread).change(to_keep, ReplicaState::offline);
+    if (!to_delete.empty())
+        TopicDeletionManager(thread).fail(to_delete);
+    bool const nobody_elected =
+        std::all_of(elections.begin(), elections.end(),
+                    [](auto const& one) { return one.error != Error::none; });
+    // Else nobody would hear that the broker is gone.
+    if (to_keep.empty() && nobody_elected && thread.is.switches.every_death_told)
+        send_update_metadata(thread, context.live_or_shutting_down(), {});
+}
+
+void brokers_came(ControllerThread& thread, std::vector<BrokerId> const& brokers)
+{
+    ControllerContext& context = thread.context;
+    std::vector<BrokerId> others = context.live_or_shutting_down();
+    std::erase_if(others, [&](BrokerId one) {
+        return std::find(brokers.begin(), brokers.end(), one) != brokers.end();
+    });
+    send_update_metadata(thread, others, {});
+    send_update_metadata(thread, brokers, context.with_leadership());
+    std::vector<Replica> replicas;
+    std::set<TopicId> to_delete;
+    for (BrokerId const broker : brokers)
+        for (Replica const replica : context.replicas_on(broker)) {
+            replicas.push_back(replica);
+            if (context.is_to_be_deleted(replica.partition.topic))
+                to_delete.insert(replica.partition.topic);
+        }
+    ReplicaStateMachine(thread).change(replicas, ReplicaState::online);
+    PartitionStateMachine(thread).trigger_online();
+    PartitionReassignment(thread).resume(brokers);
+    if (!to_delete.empty())
+        TopicDeletionManager(thread).resume(to_delete);
+}
+
+void brokers_went(ControllerThread& thread, std::vector<BrokerId> const& brokers)
+{
+    std::vector<Replica> replicas;
+    for (BrokerId const broker : brokers)
+        for (Replica const replica : thread.context.replicas_on(broker))
+            replicas.push_back(replica);
+    replicas_became_offline(thread, replicas);
+}
+
+void say_seen(ControllerThread& thread, BrokerId broker, BrokerEpoch epoch, Seen::As as)
+{
+    thread.note(Seen{broker, epoch, as, thread.context.image().replicas_of(broker).size()});
+}
+
+}  // namespace
+
+std::vector<BrokerRegistration> read_brokers(ControllerThread& thread)
+{
+    ControllerZkClient zk(thread);
+    std::vector<std::string> const ids = zk.children(BrokerIdZNode::parent());
+    std::vector<BrokerRegistration> brokers;
+    for (zookeeper::ClientResponse const& response : zk.read_all(ids.size(), [&](std::size_t i) {
+             return Operation{.verb = Verb::get_data,
+                              .path = BrokerIdZNode::parent() + '/' + ids[i]};
+         })) {
+        zookeeper::Result const& result = response.results.front();
+        if (result.code != zookeeper::Code::ok)
+            continue;
+        auto const& node = read<BrokerIdZNode>(result.data);
+        BrokerRegistration broker;
+        broker.id = node.broker;
+        broker.epoch = BrokerEpoch{result.stat.czxid};
+        broker.incarnation = static_cast<std::uint64_t>(result.stat.czxid);
+        broker.node = node.node;
+        broker.rack = node.rack;
+        broker.fenced = false;
+        broker.features = node.features;
+        brokers.push_back(std::move(broker));
+    }
+    std::sort(brokers.begin(), brokers.end(),
+              [](BrokerRegistration const& a, BrokerRegistration const& b) { return a.id < b.id; });
+    return brokers;
+}
+
+void on_broker_change(ControllerThread& thread)
+{
+    ControllerContext& context = thread.context;
+    std::vector<BrokerRegistration> const registered = read_brokers(thread);
+    std::vector<BrokerRegistration> came;
+    std::vector<BrokerRegistration> bounced;
+    std::vector<BrokerId> gone = context.live_or_shutting_down();
+    for (BrokerRegistration const& broker : registered) {
+        std::erase(gone, broker.id);
+        BrokerRegistration const* const known = context.image().broker(broker.id);
+        if (known == nullptr)
+            came.push_back(broker);
+        else if (broker.epoch > known->epoch && thread.is.switches.quick_restart_noticed)
+            bounced.push_back(broker);
+    }
+    for (BrokerRegistration const& broker : came)
+        thread.add_channel(broker.id, broker.node);
+    for (BrokerRegistration const& broker : bounced) {
+        thread.remove_channel(broker.id);
+        thread.add_channel(broker.id, broker.node);
+    }
+    for (BrokerId const broker : gone)
+        thread.remove_channel(broker);
+    auto const add = [&](std::vector<BrokerRegistration> const& brokers) {
+        std::vector<BrokerId> ids;
+        for (BrokerRegistration const& broker : brokers) {
+            thread.put_broker(broker);
+            ids.push_back(broker.id);
+        }
+        brokers_came(thread, ids);
+    };
+    auto const remove = [&](std::vector<BrokerId> const& brokers) {
+        for (BrokerId const broker : brokers)
+            thread.remove_broker(broker);
+        brokers_went(thread, brokers);
+    };
+    for (BrokerRegistration const& broker : came)
+        say_seen(thread, broker.id, broker.epoch, Seen::As::came);
+    if (!came.empty())
+        add(came);
+    if (!bounced.empty()) {
+        std::vector<BrokerId> ids;
+        for (BrokerRegistration const& broker : bounced) {
+            say_seen(thread, broker.id, broker.epoch, Seen::As::bounced);
+            ids.push_back(broker.id);
+        }
+        remove(ids);
+        add(bounced);
+    }
+    for (BrokerId const broker : gone)
+        say_seen(thread, broker, no_broker_epoch, Seen::As::went);
+    if (!gone.empty())
+        remove(gone);
+}
+
+// Whoever has lost a directory is told of all its partitions again: its answer says which of them
+// are gone.
+void on_log_dir_event(ControllerThread& thread)
+{
+    ControllerZkClient zk(thread);
+    std::string const parent = LogDirEventZNode::parent();
+    std::vector<std::string> const names = zk.children(parent);
+    std::set<BrokerId> brokers;
+    for (zookeeper::ClientResponse const& response : zk.read_all(names.size(), [&](std::size_t i) {
+             return Operation{.verb = Verb::get_data, .path = parent + '/' + names[i]};
+         }))
+        if (response.results.front().code == zookeeper::Code::ok)
+            brokers.insert(read<LogDirEventZNode>(response.results.front().data).broker);
+    std::vector<Replica> replicas;
+    for (BrokerId const broker : brokers)
+        for (Replica const replica : thread.context.replicas_on(broker))
+            replicas.push_back(replica);
+    ReplicaStateMachine(thread).change(replicas, ReplicaState::online);
+    zk.write_all(names.size(), [&](std::size_t i) {
+        return Operation{.verb = Verb::remove, .path = parent + '/' + names[i], .version = -1};
+    });
+}
+
+void on_leader_and_isr_response(ControllerThread& thread,
+                                controller_event::LeaderAndIsrResponseReceived const& event)
+{
+    if (event.response.error != Error::none)
+        return;
+    PartitionSet const& before = thread.context.on_offline_directories(event.broker);
+    PartitionSet now = before;
+    std::vector<Replica> lost;
+    for (LeaderAndIsrPartitionError const& one : event.response.partitions) {
+        if (one.error == Error::none && !now.empty())
+            now.erase(one.partition);
+        if (one.error != Error::kafka_storage_error)
+            continue;
+        if (!before.contains(one.partition))
+            lost.push_back({one.partition, event.broker});
+        now.insert(one.partition);
+    }
+    thread.context.set_on_offline_directories(event.broker, std::move(now));
+    if (lost.empty())
+        return;
+    thread.note(words::ReplicasOffline{event.broker, lost.size()});
+    replicas_became_offline(thread, lost);
+}
+
+}  // namespace odradek::kafka

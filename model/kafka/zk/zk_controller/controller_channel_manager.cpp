@@ -1,0 +1,148 @@
+#include "model/kafka/zk/zk_controller/controller_channel_manager.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/base/messages/zk/update_metadata.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+constexpr Duration pause_before_next_try{100'000'000};
+
+// Deleting a replica takes a confirmation; all else that was asked by StopReplica does not.
+std::optional<ControllerEvent> answered(BrokerId broker, StopReplicaRequest const& request,
+                                        StopReplicaResponse const& response)
+{
+    controller_event::TopicDeletionStopReplicaResponseReceived event{broker, response.error, {}};
+    // Answers come in the order in which it was asked: the next one is nearly always the one.
+    auto next = response.partitions.begin();
+    for (StopReplicaPartition const& asked : request.partitions) {
+        auto const is_it = [&](LeaderAndIsrPartitionError const& one) {
+            return one.partition == asked.partition;
+        };
+        if (next == response.partitions.end() || !is_it(*next))
+            next = std::find_if(response.partitions.begin(), response.partitions.end(), is_it);
+        bool const is_answered = next != response.partitions.end();
+        if (asked.deletes)
+            event.partitions.push_back({asked.partition, is_answered ? next->error : Error::none});
+        if (is_answered)
+            ++next;
+    }
+    if (event.partitions.empty())
+        return std::nullopt;
+    return event;
+}
+
+}  // namespace
+
+ControllerChannelManager::ControllerChannelManager()
+    : network_({.channel = Channel::control,
+                .reconnect_backoff = pause_before_next_try,
+                .reconnect_backoff_max = pause_before_next_try,
+                .max_in_flight = 1})
+{
+}
+
+void ControllerChannelManager::add_broker(BrokerId broker, NodeId node)
+{
+    brokers_.insert({broker, Queue{node, {}}});
+}
+
+void ControllerChannelManager::remove_broker(BrokerId broker, Out& out)
+{
+    auto const at = brokers_.find(broker);
+    if (at == brokers_.end())
+        return;
+    NodeId const node = at->second.node;
+    for (Item& item : at->second.requests)
+        reply(item, out);
+    brokers_.erase(at);
+    network_.close(node, out);
+}
+
+void ControllerChannelManager::shut_down(Out& out)
+{
+    while (!brokers_.empty())
+        remove_broker(brokers_.begin()->first, out);
+}
+
+void ControllerChannelManager::send(Env const& env, BrokerId broker, Message request, Out& out)
+{
+    auto const at = brokers_.find(broker);
+    if (at == brokers_.end())
+        return;
+    at->second.requests.push_back({std::move(request)});
+    go_on(env, at->second, out);
+}
+
+void ControllerChannelManager::reply(Item& item, Out& out)
+{
+    for (auto& [request, response] : item.replies)
+        out.reply(request, std::move(response));
+}
+
+void ControllerChannelManager::reply_after(BrokerId broker, RequestId request, Message response,
+                                           Out& out)
+{
+    auto const at = brokers_.find(broker);
+    if (at == brokers_.end() || at->second.requests.empty())
+        out.reply(request, std::move(response));
+    else
+        at->second.requests.back().replies.emplace_back(request, std::move(response));
+}
+
+std::size_t ControllerChannelManager::waiting() const
+{
+    std::size_t all = 0;
+    for (auto const& [broker, queue] : brokers_)
+        all += queue.requests.size();
+    return all;
+}
+
+void ControllerChannelManager::go_on(Env const& env, Queue& queue, Out& out)
+{
+    if (!queue.requests.empty() && network_.make_ready(env, queue.node, out))
+        network_.send(env, queue.node, Message(queue.requests.front().request), 0, out);
+}
+
+std::optional<ControllerEvent>
+ControllerChannelManager::on_channel(Env const& env, ChannelEvent const& event, Out& out)
+{
+    std::optional<ControllerEvent> told;
+    switch (event.kind) {
+    case ChannelEvent::Kind::connected:
+        network_.on_connected(env, event.peer, out);
+        break;
+    case ChannelEvent::Kind::disconnected:
+        network_.on_disconnected(env, event.peer, out);
+        break;
+    case ChannelEvent::Kind::timer:
+        network_.on_timer(env, out);
+        break;
+    case ChannelEvent::Kind::response: {
+        if (!network_.on_response(env, event.peer, event.correlation))
+            return told;
+        auto const at = std::find_if(brokers_.begin(), brokers_.end(), [&](auto const& entry) {
+            return entry.second.node == event.peer.node;
+        });
+        if (at == brokers_.end() || at->second.requests.empty())
+            return told;
+        Item item = std::move(at->second.requests.front());
+        at->second.requests.pop_front();
+        reply(item, out);
+        if (auto const* response = get_if<LeaderAndIsrResponse>(event.message))
+            told = controller_event::LeaderAndIsrResponseReceived{at->first, *response};
+        else if (auto const* stopped = get_if<StopReplicaResponse>(event.message))
+            told = answered(at->first, get<StopReplicaRequest>(item.request), *stopped);
+        go_on(env, at->second, out);
+        return told;
+    }
+    }
+    for (auto& [broker, queue] : brokers_)
+        go_on(env, queue, out);
+    return told;
+}
+
+}  // namespace odradek::kafka

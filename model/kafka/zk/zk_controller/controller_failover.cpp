@@ -1,0 +1,127 @@
+#include "model/kafka/zk/zk_controller/controller_failover.h"
+
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/base/observations/controller.h"
+#include "model/base/words/zk_controller.h"
+#include "model/kafka/metadata/zk_data.h"
+#include "model/kafka/zk/zk_controller/broker_changes.h"
+#include "model/kafka/zk/zk_controller/controller_election.h"
+#include "model/kafka/zk/zk_controller/controller_request_batch.h"
+#include "model/kafka/zk/zk_controller/controller_zk_client.h"
+#include "model/kafka/zk/zk_controller/partition_reassignment.h"
+#include "model/kafka/zk/zk_controller/partition_state_machine.h"
+#include "model/kafka/zk/zk_controller/replica_state_machine.h"
+#include "model/kafka/zk/zk_controller/topic_changes.h"
+#include "model/kafka/zk/zk_controller/topic_deletion_manager.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+using zookeeper::Operation;
+using zookeeper::Verb;
+
+constexpr Duration first_balance{5'000'000'000};
+
+// In ZooKeeper features are finalized by hand only; the node says that they can be.
+void set_up_features(ControllerThread& thread)
+{
+    ControllerZkClient zk(thread);
+    Operation const get{.verb = Verb::get_data, .path = FeatureZNode::path(), .watch = true};
+    if (zk.read(get).code != zookeeper::Code::no_node)
+        return;
+    zk.read({.verb = Verb::create, .path = FeatureZNode::path(), .data = znode(FeatureZNode{})});
+    zk.read(get);
+}
+
+// What they told stands in the nodes that are read now.
+void delete_notifications(ControllerThread& thread, std::string const& parent)
+{
+    ControllerZkClient zk(thread);
+    std::vector<std::string> const names = zk.children(parent);
+    zk.write_all(names.size(), [&](std::size_t i) {
+        return Operation{.verb = Verb::remove, .path = parent + '/' + names[i], .version = -1};
+    });
+}
+
+void load_cluster(ControllerThread& thread)
+{
+    ControllerContext& context = thread.context;
+    ControllerZkClient zk(thread);
+    for (BrokerRegistration& broker : read_brokers(thread))
+        context.add_broker(std::move(broker));
+    load_topics(thread, zk.children(TopicZNode::parent()));
+    // What the dead controller has written and not said any more is said now, in its order.
+    std::vector<TopicPartition> partitions;
+    context.image().for_each_partition([&](TopicPartition partition, PartitionRegistration const&) {
+        partitions.push_back(partition);
+    });
+    auto const states = zk.partition_states(partitions);
+    for (std::size_t i = 0; i < partitions.size(); ++i)
+        if (states[i])
+            thread.put_leadership(partitions[i], states[i]->is);
+    for (BrokerRegistration const& broker : context.image().brokers())
+        thread.add_channel(broker.id, broker.node);
+    thread.note(words::ControllerLoaded{context.image().brokers().size(),
+                                        context.image().topics().size(), partitions.size()});
+}
+
+// Who is there, and who is not any more: nobody has said so of those that went with the controller.
+void say_brokers(ControllerThread& thread)
+{
+    MetadataImage const& image = thread.context.image();
+    for (BrokerRegistration const& broker : image.brokers())
+        thread.observe(BrokerRegistered{broker.id, broker.epoch, broker.incarnation, false});
+    std::set<BrokerId> gone;
+    image.for_each_partition([&](TopicPartition, PartitionRegistration const& is) {
+        for (BrokerId const replica : is.replicas)
+            if (image.broker(replica) == nullptr)
+                gone.insert(replica);
+    });
+    for (BrokerId const broker : gone)
+        thread.observe_gone(broker);
+}
+
+}  // namespace
+
+void fail_over(ControllerThread& thread, int step)
+{
+    ControllerContext& context = thread.context;
+    switch (step) {
+    case 0:
+        set_up_features(thread);
+        delete_notifications(thread, LogDirEventZNode::parent());
+        delete_notifications(thread, IsrChangeZNode::parent());
+        break;
+    case 1:
+        load_cluster(thread);
+        break;
+    case 2:
+        // Brokers must know one another before they are told whom to follow (KAFKA-4443).
+        say_brokers(thread);
+        TopicDeletionManager(thread).load();
+        if (thread.is.switches.brokers_told_before_leaders)
+            send_update_metadata(thread, context.live_or_shutting_down(), {});
+        ReplicaStateMachine(thread).start_up();
+        break;
+    case 3:
+        PartitionStateMachine(thread).start_up();
+        thread.note(words::ControllerReady{context.epoch});
+        break;
+    case 4:
+        PartitionReassignment(thread).resume();
+        break;
+    default:
+        TopicDeletionManager(thread).resume();
+        if (thread.is.config.auto_leader_rebalance_enable)
+            thread.arm(leader_balance_timer, first_balance);
+        return;
+    }
+    thread.then(controller_event::Failover{step + 1});
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,160 @@
+#include "model/kafka/zk/zk_controller/controller_request_batch.h"
+
+#include <algorithm>
+
+#include "model/base/messages/zk/update_metadata.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+LiveBroker as_told(BrokerRegistration const& broker)
+{
+    return {broker.id, broker.node, broker.epoch, broker.rack};
+}
+
+void name_topic_of(TopicPartition partition, MetadataImage const& image,
+                   std::vector<NamedTopic>& topics)
+{
+    if (topics.empty() || topics.back().topic != partition.topic)
+        topics.push_back({partition.topic, image.topic(partition.topic)->name()});
+}
+
+}  // namespace
+
+void ControllerRequestBatch::add_leader_and_isr(std::vector<BrokerId> const& brokers,
+                                                TopicPartition partition, bool is_new)
+{
+    for (BrokerId const broker : brokers)
+        leader_and_isr_[broker].push_back({partition, is_new});
+    update_everybody_ = true;
+    updated_.push_back(partition);
+}
+
+void ControllerRequestBatch::add_stop_replica(BrokerId broker, TopicPartition partition,
+                                              bool deletes)
+{
+    PartitionRegistration const* const known = thread_.context.leadership(partition);
+    Epoch const epoch = thread_.context.is_to_be_deleted(partition.topic)
+                            ? StopReplicaPartition::epoch_during_delete
+                        : known != nullptr ? known->leader_epoch
+                                           : no_epoch;
+    StopReplicaPartition& told = stop_replica_[broker][partition];
+    told = {partition, epoch, told.deletes || deletes};
+}
+
+void ControllerRequestBatch::tell_everybody(TopicPartition partition,
+                                            PartitionRegistration outdated)
+{
+    outdated_[partition] = std::move(outdated);
+}
+
+void ControllerRequestBatch::add_update_metadata(std::vector<BrokerId> const& brokers,
+                                                 std::vector<TopicPartition> const& partitions)
+{
+    update_metadata_.insert(brokers.begin(), brokers.end());
+    updated_.insert(updated_.end(), partitions.begin(), partitions.end());
+}
+
+ControllerHeader ControllerRequestBatch::header_for(BrokerId broker) const
+{
+    // Before KIP-380 requests said nothing of whom they were meant for.
+    BrokerEpoch const epoch = thread_.is.switches.quick_restart_noticed
+                                  ? thread_.context.image().broker(broker)->epoch
+                                  : no_broker_epoch;
+    return {thread_.is.id, thread_.context.epoch, epoch};
+}
+
+// What was decided of a partition last is what everybody is told.
+void ControllerRequestBatch::send_leader_and_isr(BrokerId broker, std::vector<Told> told)
+{
+    MetadataImage const& image = thread_.context.image();
+    std::stable_sort(told.begin(), told.end(),
+                     [](Told const& a, Told const& b) { return a.partition < b.partition; });
+    LeaderAndIsrRequest request;
+    request.from = header_for(broker);
+    std::set<BrokerId> leaders;
+    for (Told const& one : told) {
+        if (!request.partitions.empty() && request.partitions.back().partition == one.partition) {
+            request.partitions.back().is_new |= one.is_new;
+            continue;
+        }
+        PartitionRegistration const* const is = thread_.context.leadership(one.partition);
+        if (is == nullptr)
+            continue;
+        name_topic_of(one.partition, image, request.topics);
+        request.partitions.push_back({one.partition, thread_.context.epoch, is->leader,
+                                      is->leader_epoch, is->isr, is->partition_epoch, is->replicas,
+                                      is->adding, is->removing, one.is_new, is->recovery});
+        leaders.insert(is->leader);
+    }
+    for (BrokerRegistration const& live : image.brokers())
+        if (leaders.count(live.id) != 0)
+            request.leaders.push_back(as_told(live));
+    thread_.send(broker, std::move(request));
+}
+
+void ControllerRequestBatch::send_update_metadata()
+{
+    MetadataImage const& image = thread_.context.image();
+    std::sort(updated_.begin(), updated_.end());
+    updated_.erase(std::unique(updated_.begin(), updated_.end()), updated_.end());
+    sim::Ref<MetadataUpdate> shared;
+    MetadataUpdate& update = sim::own(shared);
+    for (TopicPartition const partition : updated_) {
+        PartitionRegistration const* is = thread_.context.leadership(partition);
+        if (is == nullptr)
+            continue;
+        if (auto const at = outdated_.find(partition); at != outdated_.end())
+            is = &at->second;
+        name_topic_of(partition, image, update.topics);
+        UpdateMetadataPartition told{
+            partition, thread_.context.epoch, is->leader,  is->leader_epoch,
+            is->isr,   is->partition_epoch,   is->replicas};
+        if (thread_.context.is_to_be_deleted(partition.topic)) {
+            told.leader = UpdateMetadataPartition::leader_during_delete;
+            told.leader_epoch = Epoch{0};
+            told.partition_epoch = PartitionEpoch{0};
+        }
+        update.partitions.push_back(std::move(told));
+    }
+    for (BrokerRegistration const& live : image.brokers())
+        update.brokers.push_back(as_told(live));
+    for (BrokerRegistration const& live : image.brokers())
+        if (update_everybody_ || update_metadata_.count(live.id) != 0)
+            thread_.send(live.id, UpdateMetadataRequest{header_for(live.id), false, shared});
+}
+
+void ControllerRequestBatch::send_stop_replica(
+    BrokerId broker, std::map<TopicPartition, StopReplicaPartition> const& told)
+{
+    StopReplicaRequest request{header_for(broker), {}};
+    for (auto const& [partition, one] : told)
+        request.partitions.push_back(one);
+    thread_.send(broker, std::move(request));
+}
+
+void ControllerRequestBatch::send()
+{
+    if (!thread_.zk.is_new())
+        return;
+    MetadataImage const& image = thread_.context.image();
+    for (auto& [broker, told] : leader_and_isr_)
+        if (image.broker(broker) != nullptr)
+            send_leader_and_isr(broker, std::move(told));
+    if (update_everybody_ || !update_metadata_.empty())
+        send_update_metadata();
+    for (auto const& [broker, told] : stop_replica_)
+        if (image.broker(broker) != nullptr)
+            send_stop_replica(broker, told);
+}
+
+void send_update_metadata(ControllerThread& thread, std::vector<BrokerId> const& brokers,
+                          std::vector<TopicPartition> const& partitions)
+{
+    ControllerRequestBatch batch(thread);
+    batch.add_update_metadata(brokers, partitions);
+    batch.send();
+}
+
+}  // namespace odradek::kafka

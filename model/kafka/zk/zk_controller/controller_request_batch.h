@@ -1,0 +1,55 @@
+// What brokers are told of one change of states: each broker gets one LeaderAndIsr with all its
+// partitions; then every live one an UpdateMetadata with each partition that was touched; then each
+// one StopReplica. Source: ControllerBrokerRequestBatch.
+#pragma once
+
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "model/base/messages/zk/leader_and_isr.h"
+#include "model/base/messages/zk/stop_replica.h"
+#include "model/kafka/zk/zk_controller/controller_thread.h"
+
+namespace odradek::kafka {
+
+class ControllerRequestBatch {
+public:
+    explicit ControllerRequestBatch(ControllerThread& thread) : thread_(thread) {}
+
+    // These brokers hear who leads the partition, and then everybody does.
+    void add_leader_and_isr(std::vector<BrokerId> const& brokers, TopicPartition partition,
+                            bool is_new = false);
+    void add_stop_replica(BrokerId broker, TopicPartition partition, bool deletes);
+    // Live brokers come along in any case.
+    void add_update_metadata(std::vector<BrokerId> const& brokers,
+                             std::vector<TopicPartition> const& partitions);
+    // Before KAFKA-9212: what everybody hears of the partition is older than what its replicas do.
+    void tell_everybody(TopicPartition partition, PartitionRegistration outdated);
+    void send();
+
+private:
+    struct Told {
+        TopicPartition partition;
+        bool is_new{false};
+    };
+    ControllerHeader header_for(BrokerId broker) const;
+    void send_leader_and_isr(BrokerId broker, std::vector<Told> told);
+    void send_update_metadata();
+    void send_stop_replica(BrokerId broker, std::map<TopicPartition, StopReplicaPartition> const&);
+
+    ControllerThread& thread_;
+    std::map<BrokerId, std::vector<Told>> leader_and_isr_;
+    std::set<BrokerId> update_metadata_;
+    bool update_everybody_{false};
+    std::vector<TopicPartition> updated_;
+    std::map<BrokerId, std::map<TopicPartition, StopReplicaPartition>> stop_replica_;
+    std::map<TopicPartition, PartitionRegistration> outdated_;
+};
+
+// An UpdateMetadata alone.
+void send_update_metadata(ControllerThread& thread, std::vector<BrokerId> const& brokers,
+                          std::vector<TopicPartition> const& partitions);
+
+}  // namespace odradek::kafka

@@ -1,0 +1,144 @@
+// The controller's thread while it carries out one event. The event's work is run anew whenever
+// ZooKeeper has answered (model/kafka/zk/zookeeper/resumable_task.h): it changes a copy of the controller's
+// memory, and what others see of it (requests, answers, facts, words) it does through this class,
+// which does it once.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <utility>
+
+#include "model/base/config/server_config.h"
+#include "model/base/observations/observation.h"
+#include "model/base/process/out.h"
+#include "model/base/switches/switches.h"
+#include "model/base/versions/version.h"
+#include "model/base/words/partition.h"
+#include "model/kafka/zk/zk_controller/controller_channel_manager.h"
+#include "model/kafka/zk/zk_controller/controller_context.h"
+#include "model/kafka/zk/zk_controller/controller_event.h"
+#include "model/kafka/zk/zookeeper/resumable_task.h"
+
+namespace odradek::kafka {
+
+// Thrown where ZooKeeper refuses what a deposed controller writes (ControllerMovedException).
+struct ControllerMoved {};
+
+struct ControllerIdentity {
+    BrokerId id;
+    ControllerConfig config;
+    KafkaVersion version;
+    ProtocolSwitches switches;
+};
+
+class ControllerThread {
+public:
+    ControllerThread(Env const& at, ControllerIdentity const& identity, ControllerContext& memory,
+                     zookeeper::ResumableTask& task, ControllerChannelManager& brokers,
+                     std::deque<ControllerEvent>& queue, bool& replied, Out& wishes)
+        : env(at),
+          is(identity),
+          context(memory),
+          zk(task),
+          channels_(brokers),
+          queue_(queue),
+          replied_(replied),
+          out_(wishes)
+    {
+        replied_ = false;
+    }
+
+    Env const& env;
+    ControllerIdentity const& is;
+    ControllerContext& context;
+    zookeeper::ResumableTask& zk;
+
+    // -- Once
+    // ---------------------------------------------------------------------------------------
+    template <class Fact>
+    void note(Fact const& fact)
+    {
+        if (zk.is_new())
+            out_.note(fact);
+    }
+    bool is_heard() const { return zk.is_new() && out_.listening(); }
+    void observe(Observation fact)
+    {
+        if (zk.is_new())
+            out_.observe(std::move(fact));
+    }
+    bool replied() const { return replied_; }
+    void reply(RequestId request, Message response)
+    {
+        replied_ = true;
+        if (zk.is_new())
+            out_.reply(request, std::move(response));
+    }
+    // When this broker's own metadata have what was decided (DelayedElectLeader).
+    void reply_when_known(RequestId request, Message response)
+    {
+        replied_ = true;
+        if (zk.is_new())
+            channels_.reply_after(is.id, request, std::move(response), out_);
+    }
+    void put(ControllerEvent event)
+    {
+        if (zk.is_new())
+            queue_.push_back(std::move(event));
+    }
+    void arm(Timer timer, Duration delay)
+    {
+        if (zk.is_new())
+            out_.arm(timer, delay);
+    }
+    void cancel(Timer timer)
+    {
+        if (zk.is_new())
+            out_.cancel(timer);
+    }
+    void close_channels()
+    {
+        if (zk.is_new())
+            channels_.shut_down(out_);
+    }
+    void add_channel(BrokerId broker, NodeId node)
+    {
+        if (zk.is_new())
+            channels_.add_broker(broker, node);
+    }
+    void remove_channel(BrokerId broker)
+    {
+        if (zk.is_new())
+            channels_.remove_broker(broker, out_);
+    }
+    void send(BrokerId broker, Message request)
+    {
+        if (zk.is_new())
+            channels_.send(env, broker, std::move(request), out_);
+    }
+
+    // When this event is done, before any other one: so long work is kept step by step.
+    void then(ControllerEvent event) { next_ = std::move(event); }
+    std::optional<ControllerEvent> take_next() { return std::exchange(next_, {}); }
+
+    bool is_active() const { return context.controller == is.id; }
+
+    // -- The memory, and what judges hear of it
+    // ---------------------------------------------------- ZooKeeper has it so: the partition's
+    // state was written, or read.
+    void put_leadership(TopicPartition partition, LeaderAndIsr const& state);
+    void put_broker(BrokerRegistration broker);
+    void remove_broker(BrokerId broker);
+    void observe_gone(BrokerId broker);
+    words::Partition named(TopicPartition partition) const;  // Valid as long as the topic.
+
+private:
+    ControllerChannelManager& channels_;
+    std::deque<ControllerEvent>& queue_;
+    bool& replied_;
+    Out& out_;
+    std::optional<ControllerEvent> next_;
+};
+
+}  // namespace odradek::kafka

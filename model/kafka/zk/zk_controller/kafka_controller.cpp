@@ -1,0 +1,249 @@
+#include "model/kafka/zk/zk_controller/kafka_controller.h"
+
+#include <string>
+#include <utility>
+
+#include "model/base/words/zk_controller.h"
+#include "model/kafka/metadata/zk_data.h"
+#include "model/kafka/zk/zk_controller/broker_changes.h"
+#include "model/kafka/zk/zk_controller/controller_election.h"
+#include "model/kafka/zk/zk_controller/controller_failover.h"
+#include "model/kafka/zk/zk_controller/controller_requests.h"
+#include "model/kafka/zk/zk_controller/leader_balance.h"
+#include "model/kafka/zk/zk_controller/topic_changes.h"
+#include "model/kafka/zk/zk_controller/topic_deletion_manager.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+namespace event = controller_event;
+
+// What each event does. But for elections, only the active controller does anything.
+struct CarryOut {
+    ControllerThread& thread;
+
+    void operator()(event::Startup const&) const { take_part_in_elections(thread); }
+    void operator()(event::ControllerChange const&) const { maybe_resign(thread); }
+    void operator()(event::Reelect const&) const
+    {
+        maybe_resign(thread);
+        elect_controller(thread);
+    }
+    void operator()(event::Request const& is) const { on_controller_request(thread, is); }
+    template <class Other>
+    void operator()(Other const& is) const
+    {
+        if (thread.is_active())
+            act(is);
+    }
+
+private:
+    void act(event::Failover const& is) const { fail_over(thread, is.step); }
+    void act(event::BrokerChange const&) const { on_broker_change(thread); }
+    void act(event::TopicChange const&) const { on_topic_change(thread); }
+    void act(event::PartitionModifications const& is) const
+    {
+        on_partition_modifications(thread, is.topic);
+    }
+    void act(event::TopicDeletion const&) const
+    {
+        TopicDeletionManager(thread).on_topic_deletion();
+    }
+    void act(event::CompleteDeleteTopic const& is) const
+    {
+        TopicDeletionManager(thread).complete_delete(is.topic);
+    }
+    void act(event::LogDirEventNotification const&) const { on_log_dir_event(thread); }
+    void act(event::AutoPreferredReplicaLeaderElection const&) const { balance_leaders(thread); }
+    void act(event::UncleanLeaderElectionEnable const& is) const
+    {
+        on_unclean_enabled(thread, is.topic);
+    }
+    void act(event::LeaderAndIsrResponseReceived const& is) const
+    {
+        on_leader_and_isr_response(thread, is);
+    }
+    void act(event::TopicDeletionStopReplicaResponseReceived const& is) const
+    {
+        TopicDeletionManager(thread).on_stop_replica_response(is);
+    }
+};
+
+// A broker that asks is told; for the others the controller looks whether it is one still.
+void on_controller_moved(ControllerThread& thread, ControllerEvent const& is)
+{
+    thread.note(words::ControllerFenced{thread.context.epoch});
+    if (auto const* request = std::get_if<event::Request>(&is);
+        request != nullptr && !thread.replied())
+        if (auto refusal = refusal_of(request->message, Interrupted::by_successor))
+            return thread.reply(request->request, std::move(*refusal));
+    maybe_resign(thread);
+}
+
+}  // namespace
+
+KafkaController::KafkaController(BrokerId id, ControllerConfig config, KafkaVersion version,
+                                 ProtocolSwitches switches)
+    : is_{id, std::move(config), version, switches}
+{
+}
+
+void KafkaController::start(Env const& env, BrokerEpoch, zookeeper::Client& client, Out& out)
+{
+    has_session_ = true;
+    if (std::exchange(had_session_, true))
+        put(env, event::Reelect{}, client, out);
+    else
+        put(env, event::Startup{}, client, out);
+}
+
+void KafkaController::on_zookeeper(Env const& env, zookeeper::Client::Event const& is,
+                                   zookeeper::Client& client, Out& out)
+{
+    using Kind = zookeeper::Client::Event::Kind;
+    if (is.kind == Kind::expired)
+        return stand_still(true, out);
+    if (!has_session_)
+        return;
+    if (is.kind == Kind::changed)
+        if (std::optional<ControllerEvent> told = event_of(is.watch))
+            return put(env, std::move(*told), client, out);
+    // What was asked within a session that is over is answered by its end.
+    if (is.kind == Kind::answered && is.response.code == zookeeper::Code::session_expired)
+        return;
+    if (task_.take(env, client, is, out))
+        go_on(env, client, out);
+}
+
+bool KafkaController::has_taken_over() const
+{
+    return is_active() &&
+           (queue_.empty() || !std::holds_alternative<event::Failover>(queue_.front()));
+}
+
+std::optional<ControllerEvent> KafkaController::event_of(zookeeper::WatcherEvent const& watch) const
+{
+    std::string const& path = watch.path;
+    if (path == ControllerZNode::path()) {
+        if (watch.change == zookeeper::Change::deleted)
+            return event::Reelect{};
+        return event::ControllerChange{};
+    }
+    if (watch.change == zookeeper::Change::data_changed) {
+        std::string const topics = TopicZNode::parent() + '/';
+        if (path.starts_with(topics))
+            return event::PartitionModifications{path.substr(topics.size())};
+        return std::nullopt;
+    }
+    if (watch.change != zookeeper::Change::children_changed)
+        return std::nullopt;
+    if (path == BrokerIdZNode::parent())
+        return event::BrokerChange{};
+    if (path == TopicZNode::parent())
+        return event::TopicChange{};
+    if (path == DeleteTopicZNode::parent())
+        return event::TopicDeletion{};
+    if (path == LogDirEventZNode::parent())
+        return event::LogDirEventNotification{};
+    return std::nullopt;
+}
+
+void KafkaController::on_request(Env const& env, RequestId request, Message const& message,
+                                 zookeeper::Client& client, Out& out)
+{
+    put(env, event::Request{request, message}, client, out);
+}
+
+void KafkaController::on_channel(Env const& env, ChannelEvent const& is, zookeeper::Client& client,
+                                 Out& out)
+{
+    if (std::optional<ControllerEvent> told = channels_.on_channel(env, is, out))
+        put(env, std::move(*told), client, out);
+}
+
+void KafkaController::on_timer(Env const& env, Timer, zookeeper::Client& client, Out& out)
+{
+    put(env, event::AutoPreferredReplicaLeaderElection{}, client, out);
+}
+
+void KafkaController::on_unclean_election_enabled(Env const& env, std::string_view topic,
+                                                  zookeeper::Client& client, Out& out)
+{
+    if (is_active())
+        put(env, event::UncleanLeaderElectionEnable{std::string(topic)}, client, out);
+}
+
+void KafkaController::set_unclean_default(Env const& env, bool enabled, zookeeper::Client& client,
+                                          Out& out)
+{
+    bool const was_enabled = std::exchange(unclean_default_, enabled);
+    if (enabled && !was_enabled)
+        on_unclean_election_enabled(env, "", client, out);
+}
+
+void KafkaController::shut_down(Env const&, zookeeper::Client&, Out& out)
+{
+    stand_still(false, out);
+}
+
+void KafkaController::put(Env const& env, ControllerEvent event, zookeeper::Client& client,
+                          Out& out)
+{
+    if (queue_.empty())
+        is_.config.unclean_leader_election_enable = unclean_default_;
+    queue_.push_back(std::move(event));
+    if (!task_.waits_for_answers())
+        go_on(env, client, out);
+}
+
+void KafkaController::go_on(Env const& env, zookeeper::Client& client, Out& out)
+{
+    while (!queue_.empty()) {
+        ControllerContext next;
+        std::optional<ControllerEvent> then;
+        bool const done = task_.go_on(env, client, out, [&](zookeeper::ResumableTask& zk) {
+            next = context_;
+            ControllerThread thread(env, is_, next, zk, channels_, queue_, is_answered_, out);
+            try {
+                std::visit(CarryOut{thread}, queue_.front());
+            } catch (ControllerMoved const&) {
+                thread.take_next();
+                on_controller_moved(thread, queue_.front());
+            }
+            then = thread.take_next();
+        });
+        if (!done)
+            return;
+        context_ = std::move(next);
+        queue_.pop_front();
+        is_.config.unclean_leader_election_enable = unclean_default_;
+        if (then)
+            queue_.push_front(std::move(*then));
+    }
+}
+
+void KafkaController::stand_still(bool session_over, Out& out)
+{
+    has_session_ = false;
+    bool is_first = true;
+    for (ControllerEvent const& waiting : std::exchange(queue_, {})) {
+        auto const* request = std::get_if<event::Request>(&waiting);
+        if (request != nullptr && !(is_first && is_answered_))
+            if (auto refusal = refusal_of(request->message, is_first ? Interrupted::by_expiry
+                                                                     : Interrupted::while_waiting))
+                out.reply(request->request, std::move(*refusal));
+        is_first = false;
+    }
+    task_ = {};
+    if (is_active()) {
+        using Because = words::ControllerDeposed::Because;
+        out.note(words::ControllerDeposed{context_.epoch, session_over ? Because::session_over
+                                                                       : Because::shutting_down});
+        out.cancel(leader_balance_timer);
+    }
+    channels_.shut_down(out);
+    context_ = context_.after_term(is_.switches.former_reassignments_forgotten);
+}
+
+}  // namespace odradek::kafka

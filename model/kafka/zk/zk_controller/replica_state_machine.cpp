@@ -1,0 +1,169 @@
+#include "model/kafka/zk/zk_controller/replica_state_machine.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "model/base/protocol/list_of_brokers.h"
+#include "model/base/words/partition.h"
+#include "model/kafka/zk/zk_controller/controller_zk_client.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+using ReplicaIs = ControllerContext::ReplicaState;
+
+// ReplicaState.validPreviousStates
+bool replica_may_go(ReplicaIs from, ReplicaIs to)
+{
+    switch (to) {
+    case ReplicaIs::created:
+        return from == ReplicaIs::non_existent;
+    case ReplicaIs::online:
+    case ReplicaIs::offline:
+        return from == ReplicaIs::created || from == ReplicaIs::online ||
+               from == ReplicaIs::offline || from == ReplicaIs::deletion_ineligible;
+    case ReplicaIs::deletion_started:
+        return from == ReplicaIs::offline;
+    case ReplicaIs::deletion_successful:
+        return from == ReplicaIs::deletion_started;
+    case ReplicaIs::deletion_ineligible:
+        return from == ReplicaIs::offline || from == ReplicaIs::deletion_started;
+    case ReplicaIs::non_existent:
+        return from == ReplicaIs::deletion_successful;
+    }
+    return false;
+}
+
+}  // namespace
+
+void ReplicaStateMachine::start_up()
+{
+    ControllerContext& context = thread_.context;
+    std::vector<Replica> online;
+    std::vector<Replica> offline;
+    context.image().for_each_partition(
+        [&](TopicPartition partition, PartitionRegistration const& is) {
+            for (BrokerId const broker : is.replicas)
+                (context.is_online(broker, partition) ? online : offline)
+                    .push_back({partition, broker});
+        });
+    for (Replica const replica : offline)
+        context.set_state(replica, State::deletion_ineligible);
+    change(online, State::online);
+    change(offline, State::offline);
+}
+
+void ReplicaStateMachine::change(std::vector<Replica> const& replicas, State target)
+{
+    std::map<BrokerId, std::vector<Replica>> by_broker;
+    for (Replica const replica : replicas)
+        if (replica_may_go(thread_.context.state_of(replica), target))
+            by_broker[replica.broker].push_back(replica);
+    if (by_broker.empty())
+        return;
+    ControllerContext& context = thread_.context;
+    ControllerRequestBatch batch(thread_);
+    for (auto const& [broker, those] : by_broker) {
+        if (target == State::offline) {
+            go_offline(broker, those, batch);
+            continue;
+        }
+        for (Replica const replica : those) {
+            PartitionRegistration const* const led = context.leadership(replica.partition);
+            if (target == State::created && led != nullptr && led->leader == broker)
+                continue;
+            if (target == State::created && led != nullptr)
+                batch.add_leader_and_isr({broker}, replica.partition, true);
+            if (target == State::online)
+                go_online(replica, batch);
+            if (target == State::deletion_started)
+                batch.add_stop_replica(broker, replica.partition, true);
+            context.set_state(replica, target);
+        }
+    }
+    batch.send();
+}
+
+void ReplicaStateMachine::go_online(Replica replica, ControllerRequestBatch& batch)
+{
+    // One that was created was told already.
+    if (thread_.context.state_of(replica) != State::created &&
+        thread_.context.leadership(replica.partition) != nullptr)
+        batch.add_leader_and_isr({replica.broker}, replica.partition);
+}
+
+void ReplicaStateMachine::go_offline(BrokerId broker, std::vector<Replica> const& replicas,
+                                     ControllerRequestBatch& batch)
+{
+    ControllerContext& context = thread_.context;
+    std::vector<TopicPartition> led;
+    for (Replica const replica : replicas) {
+        batch.add_stop_replica(broker, replica.partition, false);
+        if (context.leadership(replica.partition) != nullptr) {
+            led.push_back(replica.partition);
+            continue;
+        }
+        batch.add_update_metadata(context.live_or_shutting_down(), {replica.partition});
+        context.set_state(replica, State::offline);
+    }
+    for (TopicPartition const partition : leave_isr(broker, std::move(led))) {
+        if (!context.is_to_be_deleted(partition.topic))
+            batch.add_leader_and_isr(without(context.assignment(partition).replicas, {broker}),
+                                     partition);
+        context.set_state(Replica{partition, broker}, State::offline);
+    }
+}
+
+std::vector<TopicPartition> ReplicaStateMachine::leave_isr(BrokerId broker,
+                                                           std::vector<TopicPartition> partitions)
+{
+    static std::vector<BrokerId> const nobody;
+    ControllerZkClient zk(thread_);
+    std::vector<TopicPartition> done;
+    while (!partitions.empty()) {
+        auto const states = zk.partition_states(partitions);
+        std::vector<std::pair<TopicPartition, LeaderAndIsr>> changed;
+        for (std::size_t i = 0; i < partitions.size(); ++i) {
+            // A later controller has written: this one is deposed, and has not heard of it.
+            if (!states[i] || states[i]->controller_epoch > thread_.context.epoch)
+                continue;
+            LeaderAndIsr const& now = states[i]->is;
+            if (!contains(now.isr, broker)) {
+                thread_.put_leadership(partitions[i], now);
+                done.push_back(partitions[i]);
+                continue;
+            }
+            changed.emplace_back(
+                partitions[i],
+                now.with(now.leader == broker ? no_broker : now.leader,
+                         now.isr.size() == 1 ? now.isr : without(now.isr, {broker})));
+            if (!thread_.is_heard())
+                continue;
+            std::vector<BrokerId> const replicas =
+                thread_.context.assignment(partitions[i]).replicas;
+            LeaderAndIsr const& after = changed.back().second;
+            thread_.note(words::InSyncChanged{
+                thread_.named(partitions[i]),
+                {now.leader, now.leader_epoch, now.partition_epoch, replicas, now.isr, nobody},
+                {after.leader, after.leader_epoch, after.partition_epoch.next(), replicas,
+                 after.isr, nobody}});
+        }
+        partitions.clear();
+        auto const written = zk.set_partition_states(changed);
+        for (std::size_t i = 0; i < changed.size(); ++i) {
+            auto& [partition, is] = changed[i];
+            if (written[i].code == zookeeper::Code::bad_version) {
+                partitions.push_back(partition);
+            } else if (written[i].code == zookeeper::Code::ok) {
+                is.partition_epoch = PartitionEpoch{written[i].version};
+                thread_.put_leadership(partition, is);
+                done.push_back(partition);
+            }
+        }
+    }
+    return done;
+}
+
+}  // namespace odradek::kafka

@@ -1,0 +1,117 @@
+// A client's session with a ZooKeeper ensemble: one connection at a time, pings, the next server
+// when one falls silent, and a new session when the old one is over. Source: ClientCnxn of
+// ZooKeeper, and ZooKeeperClient of Kafka, which begins the new session.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/base/messages/zk/zookeeper.h"
+#include "model/base/network/channel_event.h"
+#include "model/base/process/out.h"
+#include "model/base/words/zookeeper.h"
+#include "model/kafka/zk/zookeeper/client_watches.h"
+
+namespace odradek::zookeeper {
+
+using kafka::ChannelEvent;
+using kafka::Duration;
+using kafka::Env;
+using kafka::Instant;
+using kafka::NodeId;
+using kafka::Out;
+using kafka::Timer;
+
+class Client {
+public:
+    struct Config {
+        std::vector<NodeId> servers;
+        sim::Duration session_timeout{18'000'000'000};  // zookeeper.session.timeout.ms
+        int max_in_flight{10};                          // zookeeper.max.in.flight.requests
+    };
+    // What has happened, in this order.
+    struct Event {
+        enum class Kind : std::uint8_t {
+            connected,  // To a server; the session is the one of before, if there was one.
+            disconnected,
+            expired,  // The session is over, and its ephemeral nodes are gone; a new one is begun.
+            answered,
+            changed,  // A watch has come true.
+        };
+        Kind kind{};
+        std::uint32_t ticket{0};    // answered
+        ClientResponse response{};  // answered
+        WatcherEvent watch{};       // changed
+    };
+
+    explicit Client(Config config);
+
+    // A session is wanted.
+    void start(Env const& env, Out& out);
+    // It ends in order, and its ephemeral nodes with it.
+    void close(Env const& env, Out& out);
+    bool closed() const;
+    bool connected() const;
+    SessionId session() const { return session_; }  // None until it is granted.
+
+    // One operation, or several of which all are done or none. Requests leave in this order; each
+    // is answered once, with connection_loss if nobody knows what came of it, with session_expired
+    // if it was asked within a session that is over. Returns its ticket.
+    std::uint32_t ask(Env const& env, std::vector<Operation> request, Out& out);
+    std::vector<Event> take_events() { return std::exchange(events_, {}); }
+
+    // Its channel (Channel::zookeeper), and its timer (TimerKind::zookeeper_session).
+    void on_channel(Env const& env, ChannelEvent const& event, Out& out);
+    void on_timer(Env const& env, Timer which, Out& out);
+
+private:
+    enum class State : std::uint8_t { closed, pausing, connecting, connected };
+    struct Asked {
+        std::uint32_t ticket{0};
+        std::int32_t xid{0};
+        std::vector<Operation> request;
+    };
+
+    kafka::Peer server() const;
+    void begin_session(Env const& env, Out& out);
+    void connect(Env const& env, Out& out);
+    using Told = kafka::words::ZooKeeperSession;
+    void tell(Told::Now now, Out& out) const;
+    void lose(Env const& env, Told::Now how, Out& out);
+    void try_next(Env const& env, Out& out);
+    void end(Out& out);
+    void fail(Asked const& asked, Code code);
+    void send_waiting(Env const& env, Out& out);
+    void on_message(Env const& env, std::int32_t correlation, kafka::Message const& message,
+                    Out& out);
+    void on_granted(Env const& env, ConnectResponse const& granted, Out& out);
+    void on_answer(Env const& env, std::int32_t xid, ClientResponse const& answer, Out& out);
+    Duration ping_after() const;
+    Instant silent_at() const;
+    void wake(Env const& env, Out& out) const;
+
+    Config config_;
+    std::vector<Event> events_;
+    std::deque<Asked> waiting_;    // Not sent yet.
+    std::deque<Asked> in_flight_;  // In the order of their answers.
+    ClientWatches watches_;
+    std::vector<std::size_t> order_;  // In which the servers are tried.
+    std::size_t at_{0};               // Place in it.
+    std::size_t last_connected_{0};
+    Instant heard_;
+    Instant sent_;
+    Instant until_;  // While it pauses.
+    Duration timeout_;
+    SessionId session_{no_session};
+    Zxid last_zxid_{0};
+    std::uint32_t last_ticket_{0};
+    std::int32_t next_xid_{1};
+    State state_{State::closed};
+    bool closing_{false};
+};
+
+}  // namespace odradek::zookeeper

@@ -1,0 +1,277 @@
+#include "model/kafka/zk/zookeeper/client_connections.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/base/messages/requests.h"
+
+namespace odradek::zookeeper {
+
+using kafka::Message;
+using kafka::NodeId;
+using kafka::Out;
+using kafka::RequestId;
+
+namespace {
+
+bool is_same(RequestId const& a, RequestId const& b)
+{
+    return a.connection == b.connection && a.generation == b.generation;
+}
+
+bool writes(ClientRequest const& request)
+{
+    return request.operations.size() != 1 || request.operations.front().verb <= Verb::check;
+}
+
+// Its answer waits for a transaction.
+bool is_write(Message const& message)
+{
+    auto const* const request = get_if<ClientRequest>(&message);
+    return holds_alternative<CloseSessionRequest>(message) ||
+           (request != nullptr && writes(*request));
+}
+
+RequestId of_nobody(RequestId way)
+{
+    way.correlation = -1;
+    return way;
+}
+
+}  // namespace
+
+void ClientConnections::open(RequestId request, SessionId session)
+{
+    lose(request.client);
+    // Of a client that was hung up on, and has found another way here.
+    if (auto const before = clients_.find(session); before != clients_.end())
+        lose(before->second);
+    connections_[request.client] = {request, session, false, {}};
+    clients_[session] = request.client;
+}
+
+ClientConnections::Connection* ClientConnections::find(SessionId session)
+{
+    auto const at = clients_.find(session);
+    return at == clients_.end() ? nullptr : &connections_.at(at->second);
+}
+
+SessionId ClientConnections::session_of(RequestId request) const
+{
+    auto const at = connections_.find(request.client);
+    return at != connections_.end() && is_same(at->second.way, request) ? at->second.session
+                                                                        : no_session;
+}
+
+void ClientConnections::grant(SessionId session, bool is_valid, sim::Duration timeout, Out& out)
+{
+    Connection* const connection = find(session);
+    if (connection == nullptr || connection->is_granted)
+        return;
+    out.tell(connection->way, ConnectResponse{is_valid ? session : no_session, timeout});
+    connection->is_granted = true;
+    if (!is_valid)
+        lose(connection->way.client);
+}
+
+std::optional<ForwardedRequest> ClientConnections::ask(RequestId request, Message const& message,
+                                                       DataTree const& tree, Out& out)
+{
+    auto const at = connections_.find(request.client);
+    if (at == connections_.end() || !is_same(at->second.way, request)) {
+        out.hang_up(request);
+        return std::nullopt;
+    }
+    out.finish(request);
+    Connection& connection = at->second;
+    connection.waiting.push_back({request, message});
+    if (!is_write(message)) {
+        go_on(request.client, connection, tree, out);
+        return std::nullopt;
+    }
+    ForwardedRequest forwarded{Transaction::Kind::close_session, connection.session, {}, {}};
+    if (auto const* const asked = get_if<ClientRequest>(&message)) {
+        forwarded.kind = Transaction::Kind::changes;
+        forwarded.request = *asked;
+    }
+    return forwarded;
+}
+
+void ClientConnections::go_on(NodeId client, Connection& connection, DataTree const& tree, Out& out)
+{
+    while (!connection.waiting.empty() && !is_write(connection.waiting.front().message)) {
+        Asked const asked = std::move(connection.waiting.front());
+        connection.waiting.pop_front();
+        if (holds_alternative<PingRequest>(asked.message))
+            out.tell(asked.request, PingResponse{tree.last()});
+        else if (auto const* const before = get_if<SetWatchesRequest>(&asked.message)) {
+            watch_again(connection, *before, tree, out);
+            out.tell(asked.request, SetWatchesResponse{});
+        } else
+            read(client, asked, tree, out);
+    }
+}
+
+void ClientConnections::read(NodeId client, Asked const& asked, DataTree const& tree, Out& out)
+{
+    ClientRequest const& request = get<ClientRequest>(asked.message);
+    ClientResponse response{request.xid, tree.last(), Code::ok, {}};
+    response.results.push_back(read(client, request.operations.front(), tree));
+    response.code = response.results.front().code;
+    out.tell(asked.request, std::move(response));
+}
+
+Result ClientConnections::read(NodeId client, Operation const& operation, DataTree const& tree)
+{
+    Znode const* const node = tree.find(operation.path);
+    if (operation.watch && (node != nullptr || operation.verb == Verb::exists))
+        watch(operation.verb == Verb::get_children ? of_children_ : of_data_, operation.path,
+              client);
+    if (node == nullptr)
+        return {Code::no_node};
+    Result result;
+    result.stat = node->shown();
+    if (operation.verb == Verb::get_data)
+        result.data = node->data;
+    else if (operation.verb == Verb::get_children) {
+        result.children.reserve(node->children.size());
+        for (auto const& [name, child] : node->children)
+            result.children.push_back(name);
+    }
+    return result;
+}
+
+bool ClientConnections::waits_for(Transaction const& transaction) const
+{
+    auto const at = clients_.find(transaction->session);
+    if (at == clients_.end())
+        return false;
+    std::deque<Asked> const& waiting = connections_.at(at->second).waiting;
+    if (waiting.empty())
+        return false;
+    auto const* const request = get_if<ClientRequest>(&waiting.front().message);
+    return request != nullptr && request->xid == transaction->xid;
+}
+
+void ClientConnections::answer(Transaction const& transaction, std::vector<Result> results,
+                               DataTree const& tree, Out& out)
+{
+    Connection* const connection = find(transaction->session);
+    if (connection == nullptr)
+        return;
+    NodeId const client = connection->way.client;
+    if (transaction->kind == Transaction::Kind::close_session) {
+        std::deque<Asked> const& waiting = connection->waiting;
+        if (!waiting.empty() && holds_alternative<CloseSessionRequest>(waiting.front().message))
+            out.tell(waiting.front().request, CloseSessionResponse{});
+        else
+            out.hang_up(connection->way);
+        return lose(client);
+    }
+    if (!waits_for(transaction))
+        return;
+    Asked const asked = std::move(connection->waiting.front());
+    connection->waiting.pop_front();
+    results.resize(get<ClientRequest>(asked.message).operations.size(),
+                   Result{Code::runtime_inconsistency});
+    out.tell(asked.request, ClientResponse{transaction->xid, transaction->zxid, transaction->code,
+                                           std::move(results)});
+    go_on(client, *connection, tree, out);
+}
+
+void ClientConnections::lose(NodeId client)
+{
+    auto const at = connections_.find(client);
+    if (at == connections_.end())
+        return;
+    clients_.erase(at->second.session);
+    connections_.erase(at);
+    forget_watches(client);
+}
+
+void ClientConnections::hang_up(Out& out)
+{
+    for (auto const& [client, connection] : connections_)
+        out.hang_up(connection.way);
+    connections_.clear();
+    clients_.clear();
+    of_data_.clear();
+    of_children_.clear();
+}
+
+// -- Watches --------------------------------------------------------------------------------------
+
+void ClientConnections::watch(Watches& watches, std::string const& path, NodeId client)
+{
+    std::vector<NodeId>& who = watches[path];
+    auto const at = std::lower_bound(who.begin(), who.end(), client);
+    if (at == who.end() || *at != client)
+        who.insert(at, client);
+}
+
+void ClientConnections::forget_watches(NodeId client)
+{
+    for (Watches* const watches : {&of_data_, &of_children_})
+        for (auto at = watches->begin(); at != watches->end();) {
+            std::erase(at->second, client);
+            at = at->second.empty() ? watches->erase(at) : std::next(at);
+        }
+}
+
+void ClientConnections::tell(std::vector<WatcherEvent> const& changed, Out& out)
+{
+    std::vector<NodeId> who;
+    auto const take = [&](Watches& watches, std::string const& path) {
+        auto const at = watches.find(path);
+        if (at == watches.end())
+            return;
+        std::vector<NodeId> both;
+        std::set_union(who.begin(), who.end(), at->second.begin(), at->second.end(),
+                       std::back_inserter(both));
+        who = std::move(both);
+        watches.erase(at);
+    };
+    for (WatcherEvent const& event : changed) {
+        who.clear();
+        if (event.change != Change::children_changed)
+            take(of_data_, event.path);
+        if (event.change == Change::children_changed || event.change == Change::deleted)
+            take(of_children_, event.path);
+        for (NodeId const client : who)
+            out.tell(of_nobody(connections_.at(client).way), event);
+    }
+}
+
+void ClientConnections::watch_again(Connection const& connection, SetWatchesRequest const& before,
+                                    DataTree const& tree, Out& out)
+{
+    NodeId const client = connection.way.client;
+    auto const missed = [&](Change change, std::string const& path) {
+        out.tell(of_nobody(connection.way), WatcherEvent{change, path});
+    };
+    for (std::string const& path : before.data) {
+        Znode const* const node = tree.find(path);
+        if (node == nullptr)
+            missed(Change::deleted, path);
+        else if (node->stat.mzxid > before.since)
+            missed(Change::data_changed, path);
+        else
+            watch(of_data_, path, client);
+    }
+    for (std::string const& path : before.existence)
+        if (tree.find(path) != nullptr)
+            missed(Change::created, path);
+        else
+            watch(of_data_, path, client);
+    for (std::string const& path : before.children) {
+        Znode const* const node = tree.find(path);
+        if (node == nullptr)
+            missed(Change::deleted, path);
+        else if (node->children_zxid > before.since)
+            missed(Change::children_changed, path);
+        else
+            watch(of_children_, path, client);
+    }
+}
+
+}  // namespace odradek::zookeeper

@@ -1,0 +1,151 @@
+#include "model/kafka/zk/zookeeper/data_tree.h"
+
+#include <utility>
+
+#include "sim/ensure.h"
+
+namespace odradek::zookeeper {
+
+namespace {
+
+// Takes the first name off the path: "/a/b" is "a", then "b".
+std::string_view take_name(std::string_view& path)
+{
+    path.remove_prefix(1);
+    std::size_t const end = std::min(path.find('/'), path.size());
+    std::string_view const name = path.substr(0, end);
+    path.remove_prefix(end);
+    return name;
+}
+
+std::uint64_t size_of(ContentsRef const& data) { return data ? data->size() : 0; }
+
+}  // namespace
+
+Stat Znode::shown() const
+{
+    Stat shown = stat;
+    shown.cversion = 2 * stat.cversion - static_cast<std::int32_t>(children.size());
+    return shown;
+}
+
+std::string_view parent_of(std::string_view path)
+{
+    std::size_t const at = path.rfind('/');
+    return at == 0 || at == std::string_view::npos ? "/" : path.substr(0, at);
+}
+
+std::string_view name_in_parent(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+
+DataTree::DataTree() : root_(sim::share<Znode>()) {}
+
+Znode const* DataTree::find(std::string_view path) const
+{
+    Znode const* node = root_.get();
+    while (path.size() > 1) {
+        auto const at = node->children.find(take_name(path));
+        if (at == node->children.end())
+            return nullptr;
+        node = at->second.get();
+    }
+    return node;
+}
+
+Znode* DataTree::own(std::string_view path)
+{
+    Znode* node = &sim::own(root_);
+    while (path.size() > 1) {
+        auto const at = node->children.find(take_name(path));
+        ENSURE(at != node->children.end(), "a transaction changes only existing znodes");
+        node = &sim::own(at->second);
+    }
+    return node;
+}
+
+void DataTree::create(Transaction::Is const& by, ZnodeChange const& change)
+{
+    Znode* const parent = own(parent_of(change.path));
+    parent->stat.cversion = change.version;
+    parent->children_zxid = by.zxid;
+    sim::Ref<Znode>& node = parent->children[std::string(name_in_parent(change.path))];
+    ENSURE(!node, "a new znode does not exist yet");
+    Znode& made = sim::own(node);
+    made.data = change.data;
+    made.stat = {by.zxid, by.zxid, 0, 0, change.ephemeral ? by.session : no_session};
+    made.children_zxid = by.zxid;
+    if (change.ephemeral)
+        sessions_[by.session].ephemerals.insert(change.path);
+    ++size_;
+    bytes_ += change.path.size() + size_of(change.data);
+}
+
+void DataTree::remove(Transaction::Is const& by, std::string_view path)
+{
+    Znode* const parent = own(parent_of(path));
+    parent->children_zxid = by.zxid;
+    auto const at = parent->children.find(name_in_parent(path));
+    ENSURE(at != parent->children.end(), "a deleted znode exists");
+    if (SessionId const owner = at->second->stat.owner; owner != no_session)
+        if (auto const session = sessions_.find(owner); session != sessions_.end())
+            if (auto const its = session->second.ephemerals.find(path);
+                its != session->second.ephemerals.end())
+                session->second.ephemerals.erase(its);
+    --size_;
+    bytes_ -= path.size() + size_of(at->second->data);
+    parent->children.erase(at);
+}
+
+void DataTree::set_data(Transaction::Is const& by, ZnodeChange const& change)
+{
+    Znode* const node = own(change.path);
+    bytes_ += size_of(change.data) - size_of(node->data);
+    node->data = change.data;
+    node->stat.version = change.version;
+    node->stat.mzxid = by.zxid;
+}
+
+void DataTree::apply(Transaction const& transaction, std::vector<WatcherEvent>& changed,
+                     std::vector<Result>* results)
+{
+    Transaction::Is const& is = *transaction;
+    last_ = is.zxid;
+    if (is.kind == Transaction::Kind::create_session)
+        sessions_[is.session].timeout = is.timeout;
+    else if (is.kind == Transaction::Kind::close_session)
+        sessions_.erase(is.session);
+    for (ZnodeChange const& change : is.changes) {
+        Result result;
+        switch (change.verb) {
+        case Verb::create:
+            create(is, change);
+            changed.push_back({Change::created, change.path});
+            changed.push_back({Change::children_changed, std::string(parent_of(change.path))});
+            result.path = change.path;
+            break;
+        case Verb::remove:
+            remove(is, change.path);
+            changed.push_back({Change::deleted, change.path});
+            changed.push_back({Change::children_changed, std::string(parent_of(change.path))});
+            break;
+        case Verb::set_data:
+            set_data(is, change);
+            changed.push_back({Change::data_changed, change.path});
+            break;
+        default:
+            break;
+        }
+        if (results == nullptr)
+            continue;
+        if (change.verb == Verb::create || change.verb == Verb::set_data)
+            result.stat = find(change.path)->shown();
+        results->push_back(std::move(result));
+    }
+    if (results != nullptr && is.kind == Transaction::Kind::error) {
+        // Those before the one that failed were done and taken back; those behind never were.
+        for (std::uint32_t i = 0; is.multi && i < is.failed; ++i)
+            results->emplace_back();
+        results->push_back({is.code});
+    }
+}
+
+}  // namespace odradek::zookeeper

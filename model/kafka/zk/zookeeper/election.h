@@ -1,0 +1,57 @@
+// Who is to lead: whoever has the longest history of a majority that hears of one another. Source:
+// FastLeaderElection.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "model/base/messages/zk/zab.h"
+#include "model/base/process/out.h"
+
+namespace odradek::zookeeper {
+
+class Election {
+public:
+    Election(ServerId self, std::size_t servers);
+
+    struct Letter {
+        ServerId to{no_server};
+        ElectionNotification notification;
+    };
+    std::vector<Letter> take_letters() { return std::exchange(letters_, {}); }
+
+    // There is no leader, as far as this one knows. `own`: for itself.
+    void look(sim::Instant now, Vote own);
+    void on_notification(sim::Instant now, ElectionNotification const& from_other);
+    void on_time(sim::Instant now);
+    sim::Instant next() const { return next_; }
+    // Once it is settled.
+    std::optional<ServerId> leader() const;
+    std::int64_t round() const { return round_; }
+
+private:
+    bool has_majority(Vote const& vote) const;
+    void follow_others(ElectionNotification const& from_other);
+    void tell(ServerId to);
+    void tell_all(sim::Instant now);
+    void settle(ServerId leader);
+
+    ServerId self_;
+    std::size_t servers_;
+    ServerState state_{ServerState::looking};
+    std::int64_t round_{0};
+    Vote own_;
+    Vote vote_;
+    std::map<ServerId, Vote> votes_;                    // Of this round.
+    std::map<ServerId, ElectionNotification> settled_;  // Of those who look no more.
+    std::vector<Letter> letters_;
+    sim::Instant next_;
+    sim::Duration patience_;  // Until all are told again.
+    bool is_quiet_{false};    // A majority agrees; does anybody know better?
+};
+
+}  // namespace odradek::zookeeper

@@ -1,0 +1,56 @@
+// What a server says to others without being their follower. Only the newest that could not be sent
+// yet is kept for each. Source: QuorumCnxManager.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "model/base/process/out.h"
+
+namespace odradek::zookeeper {
+
+class EnsembleLinks {
+public:
+    void send(kafka::NodeId to, kafka::Message message, kafka::Out& out)
+    {
+        Link& link = links_[to];
+        if (link.state == State::open)
+            return out.send(peer(to), 0, std::move(message));
+        link.waits = std::move(message);
+        if (link.state == State::none)
+            out.connect(peer(to));
+        link.state = State::connecting;
+    }
+    void on_connected(kafka::NodeId to, kafka::Out& out)
+    {
+        Link& link = links_[to];
+        link.state = State::open;
+        if (link.waits)
+            out.send(peer(to), 0, std::move(*link.waits));
+        link.waits.reset();
+    }
+    void on_disconnected(kafka::NodeId to) { links_.erase(to); }
+    // What was asked last is answered no more.
+    void close(kafka::NodeId to, kafka::Out& out)
+    {
+        if (links_.erase(to) != 0)
+            out.close(peer(to));
+    }
+
+private:
+    enum class State : std::uint8_t { none, connecting, open };
+    struct Link {
+        State state{State::none};
+        std::optional<kafka::Message> waits;
+    };
+    static kafka::Peer peer(kafka::NodeId to)
+    {
+        return {to, static_cast<std::uint8_t>(kafka::Channel::ensemble)};
+    }
+
+    std::map<kafka::NodeId, Link> links_;
+};
+
+}  // namespace odradek::zookeeper

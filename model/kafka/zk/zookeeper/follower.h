@@ -1,0 +1,59 @@
+// A server that has a leader: it takes its history, logs what is proposed, and passes on what its
+// clients want. Source: Follower, Learner, FollowerZooKeeperServer.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <set>
+
+#include "model/base/process/out.h"
+#include "model/kafka/zk/zookeeper/ensemble_links.h"
+#include "model/kafka/zk/zookeeper/replica.h"
+#include "model/kafka/zk/zookeeper/server_config.h"
+
+namespace odradek::zookeeper {
+
+class Follower {
+public:
+    Follower(ServerConfig const& config, ServerId leader);
+
+    ServerId leader() const { return leader_; }
+    // It has no leader any more.
+    bool is_lost() const { return phase_ == Phase::lost; }
+
+    void begin(Env const& env, Out& out);
+    void on_connected(Replica const& replica, Out& out);
+    void on_disconnected(Out& out);
+    void on_message(Env const& env, Replica& replica, kafka::Message const& message,
+                    EnsembleLinks& links, Out& out);
+    // The connection over which the two ping is lost, or was mistaken for lost.
+    void ping_again(Out& out) const;
+    void on_timer(Env const& env, kafka::Timer timer, EnsembleLinks& links, Out& out);
+    void on_logged(Replica const& replica, Out& out);
+    void submit(ForwardedRequest const& request, Out& out) const;
+    void revalidate(SessionId session, sim::Duration timeout, Out& out) const;
+    void touch(Env const& env, SessionId session, Out& out);
+    // What was proposed and not committed is history all the same.
+    void end(Env const& env, Replica& replica, EnsembleLinks& links, Out& out);
+
+private:
+    enum class Phase : std::uint8_t { connecting, meeting, synchronizing, following, lost };
+
+    kafka::Peer peer() const;
+    void lose(Out& out);
+    void synchronize(Env const& env, Replica& replica, Synchronization const& is, Out& out);
+    void commit(Env const& env, Replica& replica, Zxid end, Out& out);
+    void watch_leader(Env const& env, Out& out) const;
+
+    ServerConfig config_;
+    ServerId leader_;
+    Phase phase_{Phase::connecting};
+    int attempts_{0};
+    std::int32_t epoch_{0};
+    Zxid history_end_{0};                  // As the leader had it when it sent it.
+    std::deque<TransactionRef> proposed_;  // Not committed.
+    std::set<SessionId> touched_;
+    sim::Instant heard_;
+};
+
+}  // namespace odradek::zookeeper

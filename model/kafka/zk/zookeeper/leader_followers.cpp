@@ -1,0 +1,272 @@
+// How a leader comes to have followers, and loses them.
+#include <algorithm>
+#include <utility>
+
+#include "model/base/messages/any.h"
+#include "model/base/observations/zookeeper.h"
+#include "model/base/words/zookeeper.h"
+#include "model/kafka/zk/zookeeper/leader.h"
+#include "model/kafka/zk/zookeeper/server_timers.h"
+
+namespace odradek::zookeeper {
+
+using namespace sim::literals;
+using kafka::NodeId;
+using kafka::RequestId;
+
+void Leader::begin(Env const& env, Replica& replica, Out& out)
+{
+    last_ = replica.log.last();
+    promised_ = replica.log.accepted_epoch();
+    if (config_.ensemble.size() == 1)
+        return establish(env, replica, out);
+    until_ = env.now + config_.tick_time * config_.init_limit;
+    out.arm(server_timer(ServerTimer::quorum), until_ - env.now);
+}
+
+std::size_t Leader::count(Follower::Phase from) const
+{
+    return 1 + static_cast<std::size_t>(
+                   std::count_if(followers_.begin(), followers_.end(),
+                                 [&](auto const& one) { return one.second.phase >= from; }));
+}
+
+class Leader::Answers {
+public:
+    Leader& leader;
+    Env const& env;
+    Replica& replica;
+    RequestId request;
+    Out& out;
+
+    void operator()(ElectionNotification const&) const {}
+    void operator()(FollowerInfo const& info) const
+    {
+        leader.meet(env, replica, request, info, out);
+    }
+    void operator()(EpochAcknowledgement const& promise) const
+    {
+        leader.take_promise(env, replica, request, promise, out);
+    }
+    void operator()(ProposalAcknowledgement const& is) const
+    {
+        leader.acknowledged(env, replica, request, is.zxid, out);
+    }
+    void operator()(ForwardedRequest const& forwarded) const
+    {
+        if (leader.is_established_)
+            leader.submit(env, replica, forwarded, out);
+    }
+    void operator()(SessionRevalidation const& session) const
+    {
+        out.tell(request, SessionRevalidated{session.session, leader.touch(env, session.session)});
+    }
+    void operator()(SessionsTouched const& touched) const
+    {
+        for (SessionId const session : touched.sessions)
+            leader.touch(env, session);
+    }
+    void operator()(LeaderPing const&) const {}
+};
+
+void Leader::on_request(Env const& env, Replica& replica, RequestId request,
+                        kafka::Message const& message, Out& out)
+{
+    auto const from = followers_.find(request.client);
+    if (from != followers_.end())
+        from->second.heard = env.now;
+    if (holds_alternative<LeaderPing>(message)) {
+        if (from == followers_.end())
+            return out.reply(request, FollowerPing{false});
+        sim::Duration const half = config_.tick_time / 2;
+        if (pings_.empty())
+            out.arm(server_timer(ServerTimer::pings), half);
+        pings_.push_back({request, env.now + half});
+        return;
+    }
+    bool const is_known = from != followers_.end() &&
+                          from->second.way.connection == request.connection &&
+                          from->second.way.generation == request.generation;
+    if (!is_known && !holds_alternative<FollowerInfo>(message))
+        return out.hang_up(request);
+    out.finish(request);
+    kafka::EnsembleRequests::answer(message, Answers{*this, env, replica, request, out});
+}
+
+void Leader::meet(Env const& env, Replica& replica, RequestId request, FollowerInfo const& info,
+                  Out& out)
+{
+    followers_[request.client] = {Follower::Phase::met, request, 0, 0, env.now};
+    if (has_epoch_)
+        return out.tell(request, LeaderInfo{epoch_});
+    promised_ = std::max(promised_, info.accepted_epoch);
+    if (count(Follower::Phase::met) < config_.majority())
+        return;
+    has_epoch_ = true;
+    epoch_ = promised_ + 1;
+    replica.log.accept_epoch(env, epoch_, out);
+    for (auto const& [node, follower] : followers_)
+        out.tell(follower.way, LeaderInfo{epoch_});
+}
+
+void Leader::take_promise(Env const& env, Replica& replica, RequestId request,
+                          EpochAcknowledgement const& promise, Out& out)
+{
+    Follower& follower = followers_.at(request.client);
+    // One that has seen more than its leader must not follow it.
+    if (std::pair(promise.current_epoch, promise.last) >
+        std::pair(replica.log.current_epoch(), replica.log.last())) {
+        followers_.erase(request.client);
+        return out.hang_up(request);
+    }
+    follower.phase = Follower::Phase::promised;
+    follower.last = promise.last;
+    if (count(Follower::Phase::promised) < config_.majority())
+        return;
+    if (replica.log.current_epoch() != epoch_)
+        replica.log.begin_epoch(env, epoch_, out);
+    for (auto& [node, one] : followers_)
+        if (one.phase == Follower::Phase::promised)
+            synchronize(replica, one, out);
+}
+
+// What it lacks; or the whole tree, if that is too long ago. All that is proposed goes to it now.
+void Leader::synchronize(Replica& replica, Follower& follower, Out& out) const
+{
+    follower.phase = Follower::Phase::synchronizing;
+    Synchronization history{epoch_, follower.last, {}, {}};
+    if (auto missing = replica.log.after(history.common))
+        history.transactions = std::move(*missing);
+    else {
+        history.snapshot = sim::share<Snapshot>(replica.tree);
+        history.common = replica.tree.last();
+        history.transactions.assign(outstanding_.begin(), outstanding_.end());
+    }
+    bool const has_other = history.common < follower.last;
+    if (history.snapshot || has_other || !history.transactions.empty())
+        out.note(
+            kafka::words::FollowerSynchronized{follower.way.client, history.transactions.size(),
+                                               static_cast<bool>(history.snapshot), has_other});
+    out.tell(follower.way, std::move(history));
+}
+
+void Leader::acknowledged(Env const& env, Replica& replica, RequestId request, Zxid zxid, Out& out)
+{
+    Follower& follower = followers_.at(request.client);
+    follower.acknowledged = zxid;
+    if (follower.phase == Follower::Phase::synchronizing) {
+        follower.phase = Follower::Phase::following;
+        if (is_established_)
+            out.tell(follower.way, UpToDate{replica.tree.last()});
+    }
+    if (is_established_)
+        commit(env, replica, out);
+    else if (count(Follower::Phase::following) >= config_.majority())
+        establish(env, replica, out);
+}
+
+void Leader::establish(Env const& env, Replica& replica, Out& out)
+{
+    is_established_ = true;
+    last_ = std::max(last_, TransactionLog::first_of(epoch_));
+    // Every session has all its time anew.
+    for (auto const& [session, its] : replica.tree.sessions())
+        sessions_.add(session, its.timeout, env.now);
+    wait_for_expiry(env, out);
+    replica.serves = true;
+    for (auto const& [node, follower] : followers_)
+        if (follower.phase == Follower::Phase::following)
+            out.tell(follower.way, UpToDate{replica.tree.last()});
+    watch_quorum(env, out);
+    kafka::words::EnsembleLed led{epoch_, {}, config_.ensemble.size()};
+    for (auto const& [node, follower] : followers_)
+        if (follower.phase == Follower::Phase::following)
+            led.followers.push_back(node);
+    out.note(led);
+    kafka::EnsembleLeaderEstablished fact{env.self, epoch_, 0, {}};
+    std::deque<TransactionRef> const& history = replica.log.recent(fact.after);
+    fact.history.assign(history.begin(), history.end());
+    out.observe(std::move(fact));
+}
+
+// -- Whether it has a majority still --------------------------------------------------------------
+
+void Leader::lose(Env const& env, NodeId node, Out& out)
+{
+    auto const at = followers_.find(node);
+    if (at == followers_.end())
+        return;
+    out.hang_up(at->second.way);
+    followers_.erase(at);
+    if (is_established_)
+        watch_quorum(env, out);
+}
+
+// It looks once a tick. Nothing can have changed before somebody leaves or has been silent for too
+// long.
+void Leader::watch_quorum(Env const& env, Out& out) const
+{
+    sim::Instant next = sim::Instant::never();
+    for (auto const& [node, follower] : followers_)
+        next = std::min(next, silent_at(follower));
+    if (count(Follower::Phase::synchronizing) < config_.majority())
+        next = env.now;
+    if (next == sim::Instant::never())
+        return;
+    std::int64_t const tick = config_.tick_time.ns;
+    out.arm(server_timer(ServerTimer::quorum),
+            sim::Duration{(next.ns / tick + 1) * tick - env.now.ns});
+}
+
+sim::Instant Leader::silent_at(Follower const& follower) const
+{
+    return follower.heard + config_.tick_time * (follower.phase == Follower::Phase::following
+                                                     ? config_.sync_limit
+                                                     : config_.init_limit);
+}
+
+void Leader::look_at_quorum(Env const& env, Out& out)
+{
+    if (!is_established_) {
+        is_lost_ = true;
+        return;
+    }
+    for (auto at = followers_.begin(); at != followers_.end();) {
+        if (silent_at(at->second) > env.now) {
+            ++at;
+            continue;
+        }
+        out.hang_up(at->second.way);
+        at = followers_.erase(at);
+    }
+    is_lost_ = count(Follower::Phase::synchronizing) < config_.majority();
+    if (!is_lost_)
+        watch_quorum(env, out);
+}
+
+// A follower's ping is answered after half a tick. Who does not ask any more has gone silent.
+void Leader::answer_pings(Env const& env, Out& out)
+{
+    while (!pings_.empty() && pings_.front().due <= env.now) {
+        out.reply(pings_.front().request, FollowerPing{});
+        pings_.pop_front();
+    }
+    if (!pings_.empty())
+        out.arm(server_timer(ServerTimer::pings), pings_.front().due - env.now);
+}
+
+void Leader::end(Env const& env, Replica& replica, Out& out)
+{
+    for (Ping const& ping : pings_)
+        out.finish(ping.request);
+    for (auto const& [node, follower] : followers_)
+        out.hang_up(follower.way);
+    if (is_established_ && is_lost_)
+        out.observe(kafka::EnsembleLeaderLost{env.self, epoch_});
+    for (ServerTimer const timer : {ServerTimer::expiry, ServerTimer::pings, ServerTimer::quorum})
+        out.cancel(server_timer(timer));
+    replica.log.write_now(env, out);
+    replica.adopt(outstanding_);
+}
+
+}  // namespace odradek::zookeeper

@@ -1,0 +1,56 @@
+#include "model/kafka/zk/zookeeper/shell.h"
+
+#include <utility>
+
+namespace odradek::zookeeper {
+
+Shell::Shell(Client::Config config, std::vector<std::string> paths)
+    : client_(std::move(config)), paths_(std::move(paths))
+{
+}
+
+void Shell::on_start(Env const& env, Out& out)
+{
+    task_ = {};
+    is_done_ = false;
+    client_.start(env, out);
+    go_on(env, out);
+}
+
+void Shell::go_on(Env const& env, Out& out)
+{
+    bool const done = task_.go_on(env, client_, out, [&](ResumableTask& zk) {
+        for (std::string const& path : paths_)
+            zk.ask({Operation{.verb = Verb::remove, .path = path}});
+    });
+    if (done) {
+        is_done_ = true;
+        client_.close(env, out);
+    }
+}
+
+void Shell::settle(Env const& env, Out& out)
+{
+    for (auto events = client_.take_events(); !events.empty(); events = client_.take_events())
+        for (Client::Event const& event : events)
+            if (task_.take(env, client_, event, out))
+                go_on(env, out);
+    if (is_done_ && client_.closed())
+        out.exit();
+}
+
+void Shell::on_channel(Env const& env, ChannelEvent const& event, Out& out)
+{
+    client_.on_channel(env, event, out);
+    settle(env, out);
+}
+
+void Shell::on_timer(Env const& env, Timer which, Out& out)
+{
+    client_.on_timer(env, which, out);
+    settle(env, out);
+}
+
+void Shell::on_shutdown(Env const& /*env*/, Out& out) { out.exit(); }
+
+}  // namespace odradek::zookeeper

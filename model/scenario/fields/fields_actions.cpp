@@ -1,0 +1,445 @@
+// What is done to whom: of a step of the timeline, or a fault of chaos.
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "model/base/text/spelling.h"
+#include "model/scenario/decoder.h"
+#include "model/scenario/details.h"
+#include "model/scenario/extensions.h"
+#include "model/scenario/schema.h"
+#include "model/scenario/shapes.h"
+#include "model/scenario/write.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+enum class Wanted : std::uint8_t { no, maybe, yes };
+
+// What a verb acts on.
+enum class Whom : std::uint8_t { nobody, nodes, processes, clients, controllers, brokers };
+
+struct VerbRow {
+    Verb verb;
+    Wanted target;
+    Wanted between;
+    Whom whom;
+    bool lasts;  // Whether `for` can undo it.
+};
+
+constexpr std::array verbs{
+    VerbRow{Verb::crash, Wanted::yes, Wanted::no, Whom::nodes, true},
+    VerbRow{Verb::restart, Wanted::yes, Wanted::no, Whom::nodes, false},
+    VerbRow{Verb::clean_restart, Wanted::yes, Wanted::no, Whom::nodes, false},
+    VerbRow{Verb::rolling_restart, Wanted::maybe, Wanted::no, Whom::nodes, false},
+    VerbRow{Verb::shutdown, Wanted::yes, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::pause, Wanted::yes, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::resume, Wanted::yes, Wanted::no, Whom::processes, false},
+    VerbRow{Verb::power_loss, Wanted::yes, Wanted::no, Whom::nodes, true},
+    VerbRow{Verb::partition, Wanted::no, Wanted::yes, Whom::processes, true},
+    VerbRow{Verb::isolate, Wanted::yes, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::hold, Wanted::maybe, Wanted::maybe, Whom::processes, true},
+    VerbRow{Verb::heal, Wanted::maybe, Wanted::no, Whom::processes, false},
+    VerbRow{Verb::link, Wanted::maybe, Wanted::maybe, Whom::processes, true},
+    VerbRow{Verb::disk, Wanted::yes, Wanted::no, Whom::nodes, true},
+    VerbRow{Verb::disk_full, Wanted::yes, Wanted::no, Whom::nodes, true},
+    VerbRow{Verb::disk_corrupt, Wanted::yes, Wanted::no, Whom::nodes, false},
+    VerbRow{Verb::disk_fail, Wanted::yes, Wanted::no, Whom::nodes, true},
+    VerbRow{Verb::disk_wipe, Wanted::yes, Wanted::no, Whom::nodes, true},
+    VerbRow{Verb::clock, Wanted::yes, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::kill_client, Wanted::yes, Wanted::no, Whom::clients, true},
+    VerbRow{Verb::create_topic, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::elect_leaders, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::delete_topic, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::delete_records, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::add_partitions, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::config, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::reassign, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::update_features, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::unregister_broker, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::add_controller, Wanted::yes, Wanted::no, Whom::controllers, false},
+    VerbRow{Verb::remove_controller, Wanted::yes, Wanted::no, Whom::controllers, false},
+    VerbRow{Verb::set_workload, Wanted::no, Wanted::no, Whom::nobody, true},
+    VerbRow{Verb::seek, Wanted::yes, Wanted::no, Whom::clients, false},
+    VerbRow{Verb::bounce, Wanted::yes, Wanted::no, Whom::clients, false},
+    VerbRow{Verb::reset_offsets, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::delete_offsets, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::delete_group, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::snapshot, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::note, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::migrate, Wanted::no, Wanted::no, Whom::nobody, false},
+    VerbRow{Verb::drop_request, Wanted::maybe, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::drop_response, Wanted::maybe, Wanted::no, Whom::processes, true},
+    VerbRow{Verb::remote_store, Wanted::maybe, Wanted::no, Whom::brokers, true},
+    VerbRow{Verb::move_replica, Wanted::maybe, Wanted::no, Whom::brokers, false},
+};
+
+constexpr std::array<std::string_view, 3> later_verbs{"zk-expire-session", "add-broker",
+                                                      "decommission"};
+
+// -- The fields
+
+bool read_verb(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+{
+    auto const text = decoder.string(node);
+    if (!text)
+        return false;
+    if (std::find(later_verbs.begin(), later_verbs.end(), *text) != later_verbs.end()) {
+        decoder.not_simulated(node, fmt::format("\"{}\" is not simulated yet", *text));
+        return false;
+    }
+    std::vector<std::string_view> names;
+    for (VerbRow const& known : verbs) {
+        names.push_back(to_string(known.verb));
+        if (names.back() == *text) {
+            *static_cast<Verb*>(into) = known.verb;
+            return true;
+        }
+    }
+    std::string const hint =
+        text->find("upgrade") != std::string::npos
+            ? R"(to upgrade servers, use "rolling-restart" with { "kafka": "4.4" })"
+            : did_you_mean(nearest_names(*text, names));
+    decoder.error(node, fmt::format("unknown action \"{}\"", *text),
+                  hint.empty() ? listed("valid values", names) : hint);
+    return false;
+}
+
+constexpr FieldType verb_type{read_verb,
+                              [](FieldRow const&, void const* from) {
+                                  return text_node(
+                                      std::string{to_string(*static_cast<Verb const*>(from))});
+                              },
+                              "#verb"};
+
+// check_action() reads it, when it knows the verb.
+constexpr FieldType with_type{[](Decoder&, Node const&, FieldRow const&, void*) { return true; },
+                              [](FieldRow const&, void const* from) {
+                                  auto const& action = *static_cast<Action const*>(from);
+                                  DetailsRow const* const row = details_of(action.verb);
+                                  void const* const details =
+                                      row == nullptr ? nullptr : row->is.in(&action.with);
+                                  Node with =
+                                      details == nullptr ? Node{} : write(*row->is.shape, details);
+                                  return with.members.empty() ? Node{} : with;
+                              },
+                              R"({"type": "object"})"};
+
+constexpr std::array action_fields{
+    field<&Action::verb>("do", "Action to perform.")
+        .as(verb_type)
+        .needed("name an action, such as \"crash\""),
+    field<&Action::target>(
+        "target", "Selector for the processes that the action affects, such as \"broker:1\" or "
+                  "\"leader:orders-0\". It is resolved when the step fires."),
+    field<&Action::between>("between", "Two or more selectors. The actions `partition`, `hold` and "
+                                       "`link` affect the traffic between these sides.")
+        .quiet(),
+    field<&Action::symmetric>("symmetric",
+                              "Whether a network fault affects both directions. If false, it "
+                              "affects only traffic from the first side to the others.")
+        .quiet(),
+    field<&Action::lasts>("for", "Time after which the action is undone: for example, a crashed "
+                                 "broker restarts or a network partition heals."),
+    several("with", "Parameters of the action. The available fields depend on `do`.", with_type),
+};
+
+// -- What the verb wants of them
+
+void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::string const& verb)
+{
+    Node const* const target = fields.get("target");
+    Node const* const between = fields.get("between");
+    if (target != nullptr && row.target == Wanted::no)
+        decoder.error(*target, fmt::format("\"{}\" does not take a \"target\"", verb),
+                      row.between == Wanted::yes
+                          ? "list the sides in \"between\", such as [\"rack:a\", \"rack:b\"]"
+                          : "");
+    else if (target == nullptr && row.target == Wanted::yes)
+        decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\"", verb),
+                      row.whom == Whom::clients ? "for example, \"client:shop[0]\""
+                      : row.whom == Whom::controllers
+                          ? "for example, \"controller:3\""
+                          : "for example, \"broker:1\" or \"leader:orders-0\"");
+    if (between != nullptr && row.between == Wanted::no)
+        decoder.error(*between, fmt::format("\"{}\" does not take \"between\"", verb),
+                      "use \"target\"");
+    else if (between != nullptr && between->kind == Node::Kind::array && between->items.size() < 2)
+        decoder.error(*between, "\"between\" needs at least two selectors");
+    else if (between == nullptr && row.between == Wanted::yes)
+        decoder.error(fields.node(), fmt::format("\"{}\" needs \"between\"", verb),
+                      "for example, [\"rack:a\", \"rack:b\"]");
+    if (row.target != Wanted::maybe || row.between != Wanted::maybe)
+        return;
+    if (target != nullptr && between != nullptr)
+        decoder.error(*between, "\"target\" and \"between\" are mutually exclusive");
+    else if (target == nullptr && between == nullptr)
+        decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\" or \"between\"", verb),
+                      "\"target\" affects all links of a node, \"between\" affects the links "
+                      "between two sides");
+}
+
+bool selects_only_programs(Decoder& decoder, SelectorTerm const& term)
+{
+    if (term.kind == SelectorKind::client) {
+        Workload const* const workload = decoder.workload_named(term.name);
+        return workload != nullptr && workload->is_program();
+    }
+    return term.kind == SelectorKind::programs ||
+           (term.kind == SelectorKind::requester && decoder.scenario().has_program_workload());
+}
+
+bool can_select_workload(Selector const& selector, Workload const& workload)
+{
+    bool selected = false;
+    for (SelectorTerm const& term : selector.terms) {
+        using enum SelectorKind;
+        bool const matches =
+            term.kind == all || term.kind == clients ||
+            (term.kind == programs && workload.is_program()) ||
+            (term.kind == requester && !term.negated) ||
+            (term.kind == rack && term.name == workload.rack) ||
+            (term.kind == client && (term.name.empty() || term.name == workload.name));
+        if (matches && !(term.negated && (term.count || term.first)))
+            selected = !term.negated;
+    }
+    return selected;
+}
+
+// A program's clock and consumer positions are not part of the simulation.
+void refuse_program_targets(Decoder& decoder, Node const& target, Action const& action)
+{
+    for (Workload const& workload : decoder.scenario().workloads)
+        if (workload.is_program() && can_select_workload(action.target, workload))
+            decoder.error(target,
+                          fmt::format("\"{}\" cannot target the program {}", to_string(action.verb),
+                                      workload.name),
+                          R"(select other processes, as in ["clients", "!programs"])");
+}
+
+void refuse_share_targets(Decoder& decoder, Node const& target, Action const& action)
+{
+    for (Workload const& workload : decoder.scenario().workloads)
+        if (share_spec_of(workload) != nullptr && can_select_workload(action.target, workload))
+            decoder.error(target,
+                          fmt::format("the share consumers of {} cannot seek", workload.name),
+                          "stop the members, and use \"reset-offsets\"");
+}
+
+void check_directory_target(Decoder& decoder, Node const& target, Verb verb,
+                            SelectorTerm const& term)
+{
+    if (verb == Verb::disk_fail || verb == Verb::disk_corrupt)
+        return;
+    if (verb != Verb::disk && verb != Verb::disk_full && verb != Verb::disk_wipe)
+        return decoder.error(target,
+                             fmt::format("\"{}\" cannot target a log directory", to_string(verb)),
+                             "target the broker, or use \"disk-fail\" or \"disk-corrupt\"");
+    ClusterSpec::Brokers const& brokers = decoder.scenario().cluster.brokers;
+    for (std::int32_t id = brokers.first_id; id < brokers.first_id + brokers.count; ++id)
+        if (id >= term.first.value_or(id) && id <= term.last.value_or(id) &&
+            decoder.scenario().storage.of_directory(id, *term.directory).empty())
+            return decoder.error(
+                target,
+                fmt::format("\"{}\" cannot target a log directory that shares its disk",
+                            to_string(verb)),
+                fmt::format("target the broker, or add \"{}/{}\": {{}} to storage.directories", id,
+                            *term.directory));
+}
+
+void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom whom)
+{
+    auto const& features = decoder.scenario().cluster.features;
+    auto const version = features.find("kraft.version");
+    if (whom == Whom::controllers && (version == features.end() || version->second != "1"))
+        decoder.error(target, "voters cannot be added to or removed from a static quorum",
+                      "set \"cluster.features\": { \"kraft.version\": 1 } (KIP-853)");
+    std::string_view const verb = to_string(action.verb);
+    if (action.verb == Verb::clock || action.verb == Verb::seek)
+        refuse_program_targets(decoder, target, action);
+    if (action.verb == Verb::seek)
+        refuse_share_targets(decoder, target, action);
+    for (SelectorTerm const& term : action.target.terms) {
+        bool const program = selects_only_programs(decoder, term);
+        if (program && (term.negated || action.verb == Verb::crash || action.verb == Verb::restart))
+            continue;
+        bool const client = program || term.kind == SelectorKind::client ||
+                            term.kind == SelectorKind::clients ||
+                            term.kind == SelectorKind::requester;
+        bool const controller =
+            term.kind == SelectorKind::controller || term.kind == SelectorKind::controllers;
+        if (term.kind == SelectorKind::directory)
+            check_directory_target(decoder, target, action.verb, term);
+        if (whom == Whom::brokers && !term.negated &&
+            (client || (controller && !decoder.scenario().cluster.controllers.combined)))
+            decoder.error(target, fmt::format("\"{}\" can target only brokers", verb),
+                          "for example, \"broker:1\" or \"leader:orders-0\"");
+        if (whom == Whom::nodes && client)
+            decoder.error(target,
+                          fmt::format("\"{}\" can target only brokers and controllers, not {}",
+                                      verb, program ? "programs" : "clients"),
+                          program ? R"(use "crash", "shutdown", "restart" or "bounce")"
+                          : action.verb == Verb::crash ? "use \"kill-client\""
+                                                       : "");
+        if (whom == Whom::controllers && !controller)
+            decoder.error(target, fmt::format("\"{}\" can target only controllers", verb),
+                          "for example, \"controller:3\"");
+        if (whom == Whom::clients && !client)
+            decoder.error(target, fmt::format("\"{}\" can target only clients", verb),
+                          "for brokers and controllers use \"crash\"");
+    }
+}
+
+bool awaits_external_request(Node const& condition)
+{
+    for (Member const& member : condition.members)
+        if (member.name == "event"
+                ? member.value.text == "RequestReceived" || member.value.text == "ResponseSent"
+                : member.name != "not" && awaits_external_request(member.value))
+            return true;
+    return std::any_of(condition.items.begin(), condition.items.end(), awaits_external_request);
+}
+
+void check_trigger_selectors(Decoder& decoder, Node const& node, Action const& action)
+{
+    Member const* const when = node.member("when");
+    std::vector<Selector> selectors = action.between;
+    selectors.push_back(action.target);
+    for (Selector const& selector : selectors)
+        for (SelectorTerm const& term : selector.terms)
+            if (term.kind == SelectorKind::requester &&
+                (when == nullptr || !awaits_external_request(when->value)))
+                decoder.error(node, R"(the selector "requester" needs a request in "when")",
+                              "wait for the event RequestReceived or ResponseSent");
+            else if (term.kind == SelectorKind::there && when == nullptr)
+                decoder.error(node,
+                              "the selector \"there\" refers to the process that triggered "
+                              "\"when\", but \"when\" is missing",
+                              "add a \"when\" condition, or use another selector");
+}
+
+void read_details(Decoder& decoder, Fields& fields, Action& action, std::string const& verb)
+{
+    Node const* const with = fields.get("with");
+    DetailsRow const* const row = details_of(action.verb);
+    if (with != nullptr && row == nullptr)
+        decoder.error(*with, fmt::format("\"{}\" does not take \"with\"", verb));
+    else if (with == nullptr && row != nullptr && row->hint != nullptr)
+        decoder.error(fields.node(), fmt::format("\"{}\" needs \"with\"", verb), row->hint);
+    if (row == nullptr)
+        return;
+    void* const details = row->is.make(&action.with);
+    if (with != nullptr) {
+        decoder.read(*with, *row->is.shape, details);
+    } else if (action.verb == Verb::move_replica) {  // Even its defaults need several directories.
+        Node defaults = fields.node();
+        defaults.members.clear();
+        decoder.read(defaults, *row->is.shape, details);
+    }
+}
+
+bool check_action(Decoder& decoder, Fields& fields, Action& action)
+{
+    if (!fields.is_sound("do"))
+        return false;
+    VerbRow const& row = *std::find_if(verbs.begin(), verbs.end(), [&](VerbRow const& known) {
+        return known.verb == action.verb;
+    });
+    std::string const verb{to_string(action.verb)};
+    check_target(decoder, fields, row, verb);
+    bool const of_kraft = row.whom == Whom::controllers || action.verb == Verb::update_features ||
+                          action.verb == Verb::unregister_broker;
+    if (of_kraft && decoder.scenario().cluster.zookeeper) {
+        decoder.error(*fields.get("do"), fmt::format("\"{}\" requires KRaft mode", verb));
+        fields.forgive();
+        return false;
+    }
+    if (action.verb == Verb::migrate && !decoder.scenario().cluster.zookeeper) {
+        decoder.error(*fields.get("do"), "\"migrate\" requires ZooKeeper mode",
+                      "set \"controllers\": { \"mode\": \"zookeeper\" } with Kafka 3.9");
+        fields.forgive();
+        return false;
+    }
+    if (action.verb == Verb::rolling_restart && fields.get("target") == nullptr)
+        action.target.terms.push_back({.kind = SelectorKind::brokers});
+    Node const* const symmetric = fields.get("symmetric");
+    if (symmetric != nullptr && row.between == Wanted::no && action.verb != Verb::isolate)
+        decoder.error(*symmetric, fmt::format("\"{}\" does not take \"symmetric\"", verb));
+    Node const* const lasts = fields.get("for");
+    if (lasts != nullptr && !row.lasts)
+        decoder.error(*lasts, fmt::format("\"{}\" cannot be undone automatically", verb),
+                      "remove \"for\"");
+    if (lasts == nullptr && action.verb == Verb::disk_wipe)
+        action.lasts = DurationSpec::constant(sim::Duration{1'000'000'000});
+    read_details(decoder, fields, action, verb);
+    if (auto const* const restart = std::get_if<CleanRestartDetails>(&action.with);
+        restart != nullptr && restart->policy == RestartPolicy::strimzi &&
+        fields.get("target") == nullptr && !decoder.scenario().cluster.zookeeper)
+        action.target.terms.push_back({.kind = SelectorKind::controllers});
+    if (Node const* const target = fields.get("target"))
+        check_whom(decoder, *target, action, row.whom);
+    check_trigger_selectors(decoder, fields.node(), action);
+    return true;
+}
+
+// The names of the verbs of which it is true.
+template <class Is>
+Node verbs_that(Is is)
+{
+    Node names = array_node();
+    for (VerbRow const& row : verbs)
+        if (is(row))
+            names.items.push_back(text_node(std::string{to_string(row.verb)}));
+    return names;
+}
+
+}  // namespace
+
+Shape const action_shape = shape<Action, check_action>("a step", action_fields)
+                               .schema(R"({"$ref": "#/definitions/action"})");
+
+DetailsRow const* details_of(Verb verb)
+{
+    for (auto const rows : {details_of_faults(), details_of_partitions(), details_of_admin(),
+                            details_of_clients(), details_of_requests(), details_of_storage()})
+        for (DetailsRow const& row : rows)
+            if (row.verb == verb)
+                return &row;
+    return nullptr;
+}
+
+// What each verb wants, beside the fields that every action may have.
+Node schema_of_actions()
+{
+    Node all = array_node();
+    auto const rule = [&](Node of, std::string_view then) {
+        all.items.push_back(object_node(
+            {{"if", object_node({{"properties",
+                                  object_node({{"do", object_node({{"enum", std::move(of)}})}})}})},
+             {"then", node_of(then)}}));
+    };
+    rule(verbs_that([](VerbRow const& row) { return row.target == Wanted::yes; }),
+         R"({"required": ["target"]})");
+    rule(verbs_that([](VerbRow const& row) { return row.target == Wanted::no; }),
+         R"({"not": {"required": ["target"]}})");
+    rule(verbs_that([](VerbRow const& row) { return row.between == Wanted::yes; }),
+         R"({"required": ["between"]})");
+    rule(verbs_that([](VerbRow const& row) { return !row.lasts; }),
+         R"({"not": {"required": ["for"]}})");
+    rule(verbs_that([](VerbRow const& row) {
+             DetailsRow const* const details = details_of(row.verb);
+             return details != nullptr && details->hint != nullptr;
+         }),
+         R"({"required": ["with"]})");
+    for (VerbRow const& row : verbs)
+        if (DetailsRow const* const details = details_of(row.verb)) {
+            rule(array_node({text_node(std::string{to_string(row.verb)})}), "{}");
+            member_named(all.items.back(), "then") = object_node(
+                {{"properties", object_node({{"with", schema_of(*details->is.shape)}})}});
+        }
+    return object_node({{"allOf", std::move(all)}});
+}
+
+}  // namespace odradek::kafka

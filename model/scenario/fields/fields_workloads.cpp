@@ -1,0 +1,232 @@
+// `workloads` of a scenario file: what all of them have. Each type has a file of its own.
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "model/base/versions/missing_features.h"
+#include "model/scenario/decoder.h"
+#include "model/scenario/schema.h"
+#include "model/scenario/shapes.h"
+#include "model/scenario/write.h"
+
+namespace odradek::kafka {
+
+namespace {
+
+// -- The types
+
+constexpr std::array<std::string_view, 7> workload_types{
+    "producer", "reader", "consumer-group", "transform", "external", "program", "share-group"};
+constexpr std::array<Shape const*, 7> workload_shapes{
+    &producer_shape, &reader_shape,  &group_shape,      &transform_shape,
+    &external_shape, &program_shape, &share_group_shape};
+
+bool has_members(std::size_t type) { return type == 2 || type == 3 || type == 6; }
+
+std::size_t type_index(Workload const& workload)
+{
+    if (auto const* const reader = std::get_if<ReaderWorkload>(&workload.is))
+        return reader->share ? 6 : reader->group ? 2 : 1;
+    if (std::holds_alternative<ExternalWorkload>(workload.is))
+        return workload.is_program() ? 5 : 4;
+    return std::holds_alternative<ProducerWorkload>(workload.is) ? 0 : 3;
+}
+
+void* make_workload(Workload& workload, std::size_t type)
+{
+    if (type == 0)
+        return &workload.is.emplace<ProducerWorkload>();
+    if (type == 3)
+        return &workload.is.emplace<TransformWorkload>();
+    if (type == 4 || type == 5)
+        return &workload.is.emplace<ExternalWorkload>();
+    auto& reader = workload.is.emplace<ReaderWorkload>();
+    if (type == 2)
+        reader.group.emplace();
+    if (type == 6)
+        reader.share.emplace();
+    return &reader;
+}
+
+// -- What they have in common
+
+constexpr FieldType type_name{
+    [](Decoder&, Node const&, FieldRow const&, void*) { return true; },  // Was read before.
+    [](FieldRow const&, void const* from) {
+        std::size_t const type = type_index(*static_cast<Workload const*>(from));
+        return text_node(std::string{workload_types[type]});
+    },
+    "true"};
+
+constexpr std::array workload_fields{
+    several("type",
+            "Type of the workload: \"producer\" sends records; \"reader\" consumes assigned "
+            "partitions without a group; \"consumer-group\" consumes as a group and commits "
+            "offsets; \"share-group\" consumes as a share group and acknowledges each record; "
+            "\"transform\" runs a consume-transform-produce loop; \"external\" stands for "
+            "real clients that connect to `odradek serve`; \"program\" is a real program that "
+            "`odradek test` starts.",
+            type_name)
+        .varies(),
+    field<&Workload::count>("count", "Number of clients in the workload.").within(1, 100'000),
+    field<&Workload::rack>("rack", "Rack in which the clients run. Default: no rack.")
+        .as(types::used_rack),
+    field<&Workload::user>("user",
+                           "User principal of the clients, which determines their user quotas.")
+        .quiet(),
+    field<&Workload::start>("start", "Time at which the clients start."),
+    field<&Workload::stop>("stop",
+                           "Time at which the clients stop. By default, producers stop at the end "
+                           "of `run.duration` and consumers continue through the settle phase."),
+    field<&Workload::on_crash>(
+        "onCrash", "Behavior of a client that is killed by a step without `for`: \"restart\" "
+                   "starts it again after 1 s; \"stay-dead\" leaves it down.")
+        .words("restart stay-dead"),
+    field<&Workload::machine>("machine",
+                              "Hardware and JVM settings of each client. If omitted, the Kafka "
+                              "client's own processing takes no simulated time.")
+        .as(machine_shape),
+};
+
+bool check_common(Decoder& decoder, Fields& fields, Workload& workload)
+{
+    workload.source = decoder.source_of(fields.node());
+    if (workload.stop && *workload.stop <= workload.start)
+        decoder.error(*fields.get("stop"),
+                      fmt::format("\"stop\" ({}) must be later than \"start\" ({})",
+                                  duration_text(*workload.stop), duration_text(workload.start)));
+    if (Node const* start = fields.get("start"))
+        decoder.happens(workload.start, *start);
+    return true;
+}
+
+// Of groups; written as "count".
+constexpr std::array members_fields{
+    field<&Workload::count>("members", "Number of group members. Alias for `count`.")
+        .within(1, 100'000)};
+
+constexpr Shape members_shape = shape<Workload>("a consumer group", members_fields);
+
+// -- One workload
+
+std::optional<std::size_t> read_type(Decoder& decoder, Node const& node)
+{
+    Member const* const given = node.member("type");
+    if (given == nullptr) {
+        decoder.error(node, "a workload needs \"type\"",
+                      "use \"producer\", \"reader\", \"consumer-group\", \"share-group\", "
+                      "\"transform\", \"external\" or \"program\"");
+        return std::nullopt;
+    }
+    std::string const& text = given->value.text;
+    if (std::string const feature = missing_feature(text); !feature.empty()) {
+        decoder.not_simulated(
+            given->value,
+            fmt::format("workloads of type \"{}\" are not simulated yet ({})", text, feature));
+        return std::nullopt;
+    }
+    if (text != "admin")
+        return decoder.choice(given->value, {workload_types.begin(), workload_types.end()});
+    decoder.not_simulated(given->value, "workloads of type \"admin\" are not simulated yet",
+                          "use \"timeline\" steps such as \"create-topic\" for admin requests");
+    return std::nullopt;
+}
+
+bool read_workload(Decoder& decoder, Node const& node, Workload& workload)
+{
+    if (!decoder.is_object(node, "a workload"))
+        return false;
+    auto const type = read_type(decoder, node);
+    if (!type)
+        return false;
+    Shape const& shape = *workload_shapes[*type];
+    Fields fields{decoder, node, shape.what, Fields::Notes::ignored};
+    decoder.read(fields, workload_shape, &workload);
+    decoder.has_machine(workload.machine.has_value());
+    if (has_members(*type))
+        decoder.read(fields, members_shape, &workload);
+    decoder.read(fields, shape, make_workload(workload, *type));
+    if (*type == 3)
+        finish_transform(decoder, fields, workload);
+    return true;
+}
+
+// -- All of them
+
+bool is_name_of_workload(std::string_view name)
+{
+    return !name.empty() && std::all_of(name.begin(), name.end(), [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '_' || c == '-' || c == '.';
+    });
+}
+
+bool read_workloads(Decoder& decoder, Node const& node, FieldRow const&, void* into)
+{
+    auto& workloads = *static_cast<std::vector<Workload>*>(into);
+    if (!decoder.is_object(node, "workloads"))
+        return false;
+    for (Member const& member : node.members) {
+        if (!is_name_of_workload(member.name)) {
+            decoder.key_error(member, fmt::format("invalid workload name \"{}\"", member.name),
+                              "use letters, digits, '.', '_' and '-'");
+            continue;
+        }
+        Workload workload;
+        workload.name = member.name;
+        if (read_workload(decoder, member.value, workload))
+            workloads.push_back(std::move(workload));
+    }
+    std::sort(workloads.begin(), workloads.end(),
+              [](Workload const& a, Workload const& b) { return a.name < b.name; });
+    return true;
+}
+
+Node write_workloads(FieldRow const&, void const* from)
+{
+    Node json = object_node();
+    for (Workload const& workload : *static_cast<std::vector<Workload> const*>(from)) {
+        Node& one = member_named(json, workload.name) = write(workload_shape, &workload);
+        Node own = std::visit(
+            [&](auto const& is) { return write(*workload_shapes[type_index(workload)], &is); },
+            workload.is);
+        std::move(own.members.begin(), own.members.end(), std::back_inserter(one.members));
+    }
+    return json;
+}
+
+}  // namespace
+
+Shape const workload_shape = shape<Workload, check_common>("a workload", workload_fields).notes();
+
+namespace types {
+FieldType const workloads{read_workloads, write_workloads, R"({"type": "object",
+    "propertyNames": {"pattern": "^[A-Za-z0-9._-]+$"},
+    "additionalProperties": {"$ref": "#/definitions/workload"}})"};
+}  // namespace types
+
+Node schema_of_workload()
+{
+    Node choices = array_node();
+    for (std::size_t type = 0; type < workload_shapes.size(); ++type) {
+        std::vector<Shape const*> shapes{&workload_shape, workload_shapes[type]};
+        if (has_members(type))
+            shapes.push_back(&members_shape);
+        Node is = object_node({{"const", text_node(std::string{workload_types[type]})}});
+        choices.items.push_back(object_node(
+            {{"if", object_node({{"properties", object_node({{"type", std::move(is)}})}})},
+             {"then", schema_of(shapes)}}));
+    }
+    Node schema = node_of(R"json({"type": "object", "required": ["type"],
+        "patternProperties": {"^(x-|_)": true}, "properties": {"type": {"enum": []}}})json");
+    for (std::string_view const type : workload_types)
+        member_named(member_named(member_named(schema, "properties"), "type"), "enum")
+            .items.push_back(text_node(std::string{type}));
+    member_named(member_named(member_named(schema, "properties"), "type"), "description") =
+        text_node(std::string{workload_fields.front().doc});
+    member_named(schema, "allOf") = std::move(choices);
+    return schema;
+}
+
+}  // namespace odradek::kafka

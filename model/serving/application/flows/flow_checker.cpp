@@ -1,0 +1,263 @@
+#include "model/serving/application/flows/flow_checker.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/share_fetch.h"
+#include "model/serving/application/flows/missing_outputs.h"
+#include "model/serving/application/flows/unexpected_outputs.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+// A source counts as running if its last input is this recent.
+constexpr sim::Duration flow_source_pause{2'000'000'000};
+// How long the drain phase waits for a running producer to buffer an input again.
+constexpr sim::Duration flow_buffer_wait{10'000'000'000};
+// Retries repeat some inputs. A higher mean suggests that the ID does not identify an item.
+constexpr std::uint64_t max_mean_inputs_per_id = 3;
+
+// Returns the number of committed items that have an ID, and reports the others.
+std::uint64_t count_identified_items(FlowReview& review, ItemStream const& stream)
+{
+    std::uint64_t count = 0;
+    FlowReview::Items unreadable;
+    for (FlowItem const& item : stream.items()) {
+        if (!item.is_committed())
+            continue;
+        if (!item.id.empty())
+            ++count;
+        else if (!item.is_tombstone)
+            unreadable.push_back(&item);
+        else
+            review.findings.notice("flow-tombstones", stream.endpoint().topic,
+                                   review.place(item) + " is a tombstone, and has no ID to check");
+    }
+    if (!unreadable.empty())
+        review.set_inconclusive(fmt::format(
+            "finds no ID at `{}` in {} of {} records: {} has {}; set \"id\" to a location that "
+            "every record has, such as a header if some values are malformed on purpose",
+            flow_id_text(stream.endpoint().id), unreadable.size(), unreadable.size() + count,
+            review.place(*unreadable.front()), unreadable.front()->sample));
+    return count;
+}
+
+void check_flow_inputs(FlowReview& review)
+{
+    ItemStream const& input = review.input;
+    if (review.totals.inputs == 0)
+        review.set_inconclusive("has no input: " + (input.by_id().empty()
+                                                        ? input.why_empty()
+                                                        : "no record was committed"));
+    FlowReview::Items repeated;
+    FlowReview::Items lost;
+    for (FlowItem const& item : input.items()) {
+        FlowItem const* const first = input.first_committed(item.id);
+        if (first != nullptr && first != &item && item.is_committed())
+            repeated.push_back(&item);
+        else if (first == nullptr && !item.id.empty() && item.permits_output())
+            lost.push_back(&item);
+    }
+    review.notice("flow-inputs-repeated",
+                  "an ID with several inputs needs one output, and may have one for each input",
+                  repeated);
+    review.notice("flow-inputs-lost", "inputs that Kafka lost need no output", lost);
+    std::uint64_t const distinct = review.totals.inputs - repeated.size();
+    if (review.totals.inputs > max_mean_inputs_per_id * distinct)
+        review.set_inconclusive(fmt::format(
+            "cannot tell its {} inputs apart (distinct IDs: {}, such as `{}`); use a unique ID",
+            review.totals.inputs, distinct, flow_id_text(repeated.front()->id)));
+}
+
+void review_flow(FlowReview& review)
+{
+    review.totals.name = review.flow.name;
+    if (review.output.is_full() || std::any_of(review.sources.begin(), review.sources.end(),
+                                               [](auto const* one) { return one->is_full(); }))
+        return review.set_inconclusive(
+            fmt::format("has reached the limit of {} items; shorten the run or lower the rate",
+                        ItemStream::max_items));
+    review.totals.inputs = count_identified_items(review, review.input);
+    review.totals.outputs = count_identified_items(review, review.output);
+    check_flow_inputs(review);
+    check_missing_outputs(review);
+    check_duplicated_outputs(review);
+    check_outputs_without_input(review);
+    if (std::string const hint = review.mismatch_hint(); !hint.empty())
+        review.set_inconclusive("has no output for any input: " + hint);
+    else if (review.totals.outputs == 0)
+        review.set_inconclusive("has no committed output");
+    if (review.flow.in_key_order)
+        check_output_order(review);
+}
+
+}  // namespace
+
+FlowChecker::FlowChecker(Application const& application) : drain_(application.drain)
+{
+    auto const stream_of = [&](FlowEndpoint const& endpoint) {
+        for (std::size_t i = 0; i < streams_.size(); ++i)
+            if (streams_[i].endpoint() == endpoint)
+                return i;
+        streams_.emplace_back(endpoint);
+        return streams_.size() - 1;
+    };
+    for (Flow const& flow : application.flows)
+        flows_.push_back({flow, stream_of(flow.input), stream_of(flow.output)});
+}
+
+void FlowChecker::see(Context const& context, Observation const& observation)
+{
+    for (ItemStream& stream : streams_)
+        stream.see(context, observation);
+    programs_.commits.see(context, observation);
+}
+
+void FlowChecker::on_batch(Context const& context, std::string const& topic,
+                           ClientBatch const& parsed)
+{
+    if (!parsed.batch || topic.empty())
+        return;
+    programs_.writers[topic].insert(context.origin.client);
+    for (ItemStream& stream : streams_)
+        if (stream.endpoint().topic == topic)
+            stream.on_sent(context, *parsed.batch);
+}
+
+void FlowChecker::on_dispatched(Context const& context, Message const& request)
+{
+    if (get_if<kafka::FetchRequest>(&request) != nullptr ||
+        get_if<kafka::ShareFetchRequest>(&request) != nullptr)
+        programs_.consumers.insert(context.origin.client);
+    else if (!flows_.empty())
+        programs_.commits.on_dispatched(context, request);
+}
+
+void FlowChecker::on_response(Context const& context, Message const& request,
+                              Message const& response)
+{
+    for (ItemStream& stream : streams_)
+        if (stream.is_topic())
+            stream.on_response(context, request, response);
+}
+
+void FlowChecker::on_program_line(Context const& context, std::string_view line)
+{
+    for (ItemStream& stream : streams_)
+        if (!stream.is_topic())
+            stream.on_line(context, without_ansi_sequences(line));
+}
+
+void FlowChecker::on_drain(Context const& context) { programs_.drain_start = context.now; }
+
+void FlowChecker::on_drain_end(Context const& context)
+{
+    programs_.drain_end = context.now;
+    programs_.were_stopped = !running_.empty() || context.now >= programs_.drain_start + drain_;
+}
+
+bool FlowChecker::expects_outputs() const
+{
+    return std::any_of(flows_.begin(), flows_.end(), [](TrackedFlow const& one) {
+        return one.flow.delivery != Flow::Delivery::at_most_once;
+    });
+}
+
+FlowItem const* FlowChecker::oldest_waiting_input(TrackedFlow const& tracked) const
+{
+    ItemStream const& input = streams_[tracked.input];
+    ItemStream const& output = streams_[tracked.output];
+    std::uint64_t const elections = input.elections() + output.elections();
+    if (std::exchange(tracked.elections, elections) != elections)
+        tracked.settled_inputs = 0;
+    for (; tracked.settled_inputs < input.items().size(); ++tracked.settled_inputs) {
+        FlowItem const& item = input.items()[tracked.settled_inputs];
+        if (!item.id.empty() && item.state != FlowItem::State::aborted &&
+            item.state != FlowItem::State::lost && !item.was_compacted &&
+            output.first_committed(item.id) == nullptr)
+            return &item;
+    }
+    return nullptr;
+}
+
+bool FlowChecker::has_caught_up(TrackedFlow const& tracked, sim::Instant now) const
+{
+    ItemStream const& input = streams_[tracked.input];
+    if (tracked.flow.delivery == Flow::Delivery::at_most_once || input.items().empty())
+        return true;
+    FlowItem const* const waiting = oldest_waiting_input(tracked);
+    FlowItem const& newest = input.items().back();
+    if (newest.written.time + flow_source_pause <= now)
+        return waiting == nullptr;
+    // Stopping a producer only when its buffer is empty would hide a missing flush.
+    if (waiting == nullptr)
+        return tracked.buffer_expected_until <= now;
+    if (waiting->is_line() && !programs_.consumers.contains(waiting->client) &&
+        waiting->written.time + flow_source_pause > now) {
+        tracked.buffer_expected_until = now + flow_buffer_wait;
+        return true;
+    }
+    return programs_.drain_start + 2 * flow_in_flight_time <= now &&
+           waiting->written.time + flow_in_flight_time > now;
+}
+
+bool FlowChecker::has_caught_up(sim::Instant now) const
+{
+    return std::all_of(flows_.begin(), flows_.end(),
+                       [&](TrackedFlow const& tracked) { return has_caught_up(tracked, now); });
+}
+
+bool FlowChecker::has_stages() const
+{
+    return std::any_of(flows_.begin(), flows_.end(), [&](TrackedFlow const& tracked) {
+        return !programs_.third_topic(tracked.flow).empty();
+    });
+}
+
+sim::Instant FlowChecker::last_output_line() const
+{
+    sim::Instant last{};
+    for (TrackedFlow const& tracked : flows_)
+        if (ItemStream const& output = streams_[tracked.output];
+            streams_[tracked.input].is_topic() && !output.is_topic() && !output.items().empty())
+            last = std::max(last, output.items().back().written.time);
+    return last;
+}
+
+std::set<std::string> FlowChecker::input_topics() const
+{
+    std::set<std::string> topics;
+    for (TrackedFlow const& tracked : flows_)
+        if (streams_[tracked.input].is_topic())
+            topics.insert(tracked.flow.input.topic);
+    return topics;
+}
+
+void FlowChecker::finish(Names const& names, Findings& findings) const
+{
+    totals_.clear();
+    inconclusive_reason_.clear();
+    for (TrackedFlow const& tracked : flows_) {
+        std::vector<ItemStream const*> sources;
+        for (TrackedFlow const& other : flows_)
+            if (other.output == tracked.output &&
+                std::count(sources.begin(), sources.end(), &streams_[other.input]) == 0)
+                sources.push_back(&streams_[other.input]);
+        FlowReview review{tracked.flow,
+                          streams_[tracked.input],
+                          streams_[tracked.output],
+                          std::move(sources),
+                          programs_,
+                          names,
+                          findings};
+        review_flow(review);
+        totals_.push_back(review.totals);
+        if (inconclusive_reason_.empty())
+            inconclusive_reason_ = review.inconclusive_reason;
+    }
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,75 @@
+// Checks the scenario's flows: each input yields its output as often as declared, and in key order.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/base/process/message.h"
+#include "model/base/record_bytes/client_batch.h"
+#include "model/scenario/application.h"
+#include "model/serving/application/flows/item_stream.h"
+#include "model/serving/application/flows/program_activity.h"
+#include "model/serving/observer/findings.h"
+#include "model/serving/observer/observer_context.h"
+
+namespace odradek::kafka::wire {
+
+// The functions correspond to those of ClientObserver.
+class FlowChecker {
+public:
+    using Context = ObserverContext;
+
+    explicit FlowChecker(Application const& application);
+
+    void see(Context const& context, Observation const& observation);
+    // After the batch has been identified.
+    void on_batch(Context const& context, std::string const& topic, ClientBatch const& parsed);
+    void on_dispatched(Context const& context, Message const& request);
+    void on_response(Context const& context, Message const& request, Message const& response);
+    void on_program_started(Context const& context) { running_.insert(context.origin.client); }
+    void on_program_ended(Context const& context) { running_.erase(context.origin.client); }
+    void on_program_line(Context const& context, std::string_view line);
+    void on_drain(Context const& context);
+    void on_drain_end(Context const& context);
+
+    // False if every flow is at-most-once: then has_caught_up() says nothing about the programs.
+    bool expects_outputs() const;
+    // Every required output exists, except for the latest inputs of a source that keeps running.
+    bool has_caught_up(sim::Instant now) const;
+    bool has_stages() const;  // A flow has a ProgramActivity::third_topic().
+    // Of the flows whose input is a topic.
+    sim::Instant last_output_line() const;
+    std::set<std::string> input_topics() const;
+
+    void finish(Names const& names, Findings& findings) const;
+    // These two follow finish().
+    void describe(ExternalResult& external) const { external.flows = totals_; }
+    std::string inconclusive_reason() const { return inconclusive_reason_; }
+
+private:
+    struct TrackedFlow {
+        Flow flow;
+        std::size_t input{0};  // These two are indexes into streams_.
+        std::size_t output{0};
+        // The number of leading inputs that wait for nothing, valid until the next election.
+        mutable std::size_t settled_inputs{0};
+        mutable std::uint64_t elections{0};
+        mutable sim::Instant buffer_expected_until{};
+    };
+
+    FlowItem const* oldest_waiting_input(TrackedFlow const& tracked) const;
+    bool has_caught_up(TrackedFlow const& tracked, sim::Instant now) const;
+
+    sim::Duration drain_;
+    std::vector<ItemStream> streams_;
+    std::vector<TrackedFlow> flows_;
+    ProgramActivity programs_;
+    std::set<std::uint32_t> running_;
+    mutable std::vector<FlowTotals> totals_;
+    mutable std::string inconclusive_reason_;
+};
+
+}  // namespace odradek::kafka::wire

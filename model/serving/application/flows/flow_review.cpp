@@ -1,0 +1,95 @@
+#include "model/serving/application/flows/flow_review.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/serving/programs/program_text.h"
+
+namespace odradek::kafka::wire {
+
+std::string flow_time_text(sim::Instant time) { return check::to_ms(time - sim::Instant{}); }
+std::string flow_id_text(std::string const& id) { return printable_line(id, 64); }
+
+std::string FlowReview::name(FlowItem const& item) const
+{
+    return flow_id_text(flow.name) + " " + flow_id_text(item.id);
+}
+
+std::string FlowReview::place(FlowItem const& item) const
+{
+    return item.is_line()
+               ? fmt::format("the line `{}`", item.sample)
+               : fmt::format("{} offset {}", names.partition(item.partition), item.offset.value);
+}
+
+std::string FlowReview::origin(FlowItem const& item) const
+{
+    return fmt::format("{} at {} ({})", place(item), flow_time_text(item.written.time),
+                       names.client(item.client));
+}
+
+std::string FlowReview::list(Items const& items) const
+{
+    std::size_t const shown = std::min<std::size_t>(items.size(), 5);
+    std::string text = name(*items.front());
+    for (std::size_t i = 1; i < shown; ++i)
+        text += ", " + flow_id_text(items[i]->id);
+    return shown == items.size() ? text : fmt::format("{} and {} more", text, items.size() - shown);
+}
+
+std::string FlowReview::output_verb() const
+{
+    std::string const& line = flow.output.line;
+    std::string const word = line.substr(0, line.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
+    return word.ends_with("ed") && line.starts_with(word + " {id}") ? word : "";
+}
+
+std::string FlowReview::mismatch_hint() const
+{
+    if (output.by_id().empty())
+        return output.why_empty();
+    if (input.by_id().empty())
+        return input.why_empty();
+    for (auto const& [id, indexes] : output.by_id())
+        if (input.by_id().contains(id))
+            return {};
+    return fmt::format("no ID occurs at both ends of the flow; input IDs look like `{}`, and "
+                       "output IDs like `{}`",
+                       flow_id_text(input.by_id().begin()->first),
+                       flow_id_text(output.by_id().begin()->first));
+}
+
+check::Violation FlowReview::violation(Items const& items, check::Moment at, std::string what) const
+{
+    if (items.size() > 1)
+        what += fmt::format("; {} IDs are affected: {}", items.size(), list(items));
+    if (std::string const hint = mismatch_hint(); !hint.empty())
+        what += "; hint: " + hint;
+    return check::violation_of(items.front()->partition, at, items.size(), std::move(what));
+}
+
+// Verdicts keeps one violation per invariant and partition, which must name every failed flow.
+void FlowReview::report(LawId invariant, check::Violation found) const
+{
+    if (check::Violation* const earlier = findings.verdicts.find(invariant, found.partition)) {
+        earlier->what += "; in another flow, " + found.what;
+        earlier->missing.insert(earlier->missing.end(), found.missing.begin(), found.missing.end());
+    }
+    findings.verdicts.violated(invariant, std::move(found));
+}
+
+void FlowReview::notice(char const* notice_name, char const* what, Items const& items) const
+{
+    if (!items.empty())
+        findings.notice(notice_name, flow_id_text(flow.name),
+                        fmt::format("{}: {}", what, list(items)));
+}
+
+void FlowReview::set_inconclusive(std::string const& reason)
+{
+    if (inconclusive_reason.empty())
+        inconclusive_reason = fmt::format("the flow \"{}\" {}", flow_id_text(flow.name), reason);
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,46 @@
+// The evidence and the results of one flow at the end of a run, and the wording of its messages.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/serving/application/flows/item_stream.h"
+#include "model/serving/application/flows/program_activity.h"
+#include "model/serving/observer/findings.h"
+
+namespace odradek::kafka::wire {
+
+struct FlowReview {
+    using Items = std::vector<FlowItem const*>;
+
+    Flow const& flow;
+    ItemStream const& input;
+    ItemStream const& output;
+    std::vector<ItemStream const*> sources;  // The distinct inputs of all flows with this output.
+    ProgramActivity const& programs;
+    Names const& names;
+    Findings& findings;
+    FlowTotals totals{};
+    std::string inconclusive_reason{};
+
+    std::string name(FlowItem const& item) const;    // "order 412"
+    std::string place(FlowItem const& item) const;   // "orders-1 offset 137", "the line `...`"
+    std::string origin(FlowItem const& item) const;  // The place, the time and the writer.
+    std::string list(Items const& items) const;      // "order 412, 413, 414, 415, 416 and 3 more"
+    // "billed" for the output "billed {id}". Empty if the output suggests no verb.
+    std::string output_verb() const;
+    // Empty if an output matches an input, or if no mistake in the flow is apparent.
+    std::string mismatch_hint() const;
+
+    // `what` describes the first of the items.
+    check::Violation violation(Items const& items, check::Moment at, std::string what) const;
+    void report(LawId invariant, check::Violation found) const;
+    // Does nothing if there are no items.
+    void notice(char const* notice_name, char const* what, Items const& items) const;
+    void set_inconclusive(std::string const& reason);  // The first reason is kept.
+};
+
+std::string flow_time_text(sim::Instant time);
+std::string flow_id_text(std::string const& id);
+
+}  // namespace odradek::kafka::wire

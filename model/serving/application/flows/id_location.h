@@ -1,0 +1,30 @@
+// Reads the ID of a flow's item from a record. IDs are text, so 412 and "412" are the same ID.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/base/record/record.h"
+#include "model/base/record_bytes/batch_reader.h"
+
+namespace odradek::kafka::wire {
+
+class IdLocation {
+public:
+    // A validated FlowEndpoint::id.
+    explicit IdLocation(std::string location);
+
+    std::string read(RecordInFile const& record) const;  // Empty if the record has no ID there.
+    bool is_in_value() const { return location_ == "value" || location_.starts_with("json:"); }
+
+private:
+    std::string location_;
+    std::vector<std::string> json_path_;
+};
+
+// The offsets, keys, values and headers of a producer's batch.
+std::vector<RecordInFile> producer_records(RecordBatch const& batch);
+// The start of the key and the value, and the header names, as printable text.
+std::string record_sample(RecordInFile const& record);
+
+}  // namespace odradek::kafka::wire

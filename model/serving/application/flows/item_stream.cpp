@@ -1,0 +1,187 @@
+#include "model/serving/application/flows/item_stream.h"
+
+#include <fmt/format.h>
+
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/messages/share_fetch.h"
+#include "model/base/observations/controller.h"
+#include "model/serving/programs/program_text.h"
+#include "sim/trace/digest.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr std::size_t line_sample_bytes = 200;
+
+// An ID or a key may be as large as a record.
+std::string bounded_identifier(std::string const& text)
+{
+    constexpr std::size_t kept = 100;
+    if (text.size() <= kept)
+        return text;
+    sim::Digest digest;
+    digest.add(text);
+    return text.substr(0, kept) + digest.text();
+}
+
+}  // namespace
+
+void ItemStream::add(FlowItem item)
+{
+    if (is_full())
+        return;
+    item.id = bounded_identifier(item.id);
+    if (item.key)
+        item.key = bounded_identifier(*item.key);
+    if (!item.id.empty())
+        by_id_[item.id].push_back(items_.size());
+    items_.push_back(item);  // A copy has no spare capacity.
+}
+
+void ItemStream::on_line(ObserverContext const& context, std::string_view line)
+{
+    for (LinePattern::Match& match : pattern_.find_all(line))
+        add({.id = std::move(match.id),
+             .key = std::move(match.key),
+             .written = {context.now, context.event},
+             .client = context.origin.client,
+             .sample = printable_line(line, line_sample_bytes),
+             .state = FlowItem::State::committed,
+             .readable = context.now});
+    if (items_.empty() && (unmatched_line_.empty() || pattern_.resembles(line)))
+        unmatched_line_ = printable_line(line, line_sample_bytes);
+}
+
+void ItemStream::on_appended(ObserverContext const& context, RecordsAppended const& appended)
+{
+    RecordBatch const& batch = *appended.batch;
+    PartitionHistory& history = partitions_[appended.partition];
+    if (!appended.as_leader)
+        return history.on_replicated(appended.broker, batch);
+    std::size_t const first = items_.size();
+    if (batch.from_producer() && !batch.control)
+        for (RecordInFile const& record : producer_records(batch)) {
+            std::string const id = location_.read(record);
+            add({.id = id,
+                 .key = record.key,
+                 .written = {context.now, context.event},
+                 .client = context.names.process_of(batch.client),
+                 .sample = id.empty() ? record_sample(record) : "",
+                 .partition = appended.partition,
+                 .offset = Offset{record.offset},
+                 .is_tombstone = !record.value && location_.is_in_value()});
+        }
+    history.on_leader_append({items_, context.now}, appended, first);
+}
+
+void ItemStream::see(ObserverContext const& context, Observation const& observation)
+{
+    if (!is_topic() || is_full())
+        return;
+    PartitionHistory::Context const log{items_, context.now};
+    if (auto const* const appended = of_topic<RecordsAppended>(observation)) {
+        on_appended(context, *appended);
+    } else if (auto const* const moved = of_topic<HighWatermarkAdvanced>(observation)) {
+        partitions_[moved->partition].on_high_watermark(log, *moved);
+    } else if (auto const* const leader = of_topic<BecameLeader>(observation)) {
+        partitions_[leader->partition].on_elected(log, *leader);
+        ++elections_;
+    } else if (auto const* const loaded = of_topic<LogRecovered>(observation)) {
+        if (!loaded->batches.empty())
+            partitions_[loaded->partition].on_replicated(loaded->broker, *loaded->batches.back());
+    } else if (auto const* const raised = of_topic<LogStartRaised>(observation)) {
+        partitions_[raised->partition].on_deleted(log, raised->to);
+    } else if (auto const* const segment = of_topic<SegmentDeleted>(observation)) {
+        partitions_[segment->partition].on_deleted(log, segment->to);
+    } else if (auto const* const compacted = of_topic<LogCompacted>(observation)) {
+        partitions_[compacted->partition].on_compacted(log, *compacted);
+    } else if (auto const* const created = get_if<TopicCreated>(&observation)) {
+        if (created->name == endpoint_.topic)
+            topics_.insert(created->topic);
+    } else if (auto const* const deleted = get_if<TopicDeleted>(&observation)) {
+        for (auto& [partition, history] : partitions_)
+            if (partition.topic == deleted->topic)
+                history.on_deleted(log, Offset{INT64_MAX});
+    }
+}
+
+void ItemStream::on_sent(ObserverContext const& context, RecordBatch const& batch)
+{
+    if (sent_ids_.size() >= max_items)
+        return;
+    check::BatchIdentity const identity(batch);
+    Send const send{{context.now, context.event}, context.origin.client};
+    if (sends_.insert_or_assign(identity, send).second)
+        for (RecordInFile const& record : producer_records(*batch.stamped(Offset{0}, Epoch{0})))
+            sent_ids_[bounded_identifier(location_.read(record))] = identity;
+}
+
+void ItemStream::on_response(ObserverContext const& context, Message const& request,
+                             Message const& response)
+{
+    if (auto const* const fetched = get_if<kafka::FetchResponse>(&response)) {
+        for (FetchPartitionResponse const& part : fetched->partitions)
+            if (auto const known = partitions_.find(part.partition); known != partitions_.end())
+                for (BatchRef const& batch : part.batches)
+                    known->second.on_fetched({items_, context.now}, *batch);
+    } else if (auto const* const shared = get_if<kafka::ShareFetchResponse>(&response)) {
+        for (ShareFetchPartitionResponse const& part : shared->partitions)
+            if (auto const known = partitions_.find(part.partition); known != partitions_.end())
+                for (BatchRef const& batch : part.batches)
+                    known->second.on_fetched({items_, context.now}, *batch);
+    } else if (auto const* const produced = get_if<kafka::ProduceResponse>(&response)) {
+        std::map<TopicPartition, std::optional<Error>> errors;
+        for (ProducePartitionResponse const& part : produced->partitions)
+            errors[part.partition] = part.error;
+        for (ProducePartition const& part : get<kafka::ProduceRequest>(request).partitions)
+            if (auto const sent = sends_.find(check::BatchIdentity(*part.batch));
+                sent != sends_.end())
+                sent->second = {
+                    {context.now, context.event}, context.origin.client, errors[part.partition]};
+    }
+}
+
+std::vector<FlowItem const*> ItemStream::with_id(std::string const& id) const
+{
+    std::vector<FlowItem const*> found;
+    if (auto const known = by_id_.find(id); known != by_id_.end())
+        for (std::size_t const index : known->second)
+            found.push_back(&items_[index]);
+    return found;
+}
+
+FlowItem const* ItemStream::first_committed(std::string const& id) const
+{
+    if (auto const known = by_id_.find(id); known != by_id_.end())
+        for (std::size_t const index : known->second)
+            if (items_[index].is_committed())
+                return &items_[index];
+    return nullptr;
+}
+
+ItemStream::Send const* ItemStream::last_send(std::string const& id) const
+{
+    auto const known = sent_ids_.find(id);
+    return known != sent_ids_.end() ? &sends_.at(known->second) : nullptr;
+}
+
+std::string ItemStream::why_empty() const
+{
+    if (!is_topic() && unmatched_line_.empty())
+        return "the programs printed nothing; they must flush their output after each line";
+    if (!is_topic())
+        return fmt::format("the pattern `{}` never matched; compare it with the line `{}`",
+                           printable_line(endpoint_.line, line_sample_bytes), unmatched_line_);
+    if (topics_.empty())
+        return fmt::format("the topic {} was never created; check its name", endpoint_.topic);
+    if (items_.empty())
+        return fmt::format("nothing was written to {}", endpoint_.topic);
+    return fmt::format("no record of {} has an ID at `{}`; compare that location with the first "
+                       "record, which has {}",
+                       endpoint_.topic, printable_line(endpoint_.id, line_sample_bytes),
+                       items_.front().sample);
+}
+
+}  // namespace odradek::kafka::wire

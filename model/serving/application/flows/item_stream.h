@@ -1,0 +1,79 @@
+// Collects the items at one end of a flow: the records of a topic, or the lines with a pattern.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/base/process/message.h"
+#include "model/check/replication/ledger.h"
+#include "model/scenario/application.h"
+#include "model/serving/application/flows/id_location.h"
+#include "model/serving/application/flows/line_pattern.h"
+#include "model/serving/application/flows/partition_history.h"
+#include "model/serving/observer/observer_context.h"
+
+namespace odradek::kafka::wire {
+
+class ItemStream {
+public:
+    static constexpr std::size_t max_items = 1'000'000;
+
+    // A program's latest attempt to produce a record.
+    struct Send {
+        check::Moment at;
+        std::uint32_t client{0};
+        std::optional<Error> response{};
+    };
+
+    explicit ItemStream(FlowEndpoint const& endpoint)
+        : endpoint_(endpoint), location_(endpoint.id), pattern_(endpoint.line)
+    {
+    }
+
+    void see(ObserverContext const& context, Observation const& observation);
+    void on_line(ObserverContext const& context, std::string_view line);
+    void on_sent(ObserverContext const& context, RecordBatch const& batch);
+    void on_response(ObserverContext const& context, Message const& request,
+                     Message const& response);
+
+    FlowEndpoint const& endpoint() const { return endpoint_; }
+    bool is_topic() const { return endpoint_.line.empty(); }
+    std::vector<FlowItem> const& items() const { return items_; }  // In the order of writing.
+    std::map<std::string, std::vector<std::size_t>> const& by_id() const { return by_id_; }
+    std::vector<FlowItem const*> with_id(std::string const& id) const;
+    FlowItem const* first_committed(std::string const& id) const;  // Or null.
+    Send const* last_send(std::string const& id) const;            // Or null.
+    bool is_full() const { return items_.size() >= max_items; }
+    // Only an election can undo a commit, an abort or a loss.
+    std::uint64_t elections() const { return elections_; }
+    // The likely reason why no item has an ID.
+    std::string why_empty() const;
+
+private:
+    void add(FlowItem item);
+    void on_appended(ObserverContext const& context, RecordsAppended const& appended);
+    // Null unless the observation has this type and concerns this topic.
+    template <class Event>
+    Event const* of_topic(Observation const& observation) const
+    {
+        auto const* const event = get_if<Event>(&observation);
+        return event != nullptr && topics_.contains(event->partition.topic) ? event : nullptr;
+    }
+
+    FlowEndpoint endpoint_;
+    IdLocation location_;
+    LinePattern pattern_;
+    std::vector<FlowItem> items_;
+    std::map<std::string, std::vector<std::size_t>> by_id_;
+    std::set<TopicId> topics_;  // Several, if the topic was created again.
+    std::map<TopicPartition, PartitionHistory> partitions_;
+    std::uint64_t elections_{0};
+    std::map<std::string, check::BatchIdentity> sent_ids_;
+    std::map<check::BatchIdentity, Send> sends_;
+    std::string unmatched_line_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,214 @@
+#include "model/serving/application/flows/missing_outputs.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+// Longer than the default session timeout and the rebalance that follows it.
+constexpr sim::Duration flow_stall_time{60'000'000'000};
+
+enum class InputFate : std::uint8_t { missing, compacted, deleted, late, unreadable, behind };
+
+// Decides why an input has no output.
+class InputClassifier {
+public:
+    explicit InputClassifier(FlowReview const& review) : review_(review)
+    {
+        ProgramActivity const& programs = review.programs;
+        late_after_ =
+            programs.drain_end -
+            std::min(flow_in_flight_time, (programs.drain_end - programs.drain_start) / 2);
+        bool has_queue = false;  // Such as an inbox in a file.
+        sim::Instant progress = programs.drain_start;
+        for (auto const& [id, indexes] : review.input.by_id()) {
+            FlowItem const* const input = review.input.first_committed(id);
+            FlowItem const* const output = review.output.first_committed(id);
+            if (input == nullptr || output == nullptr)
+                continue;
+            crosses_instances_ |= indexes.size() == 1 && input->client != output->client;
+            if (auto const* const commit = programs.commits.passing(*input).commit)
+                has_queue |= std::max(commit->at.time, programs.drain_start) + flow_in_flight_time <
+                             output->written.time;
+            // Keeping up with new inputs is no progress on the old ones.
+            if (input->written.time <= programs.drain_start ||
+                !review.names.is_external(input->client) ||
+                input->written.time + flow_in_flight_time < output->written.time)
+                progress = std::max(progress, output->written.time);
+        }
+        needs_time_ = programs.were_stopped && progress + flow_stall_time > programs.drain_end;
+        may_follow_commit_ =
+            (has_queue && needs_time_) || !programs.third_topic(review.flow).empty();
+    }
+
+    InputFate fate_of(FlowItem const& input) const
+    {
+        ProgramActivity const& programs = review_.programs;
+        auto const passing = programs.commits.passing(input);
+        bool const is_passed = passing.commit != nullptr && passing.by_all_groups;
+        if (input.removed <= (is_passed ? passing.commit->at.time : programs.drain_end))
+            return input.was_compacted ? InputFate::compacted : InputFate::deleted;
+        // Nothing would deliver these inputs again, so they are due even during the shutdown.
+        bool const is_own_promise = input.is_line() && !crosses_instances_ &&
+                                    !programs.consumers.contains(input.client) &&
+                                    programs.third_topic(review_.flow, input.client).empty();
+        if (is_own_promise || (is_passed && !may_follow_commit_))
+            return InputFate::missing;
+        if (!programs.were_stopped)
+            return input.readable > programs.drain_end ? InputFate::late : InputFate::missing;
+        if (input.written.time > late_after_)
+            return InputFate::late;
+        if (input.readable > late_after_)
+            return InputFate::unreadable;
+        return needs_time_ ? InputFate::behind : InputFate::missing;
+    }
+
+private:
+    FlowReview const& review_;
+    sim::Instant late_after_;
+    bool may_follow_commit_{false};  // An output may still come after its input was committed.
+    bool crosses_instances_{false};
+    bool needs_time_{false};
+};
+
+// The moment is empty if no program tried to write the output.
+check::Proof describe_absent_output(FlowReview const& review, std::string const& id)
+{
+    using State = FlowItem::State;
+    if (!review.output.is_topic())
+        return {{},
+                fmt::format("no program printed `{}` with this ID",
+                            flow_id_text(review.flow.output.line))};
+    if (auto const written = review.output.with_id(id); !written.empty()) {
+        FlowItem const& last = *written.back();
+        char const* const fate =
+            last.state == State::aborted          ? "is in an aborted transaction"
+            : last.state == State::in_transaction ? "is in a transaction that is still open"
+            : last.state == State::lost           ? "was lost by Kafka when the log was truncated"
+                                                  : "is still above the high watermark";
+        return {last.written, fmt::format("its output, {}, {}", review.origin(last), fate)};
+    }
+    std::string const& topic = review.flow.output.topic;
+    ItemStream::Send const* const send = review.output.last_send(id);
+    if (send == nullptr)
+        return {{}, fmt::format("{} has no record with this ID", topic)};
+    std::string fate = "was sent without reaching the log";
+    if (send->response == Error::none)
+        fate = "was acknowledged without being written";
+    else if (send->response)
+        fate = fmt::format("was refused with {}", to_string(*send->response));
+    return {send->at,
+            fmt::format("its output to {} {} at {} ({}) and was not sent again", topic, fate,
+                        flow_time_text(send->at.time), review.names.client(send->client))};
+}
+
+// The first clause of the message, and the last thing that happened to the input.
+check::Proof describe_unanswered_input(FlowReview const& review, FlowItem const& input)
+{
+    std::string const verb = review.output_verb();
+    if (auto const* const commit = review.programs.commits.passing(input).commit)
+        return {
+            commit->at,
+            fmt::format("was committed {}: group {} committed {} offset {} at {}{}",
+                        verb.empty() ? "without an output" : "and never " + verb,
+                        flow_id_text(commit->group), review.names.partition(input.partition),
+                        commit->offset.value, flow_time_text(commit->at.time),
+                        commit->client ? " (" + review.names.client(*commit->client) + ")" : "")};
+    std::string const lacks = verb.empty() ? "has no output" : "was never " + verb;
+    if (input.is_line())
+        return {input.written, fmt::format("{}: its input is {}", lacks, review.origin(input))};
+    return {input.written,
+            fmt::format("{}: {} was readable from {} and {} when {} at {}",
+                        input.was_fetched ? lacks : "was never reached", review.place(input),
+                        flow_time_text(input.readable),
+                        input.was_fetched ? "fetched, though not committed," : "still unfetched",
+                        review.programs.were_stopped ? "the drain phase ended"
+                                                     : "the last program exited",
+                        flow_time_text(review.programs.drain_end))};
+}
+
+// Names a way in which a correct program may differ from the declared flow, if one is apparent.
+std::string missing_output_hint(FlowReview const& review, FlowReview::Items const& inputs)
+{
+    constexpr std::uint64_t inputs_per_filtered_input = 5;
+    if (!inputs.front()->was_fetched)
+        return "; hint: no program fetched it, so check auto.offset.reset and any seek";
+    std::string const remedy = "print a line for every handled input, and use it as the output";
+    if (std::string const topic = review.programs.third_topic(review.flow); !topic.empty())
+        return fmt::format("; hint: if inputs wait in {}, increase application.drain; if it is a "
+                           "dead-letter topic, {}",
+                           flow_id_text(topic), remedy);
+    if (inputs.size() * inputs_per_filtered_input >= review.totals.inputs)
+        return "; hint: if the program filters on purpose, " + remedy;
+    return {};
+}
+
+void report_missing_outputs(FlowReview& review, FlowReview::Items const& inputs)
+{
+    FlowItem const& first = *inputs.front();
+    check::Proof const input = describe_unanswered_input(review, first);
+    check::Proof const output = describe_absent_output(review, first.id);
+    bool const is_passed = review.programs.commits.passing(first).commit != nullptr;
+    check::Violation violation =
+        review.violation(inputs, output.at.time != sim::Instant{} ? output.at : input.at,
+                         fmt::format("{} {}, {} {}", review.name(first), input.what,
+                                     is_passed || first.is_line() ? "but" : "and", output.what));
+    if (is_passed && output.at.time == sim::Instant{} && review.mismatch_hint().empty())
+        violation.what += missing_output_hint(review, inputs);
+    if (!first.is_line())
+        violation.missing.push_back(
+            {review.name(first), first.offset,
+             first.key ? std::optional{flow_id_text(*first.key)} : std::nullopt});
+    review.report(law("output-missing"), std::move(violation));
+}
+
+}  // namespace
+
+void check_missing_outputs(FlowReview& review)
+{
+    if (review.programs.drain_end == sim::Instant::never())
+        return;
+    InputClassifier const classifier(review);
+    std::map<InputFate, FlowReview::Items> inputs;
+    std::set<std::pair<InputFate, std::string_view>> listed;
+    for (FlowItem const& input : review.input.items()) {
+        if (!input.is_committed() || input.id.empty() ||
+            review.output.first_committed(input.id) != nullptr)
+            continue;
+        if (InputFate const fate = classifier.fate_of(input); listed.emplace(fate, input.id).second)
+            inputs[fate].push_back(&input);
+    }
+    review.totals.missing = inputs[InputFate::missing].size();
+    if (review.flow.delivery == Flow::Delivery::at_most_once)
+        return review.notice("flow-inputs-dropped",
+                             "inputs have no output, which at-most-once allows",
+                             inputs[InputFate::missing]);
+    review.findings.verdicts.exercised(law("output-missing"), review.totals.inputs);
+    if (review.totals.missing != 0)
+        report_missing_outputs(review, inputs[InputFate::missing]);
+    review.notice("flow-inputs-late",
+                  "inputs that appeared around the final shutdown need no output",
+                  inputs[InputFate::late]);
+    review.notice("flow-inputs-compacted", "inputs that compaction removed need no output",
+                  inputs[InputFate::compacted]);
+    auto const undecided = [&](InputFate fate, char const* problem, char const* remedy) {
+        if (inputs[fate].empty())
+            return;
+        std::string const hint = review.mismatch_hint();
+        review.set_inconclusive(fmt::format("{} ({}); {}{}", problem, review.list(inputs[fate]),
+                                            remedy, hint.empty() ? "" : "; hint: " + hint));
+    };
+    undecided(InputFate::behind,
+              "was still behind at the end of the drain phase, and had not stalled for 60 s",
+              "increase application.drain or lower the input rate");
+    undecided(InputFate::unreadable,
+              "has inputs that an open transaction or slow replication kept unreadable",
+              "increase application.drain");
+    undecided(InputFate::deleted, "has inputs that Kafka deleted before they were processed",
+              "retain the input records for longer");
+}
+
+}  // namespace odradek::kafka::wire

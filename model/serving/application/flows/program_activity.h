@@ -1,0 +1,58 @@
+// The commits, reads and writes of the programs, which tell a lost input from an unfinished one.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/base/process/message.h"
+#include "model/scenario/application.h"
+#include "model/serving/application/flows/flow_item.h"
+#include "model/serving/observer/observer_context.h"
+
+namespace odradek::kafka::wire {
+
+class GroupCommits {
+public:
+    struct Commit {
+        std::string group;
+        Offset offset;
+        check::Moment at;
+        std::optional<std::uint32_t> client;  // Empty if no program requested it.
+    };
+    // Considers the groups for which programs commit offsets of the record's topic.
+    struct Passing {
+        Commit const* commit{nullptr};  // That moved the last of them past the record.
+        bool by_all_groups{false};
+    };
+
+    void on_dispatched(ObserverContext const& context, Message const& request);
+    void see(ObserverContext const& context, Observation const& observation);
+    Passing passing(FlowItem const& record) const;
+
+private:
+    struct Position {
+        std::map<Offset, std::uint32_t> requesters;
+        std::map<Offset, Commit> commits;  // By the end of the offsets that each one passed.
+    };
+
+    std::map<TopicId, std::map<std::string, std::map<std::int32_t, Position>>> positions_;
+};
+
+struct ProgramActivity {
+    GroupCommits commits;
+    std::set<std::uint32_t> consumers;  // The instances that have sent a Fetch request.
+    std::map<std::string, std::set<std::uint32_t>> writers;  // The instances, by topic.
+    sim::Instant drain_start{sim::Instant::never()};
+    sim::Instant drain_end{sim::Instant::never()};  // Never, if the run was cut short.
+    bool were_stopped{false};                       // Otherwise they had all exited by then.
+
+    // A topic outside the flow that this instance (or any) writes, or an empty string. An item may
+    // be waiting there for a later stage, or in a changelog.
+    std::string third_topic(Flow const& flow, std::optional<std::uint32_t> writer = {}) const;
+};
+
+}  // namespace odradek::kafka::wire

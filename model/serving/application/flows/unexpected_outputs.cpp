@@ -1,0 +1,155 @@
+#include "model/serving/application/flows/unexpected_outputs.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+std::size_t permitted_outputs(FlowReview const& review, std::string const& id)
+{
+    // Not the sum: the sources may be successive stages of one item.
+    std::size_t most = 0;
+    for (ItemStream const* const source : review.sources) {
+        std::size_t count = 0;
+        for (FlowItem const* const input : source->with_id(id))
+            count += input->permits_output() ? 1 : 0;
+        most = std::max(most, count);
+    }
+    return most;
+}
+
+FlowReview::Items committed_outputs(FlowReview const& review, std::string const& id)
+{
+    FlowReview::Items outputs = review.output.with_id(id);
+    std::erase_if(outputs, [](FlowItem const* item) { return !item->is_committed(); });
+    return outputs;
+}
+
+// Empty unless a program has fetched an uncommitted input with this ID.
+std::string dirty_read_clause(FlowReview const& review, std::string const& id)
+{
+    for (FlowItem const* const input : review.input.with_id(id))
+        if (input->was_fetched && !input->permits_output())
+            return fmt::format("; {} has this ID in an {} transaction, which only "
+                               "isolation.level=read_committed hides",
+                               review.place(*input),
+                               input->state == FlowItem::State::aborted ? "aborted" : "open");
+    return {};
+}
+
+// The items must belong to one stream, whose vector has them in this order.
+void sort_as_written(FlowReview::Items& items) { std::sort(items.begin(), items.end()); }
+
+}  // namespace
+
+void check_duplicated_outputs(FlowReview& review)
+{
+    FlowReview::Items excess;
+    for (auto const& [id, indexes] : review.output.by_id()) {
+        FlowReview::Items const outputs = committed_outputs(review, id);
+        std::size_t const permitted = permitted_outputs(review, id);
+        // The ID may belong to another flow with this output, or violate output-without-input.
+        bool const is_own =
+            permitted == 0 ? !review.input.is_topic() : review.input.by_id().contains(id);
+        if (std::size_t const limit = std::max<std::size_t>(permitted, 1);
+            is_own && outputs.size() > limit)
+            excess.push_back(outputs[limit]);
+    }
+    review.totals.duplicated = excess.size();
+    if (review.flow.delivery == Flow::Delivery::at_least_once)
+        return;
+    review.findings.verdicts.exercised(law("output-duplicated"), review.totals.outputs);
+    if (excess.empty())
+        return;
+    sort_as_written(excess);
+    FlowItem const& first = *excess.front();
+    FlowReview::Items const outputs = committed_outputs(review, first.id);
+    std::size_t const inputs = permitted_outputs(review, first.id);
+    std::string const verb = review.output_verb();
+    std::string const what = fmt::format(
+        "{} was {} {}{}: {}, and again {}{}", review.name(first), verb.empty() ? "output" : verb,
+        outputs.size() == 2 ? "twice" : fmt::format("{} times", outputs.size()),
+        inputs > 1 ? fmt::format(" for {} inputs", inputs) : "", review.origin(*outputs.front()),
+        review.origin(first), dirty_read_clause(review, first.id));
+    review.report(law("output-duplicated"), review.violation(excess, first.written, what));
+}
+
+void check_output_order(FlowReview& review)
+{
+    struct Pair {
+        FlowItem const* input;
+        FlowItem const* output;
+    };
+    std::map<std::tuple<TopicPartition, std::uint32_t, std::string>, Pair> latest;
+    FlowReview::Items early;
+    std::string what;
+    std::uint64_t compared = 0;
+    for (FlowItem const& input : review.input.items()) {
+        FlowItem const* const output = review.output.first_committed(input.id);
+        // The output of a repeated input could stem from either copy.
+        if (output == nullptr || review.input.first_committed(input.id) != &input ||
+            permitted_outputs(review, input.id) != 1)
+            continue;
+        auto const& key = input.key ? input.key : output->key;
+        if (!key)
+            continue;
+        auto const [entry, is_first] = latest.try_emplace(
+            {input.partition, input.is_line() ? input.client : 0, *key}, Pair{&input, output});
+        compared += is_first ? 0 : 1;
+        Pair& before = entry->second;
+        if (before.output <= output) {
+            before = {&input, output};
+            continue;
+        }
+        if (early.empty())
+            what = fmt::format("{} overtook {}: for the key `{}`, the inputs are {} and then {}, "
+                               "but the first outputs are {} and then {}",
+                               review.name(input), review.name(*before.input), flow_id_text(*key),
+                               review.place(*before.input), review.place(input),
+                               review.origin(*output), review.origin(*before.output));
+        early.push_back(output);
+    }
+    review.findings.verdicts.exercised(law("output-reordered"), compared);
+    if (!early.empty())
+        review.report(law("output-reordered"),
+                      review.violation(early, early.front()->written, what));
+    if (compared == 0)
+        review.set_inconclusive("has keyOrder, but no two processed inputs share a key; use {key} "
+                                "in the template or the line pattern, or remove keyOrder");
+}
+
+void check_outputs_without_input(FlowReview& review)
+{
+    if (review.sources.front() != &review.input)
+        return;  // An earlier flow has checked this output.
+    FlowReview::Items unmatched;
+    for (auto const& [id, indexes] : review.output.by_id())
+        if (FlowItem const* const output = review.output.first_committed(id);
+            output != nullptr && permitted_outputs(review, id) == 0)
+            unmatched.push_back(output);
+    sort_as_written(unmatched);
+    auto const may_lack_inputs = [](ItemStream const* source) {
+        // A correct program can be killed between a write and the line that confirms it.
+        return !source->is_topic() ||
+               std::any_of(source->items().begin(), source->items().end(), [](auto const& item) {
+                   return item.id.empty() && item.is_committed() && !item.is_tombstone;
+               });
+    };
+    if (std::any_of(review.sources.begin(), review.sources.end(), may_lack_inputs))
+        return review.notice("flow-outputs-unmatched", "no input is known for some outputs",
+                             unmatched);
+    review.findings.verdicts.exercised(law("output-without-input"), review.totals.outputs);
+    if (unmatched.empty())
+        return;
+    FlowItem const& first = *unmatched.front();
+    std::string const what = fmt::format(
+        "{} has an output but no input: {} matches no committed record of {}{}", review.name(first),
+        review.origin(first), review.flow.input.topic, dirty_read_clause(review, first.id));
+    review.report(law("output-without-input"), review.violation(unmatched, first.written, what));
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,148 @@
+// The fetches, group memberships and commits of the programs. The progress checks read this state.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/groups/offset_commit.h"
+#include "model/base/process/message.h"
+#include "model/serving/application/progress/readable_records.h"
+#include "model/serving/observer/known_partitions.h"
+#include "model/serving/observer/observer_context.h"
+
+namespace odradek::kafka::wire {
+
+// A consumer that keeps up commits a record within this time. It exceeds the commit interval of
+// Kafka Streams (30 s), and equals the default session timeout.
+inline constexpr sim::Duration consumer_grace_period{45'000'000'000};
+
+// The last three times at which something happened.
+struct RecentTimes {
+    std::array<sim::Instant, 3> times{};
+
+    void add(sim::Instant now) { times = {times[1], times[2], now}; }
+    sim::Instant last() const { return times.back(); }
+    bool all_after(sim::Instant time) const { return times.front() > time; }
+};
+
+// One instance of a program, from its start to its exit.
+struct ConsumingProcess {
+    struct Reading {
+        std::optional<Offset> first;  // The first fetch offset that a broker accepted.
+        Offset position{0};
+        sim::Instant advanced{};  // When it last received records that were new to its workload.
+    };
+    struct GroupUse {
+        bool has_joined{false};
+        sim::Duration session_timeout{consumer_grace_period};
+        std::optional<sim::Instant> left;
+        std::set<std::string> topics;         // Subscribed or assigned.
+        std::set<TopicPartition> partitions;  // It has committed or looked up their offsets.
+        sim::Instant last_heartbeat{sim::Instant::never()};
+    };
+
+    std::uint32_t client{0};
+    std::string workload;
+    sim::Instant started;
+    std::optional<sim::Instant> ended{};
+    std::optional<sim::Instant> first_request{};
+    std::map<TopicPartition, Reading> readings{};
+    std::set<TopicPartition> listed{};  // ListOffsets, for the latest offset or a timestamp.
+    std::map<std::string, GroupUse> groups{};
+    sim::Instant worked_on_backlog{};
+    sim::Instant last_write{};  // That was acknowledged.
+    // When it first received records after its last attempt to commit or to find a coordinator.
+    std::optional<sim::Instant> owes_commit_since{};
+};
+
+struct ConsumingGroup {
+    // A commit that passed records which had not been fetched at that time.
+    struct Skip {
+        std::uint32_t client{0};
+        sim::Instant time;
+        Offset committed;
+        check::OffsetRanges offsets;
+        bool precedes_start{false};  // The group started after these records.
+    };
+    struct Partition {
+        std::optional<Offset> committed;
+        Offset passed{0};                           // The highest commit so far.
+        std::map<Offset, std::uint32_t> requested;  // By programs; with the instance.
+        std::vector<Skip> skips;
+        // The commits of programs that passed records.
+        std::int64_t advances{0};
+        std::int64_t advanced_records{0};
+        sim::Instant first_appended{};  // Of those records.
+        sim::Instant advanced{};
+        RecentTimes commit_attempts;  // For an offset above the committed one.
+        RecentTimes refetches;        // Of the committed offset.
+    };
+
+    std::set<std::string> workloads;  // Empty if no program uses the group.
+    std::map<TopicPartition, Partition> partitions;
+    bool commits{false};  // A program has tried to.
+    bool has_simulated_members{false};
+    bool is_rebalancing{false};
+    sim::Instant state_changed{};
+    RecentTimes rebalances;
+    sim::Instant worked_on_backlog{};
+};
+
+class Consumption {
+public:
+    void on_started(ObserverContext const& context);
+    void on_ended(ObserverContext const& context);
+    void see(Observation const& observation, sim::Instant now);
+    // These three require that the sender is a program.
+    void on_received(ObserverContext const& context, bool tries_to_commit);
+    void on_dispatched(ObserverContext const& context, Message const& request);
+    void on_response(ObserverContext const& context, Message const& request,
+                     Message const& response);
+
+    // The latest process of an instance; null if the client is not a program that has started.
+    ConsumingProcess const* process_of(std::uint32_t client) const;
+    std::vector<ConsumingProcess> const& processes() const { return processes_; }
+    std::map<std::string, ConsumingGroup> const& groups() const { return groups_; }
+    ReadableRecords const& records() const { return records_; }
+    KnownPartitions const& partitions() const { return partitions_; }
+    // Removes the offsets that were sent to any workload of the group.
+    check::OffsetRanges never_sent(ConsumingGroup const& group, TopicPartition partition,
+                                   check::OffsetRanges offsets) const;
+    // The records that an instance has fetched for the first time, written or committed.
+    std::int64_t records_moved(std::uint32_t client) const;
+    sim::Instant last_activity() const { return last_activity_; }  // Of fetches and commits.
+
+private:
+    ConsumingProcess& sender(ObserverContext const& context)
+    {
+        return processes_[latest_.at(context.origin.client)];
+    }
+    ConsumingProcess::GroupUse& use_group(ObserverContext const& context, std::string const& name);
+    void on_membership_request(ObserverContext const& context, Message const& request);
+    void on_commit_request(ObserverContext const& context, std::string const& name,
+                           std::vector<OffsetCommitPartition> const& offsets);
+    void on_committed(std::string const& name, TopicPartition partition, Offset offset,
+                      sim::Instant now);
+    Offset initial_position(std::string const& group, TopicPartition partition,
+                            Offset first_commit) const;
+    void on_fetched(ObserverContext const& context, kafka::FetchRequest const& request,
+                    kafka::FetchResponse const& response);
+    void on_batches(ObserverContext const& context, FetchPartitionResponse const& response);
+
+    ReadableRecords records_;
+    KnownPartitions partitions_;
+    std::vector<ConsumingProcess> processes_;
+    std::map<std::uint32_t, std::size_t> latest_;  // By client.
+    std::map<std::uint32_t, std::int64_t> moved_;  // By client.
+    std::map<std::string, ConsumingGroup> groups_;
+    std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> sent_;  // By workload.
+    sim::Instant last_activity_{};
+};
+
+}  // namespace odradek::kafka::wire

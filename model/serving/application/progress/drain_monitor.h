@@ -1,0 +1,49 @@
+// Decides when the programs have caught up, which ends the drain phase early.
+//
+// The weaker the evidence that they are done, the longer they must have been quiet.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+
+#include "model/serving/application/progress/group_backlog.h"
+
+namespace odradek::kafka::wire {
+
+// The state of the declared flows.
+struct ExpectedOutputs {
+    enum class State : std::uint8_t { undeclared, complete, missing } state{};
+    sim::Instant last_line{};  // That is the output of a flow.
+    std::set<std::string> input_topics{};
+    bool has_stages{false};  // A committed input may be waiting in another topic.
+};
+
+class DrainMonitor {
+public:
+    struct Context {
+        Consumption const& consumption;
+        ExpectedOutputs const& outputs;
+        check::ClusterEnd const& cluster;
+        sim::Instant not_before;
+        sim::Instant now;
+    };
+
+    // For Produce requests. One without a response may be retried later, and write a duplicate.
+    void on_write(ObserverContext const& context, bool expects_response);
+    void on_write_response(ObserverContext const& context, bool has_failed);
+    void on_closed(ObserverContext const& context);
+
+    bool has_caught_up(Context const& context) const;
+
+private:
+    sim::Instant last_disturbance(Context const& context) const;
+
+    std::map<ConnectionId, std::deque<sim::Instant>> writes_in_flight_;
+    std::map<std::uint32_t, sim::Instant> last_writes_;  // By client.
+    sim::Instant last_failed_write_{};
+};
+
+}  // namespace odradek::kafka::wire

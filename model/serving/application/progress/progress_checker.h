@@ -1,0 +1,53 @@
+// The checks of programs that need only their requests and responses. See tools/manual/reference/judging.md.
+#pragma once
+
+#include <any>
+#include <string>
+#include <vector>
+
+#include "model/scenario/application.h"
+#include "model/serving/application/progress/drain_monitor.h"
+#include "model/serving/application/progress/storm_checker.h"
+#include "model/serving/application/progress/usage_notices.h"
+
+namespace odradek::kafka::wire {
+
+// The functions correspond to those of ClientObserver, and ignore clients that are not programs.
+class ProgressChecker {
+public:
+    using Context = ObserverContext;
+
+    explicit ProgressChecker(Application const& application)
+        : storms_(application.max_repeated_requests)
+    {
+    }
+
+    void on_program_started(Context const& context) { consumption_.on_started(context); }
+    void on_program_ended(Context const& context) { consumption_.on_ended(context); }
+    void on_received(Context const& context, std::any const& body);
+    void on_batch(Context const& context, std::string const& topic, ClientBatch const& parsed);
+    void on_dispatched(Context const& context, Message const& request);
+    void on_delivered(Context const& context, ResponsePayload const& response, Findings& findings);
+    void on_closed(Context const& context) { drain_.on_closed(context); }
+    void see(Observation const& observation, sim::Instant now);
+    void on_drain(Context const& context) { drain_start_ = context.now; }
+    void on_drain_end(Context const& context, sim::Instant last_output_line, Findings& findings);
+
+    bool has_caught_up(check::ClusterEnd const& cluster, ExpectedOutputs const& outputs,
+                       sim::Instant now) const;
+    void finish(Names const& names, Findings& findings) const;
+    void add_notices(std::vector<Notice>& notices) const;
+    std::string inconclusive_reason() const;
+
+private:
+    Consumption consumption_;
+    StormChecker storms_;
+    UsageNotices usage_;
+    DrainMonitor drain_;
+    sim::Instant drain_start_{};
+    bool has_requests_{false};
+    bool has_drained_{false};
+    std::string unexplained_stall_;
+};
+
+}  // namespace odradek::kafka::wire

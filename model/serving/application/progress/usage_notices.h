@@ -1,0 +1,51 @@
+// Notices for requests that suggest an application bug, which only a flow could prove.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/base/messages/produce.h"
+#include "model/base/process/message.h"
+#include "model/base/record_bytes/client_batch.h"
+#include "model/check/replication/ledger.h"
+#include "model/serving/application/progress/readable_records.h"
+#include "model/serving/observer/findings.h"
+
+namespace odradek::kafka::wire {
+
+class UsageNotices {
+public:
+    void on_consumer_request() { has_consumer_ = true; }
+    void on_batch(std::string const& workload, std::string const& topic, ClientBatch const& parsed);
+    void on_response(std::string const& workload, Message const& request, Message const& response);
+    void see(Observation const& observation);
+    void finish(ReadableRecords const& records, Names const& names, Findings& findings) const;
+    // If no program has written or fetched a record.
+    void add_idle_notice(std::vector<Notice>& notices) const;
+
+private:
+    using Contents = std::pair<std::string, std::uint64_t>;  // The topic and a hash.
+    struct Refusal {
+        std::string workload;
+        Error error{Error::none};
+    };
+
+    void on_produced(std::string const& workload, kafka::ProduceRequest const& request,
+                     kafka::ProduceResponse const& response);
+
+    bool has_sent_records_{false};
+    bool has_consumer_{false};
+    bool has_moved_records_{false};
+    std::map<check::BatchIdentity, Contents> unwritten_;
+    std::set<Contents> written_;
+    std::map<Contents, Refusal> refused_;
+    // These three are keyed by workload.
+    std::set<std::string> transactional_;
+    std::map<std::string, std::set<std::string>> plain_commits_;  // Their groups.
+    std::map<std::pair<std::string, TopicPartition>, check::OffsetRanges> read_uncommitted_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,102 @@
+// The gateway's connections, observer and programs. Only gateway.cpp includes this header.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "model/serving/gateway/gateway.h"
+#include "model/serving/programs/program_phases.h"
+
+namespace odradek::kafka::wire {
+
+class Gateway final : public ExternalGateway {
+public:
+    explicit Gateway(Situation const& cluster);
+
+    std::unique_ptr<ExternalGateway> clone() const override
+    {
+        return std::make_unique<Gateway>(*this);
+    }
+    std::vector<ExternalOutput> take_outputs() override { return std::exchange(outputs_, {}); }
+    bool has_room(ConnectionId id) const override;
+    bool is_listening(Engine const& engine, NodeId broker) const override;
+    void apply(World const& world, ExternalInput const& input) override;
+    void translate_observations(World const& world) override;
+    bool poll(World const& world) override;
+    bool flush(World const& world) override;
+    void advance_programs(World const& world) override
+    {
+        programs_->advance(program_context(world));
+    }
+    std::vector<check::Violation> const& pending_violations() const override
+    {
+        return observer_.violations();
+    }
+    void check_end(check::ClusterEnd const& end, Names const& names,
+                   check::Verdicts& verdicts) const override;
+    void describe(ExternalResult& external, std::vector<Notice>& notices) const override;
+
+private:
+    struct Connection {
+        Origin origin;
+        Peer peer;
+        enum class State : std::uint8_t { created, connecting, open } state{};
+        // The socket is closed. The requests that were read from it are still sent.
+        bool closing{false};
+        // A fault has dropped a frame without closing the socket. TCP delivers in order, so no
+        // later frame gets through either.
+        bool drops_requests{false};
+        bool drops_responses{false};
+        std::uint32_t sent{0};
+        std::int32_t outstanding_requests{0};
+        std::uint64_t outstanding_bytes{0};
+        std::vector<sim::Ref<RequestPayload>> unsent{};
+        std::vector<sim::Ref<DispatchPayload>> dispatched{};  // Their outcome is not reported yet.
+    };
+    // One external client's process.
+    struct Endpoint {
+        NodeId node;
+        std::string user;
+        std::uint32_t incarnation{0};
+        std::uint16_t next_channel{0};
+        std::map<std::uint16_t, ConnectionId> channels{};
+        std::vector<ConnectionId> pending{};  // They need to connect, send or close.
+    };
+
+    ClientObserver::Context context(World const& world, Origin const& origin)
+    {
+        return {origin, world.engine.now(), world.names, observations_,
+                world.engine.last().event.seq};
+    }
+    ProgramContext program_context(World const& world);
+    Connection* find(ConnectionId id);
+    void emit(ExternalOutput::Kind kind, ConnectionId id, std::string const& bytes = {});
+    void open(World const& world, ExternalInput const& input);
+    void receive(World const& world, Connection& connection, std::string_view bytes);
+    bool drops(World const& world, Verb verb, Connection& connection,
+               RequestPayload const& request);
+    void schedule(Connection const& connection);
+    void close(World const& world, Connection& connection);
+    void disconnect(World const& world, Connection& connection);
+    void erase(Connection const& connection);
+    void transmit(Connection& connection, Out& out);
+    void on_client_event(World const& world, WireEvent const& event);
+    void on_broker_event(World const& world, WireEvent const& event);
+    void deliver(World const& world, Connection& connection, ResponsePayload const& response);
+    void finish(RequestPayload const& request);
+    std::optional<NodeId> next_to_flush(World const& world) const;
+
+    std::shared_ptr<ExternalSetup const> setup_;
+    bool has_machines_;
+    std::map<std::uint32_t, Endpoint> endpoints_;
+    std::map<ConnectionId, Connection> connections_;
+    ClientObserver observer_;
+    std::optional<ProgramPhases> programs_;
+    std::vector<Observation> observations_;  // For the next handler call.
+    std::vector<sim::Note> notes_;           // The same.
+    std::vector<ExternalOutput> outputs_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,79 @@
+#include "model/serving/gateway/request_intake.h"
+
+#include <utility>
+
+#include "model/base/messages/fetch.h"
+#include "model/base/messages/produce.h"
+#include "model/base/protocol/topic_uuid.h"
+#include "model/serving/wire/broker/listener.h"
+#include "model/serving/wire/messages.h"
+
+namespace odradek::kafka::wire {
+
+// Newer versions identify a topic by ID instead of by name.
+static std::string const& requested_topic(std::string const& name, Uuid id, Names const& names)
+{
+    if (name.empty())
+        for (std::uint32_t i = 0; i < names.topics().size(); ++i)
+            if (uuid_of(TopicId{i}) == id)
+                return names.topics()[i];
+    return name;
+}
+
+void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion release,
+                  ClientObserver& observer, ClientObserver::Context const& context)
+{
+    measure_frame(request, bytes);
+    request.make_listener = make_listener;
+    request.frame = decode_request(bytes, release);
+    request.origin.client_id = request.frame.client_id;
+    if (request.frame.api != nullptr)
+        request.name = request.frame.api->request_name;
+    observer.on_received(context, request.frame.body);
+    auto* const produce = std::any_cast<ProduceRequest>(&request.frame.body);
+    if (produce == nullptr)
+        return;
+    std::uint64_t budget = request.setup->max_decompressed_bytes;
+    for (auto& topic : produce->topic_data) {
+        std::string const name = requested_topic(topic.name, topic.topic_id, context.names);
+        for (auto& partition : topic.partition_data) {
+            ClientBatch& parsed = request.batches.emplace_back(parse_client_batch(
+                partition.records ? std::move(partition.records->data) : std::string{},
+                request.frame.version, budget));
+            if (parsed.batch)
+                observer.identify(context, name, partition.index, produce->acks, parsed);
+        }
+    }
+}
+
+void add_cost_equivalent(RequestPayload& request, Names const& names)
+{
+    if (auto const* const produce = std::any_cast<ProduceRequest>(&request.frame.body)) {
+        kafka::ProduceRequest equivalent;
+        equivalent.acks = produce->acks;
+        auto parsed = request.batches.begin();
+        for (auto const& topic : produce->topic_data) {
+            TopicId const id = names.topic_id(requested_topic(topic.name, topic.topic_id, names));
+            for (auto const& partition : topic.partition_data)
+                if (BatchRef const& batch = (parsed++)->batch)
+                    equivalent.partitions.push_back({{id, partition.index}, batch});
+        }
+        request.equivalent = std::move(equivalent);
+    } else if (auto const* const fetch = std::any_cast<FetchRequest>(&request.frame.body)) {
+        kafka::FetchRequest equivalent;
+        for (auto const& topic : fetch->topics)
+            equivalent.partitions.resize(equivalent.partitions.size() + topic.partitions.size());
+        request.equivalent = std::move(equivalent);
+    }
+}
+
+std::vector<std::string> topics_of(RequestPayload const& request, Names const& names)
+{
+    std::vector<std::string> topics;
+    if (auto const* const produce = std::any_cast<ProduceRequest>(&request.frame.body))
+        for (auto const& topic : produce->topic_data)
+            topics.push_back(requested_topic(topic.name, topic.topic_id, names));
+    return topics;
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,24 @@
+// Turns a frame from an external client into the payload that travels to the broker.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/serving/gateway/client_observer.h"
+#include "model/serving/wire/payloads.h"
+
+namespace odradek::kafka::wire {
+
+// Decodes the frame, validates the record batches and numbers their records. The request's `origin`
+// and `setup` must be set, and `context` must refer to that origin.
+void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion release,
+                  ClientObserver& observer, ClientObserver::Context const& context);
+
+// Sets WirePayload::equivalent for Produce and Fetch.
+void add_cost_equivalent(RequestPayload& request, Names const& names);
+
+// The topics of a Produce request; empty for other APIs.
+std::vector<std::string> topics_of(RequestPayload const& request, Names const& names);
+
+}  // namespace odradek::kafka::wire

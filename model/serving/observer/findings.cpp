@@ -1,0 +1,38 @@
+#include "model/serving/observer/findings.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::wire {
+
+void Findings::notice(std::string name, std::string about, std::string what)
+{
+    Repeated& known = notices_[{std::move(name), std::move(about)}];
+    if (known.count++ == 0)
+        known.first = std::move(what);
+}
+
+void Findings::add_to(check::Verdicts& all) const
+{
+    auto const id_of = [](std::string_view name) {
+        auto const found = std::find_if(std::begin(laws), std::end(laws),
+                                        [&](Law const& one) { return one.name == name; });
+        return LawId{static_cast<std::size_t>(found - std::begin(laws))};
+    };
+    for (sim::Property const& property : verdicts.properties())
+        all.exercised(id_of(property.name), property.exercised);
+    for (check::Violation const& violation : verdicts.violations())
+        all.violated(id_of(violation.name), violation);
+}
+
+void Findings::add_to(std::vector<Notice>& all) const
+{
+    for (auto const& [key, one] : notices_)
+        all.push_back({key.first, key.second,
+                       one.count == 1
+                           ? one.first
+                           : fmt::format("{} (first of {} occurrences)", one.first, one.count)});
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,35 @@
+#include "model/serving/observer/logical_clients.h"
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::wire {
+
+// Further clients, and those without an ID, are reported under the name of their endpoint.
+constexpr std::size_t max_named_clients = 1000;
+
+// The name needs no escaping in a terminal, JSON, EDN or HTML.
+static std::string unused_client_name(std::string const& client_id, Names const& names)
+{
+    constexpr std::size_t max_length = 64;
+    std::string name = client_id.substr(0, max_length);
+    for (char& c : name) {
+        bool const is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+        if (!is_letter && (c < '0' || c > '9') && c != '.' && c != '-')
+            c = '_';
+    }
+    return names.has_client(name) ? fmt::format("{}~{}", name, names.client_count()) : name;
+}
+
+LogicalClient& LogicalClients::sender(ObserverContext const& context)
+{
+    std::uint32_t const endpoint = context.origin.client;
+    std::pair const key{endpoint, context.origin.client_id};
+    if (auto const known = named_.find(key); known != named_.end())
+        return known->second;
+    if (key.second.empty() || named_.size() == max_named_clients)
+        return others_.try_emplace(endpoint, LogicalClient{endpoint}).first->second;
+    return named_[key] = {context.names.add_external_client(
+               unused_client_name(key.second, context.names), endpoint)};
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,28 @@
+// The programs behind the external endpoints, told apart by client.id.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "model/serving/observer/observer_context.h"
+
+namespace odradek::kafka::wire {
+
+struct LogicalClient {
+    std::uint32_t index{0};  // In Names.
+    std::uint64_t next_transaction{0};
+};
+
+class LogicalClients {
+public:
+    // Registers the sender when it is first seen.
+    LogicalClient& sender(ObserverContext const& context);
+
+private:
+    std::map<std::pair<std::uint32_t, std::string>, LogicalClient> named_;  // By endpoint and ID.
+    std::map<std::uint32_t, LogicalClient> others_;                         // By endpoint.
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,42 @@
+#include "model/serving/observer/resend_detector.h"
+
+#include <fmt/format.h>
+
+namespace odradek::kafka::wire {
+
+void ResendDetector::on_appended(Contents const& contents, Offset offset)
+{
+    unacknowledged_[{contents, offset}] = no_offset;
+}
+
+void ResendDetector::on_acknowledged(Contents const& contents, Offset offset)
+{
+    unacknowledged_.erase({contents, offset});
+    auto const first = unacknowledged_.lower_bound({contents, no_offset});
+    for (auto one = unacknowledged_.lower_bound({contents, offset});
+         offset != no_offset && one != first && (--one)->second == no_offset;)
+        one->second = offset;
+}
+
+void ResendDetector::on_elected(TopicPartition partition, Offset log_end)
+{
+    auto one = unacknowledged_.lower_bound({{partition, 0, 0}, no_offset});
+    while (one != unacknowledged_.end() && std::get<TopicPartition>(one->first.first) == partition)
+        one = one->first.second >= log_end ? unacknowledged_.erase(one) : std::next(one);
+}
+
+void ResendDetector::finish(Names const& names, Findings& findings) const
+{
+    for (auto const& [batch, copy] : unacknowledged_) {
+        auto const& [partition, client, hash] = batch.first;
+        if (copy != no_offset)
+            findings.notice(
+                "probable-duplicates", names.client(client),
+                fmt::format("{} probably wrote duplicates: its batch at {} offset {} was never "
+                            "acknowledged, and it wrote the same keys and values at offset {}",
+                            names.client(client), names.partition(partition), batch.second.value,
+                            copy.value));
+    }
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,37 @@
+// The cluster and the parts of the gateway that the program lifecycle acts on, for one call.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+
+#include "model/cluster/cluster.h"
+#include "model/cluster/process.h"
+#include "model/cluster/ticks.h"
+#include "model/serving/gateway/client_observer.h"
+
+namespace odradek::kafka::wire {
+
+struct ProgramContext {
+    Cluster& cluster;
+    Names& names;
+    ClientObserver& observer;
+    std::vector<Observation>& observations;
+    std::function<void(ExternalOutput::Kind, std::uint32_t client)> emit;
+    std::function<bool(std::uint32_t client)> has_unsent_requests;
+
+    sim::Instant now() const { return cluster.now(); }
+    ObserverContext about(Origin const& origin) const
+    {
+        return {origin, now(), names, observations, cluster.engine().last().event.seq};
+    }
+    // Schedules a call of ProgramPhases::advance(), and returns its time.
+    sim::Instant wake_after(sim::Duration delay) const
+    {
+        sim::Instant const time = now() + std::max(delay, sim::Duration{});
+        schedule(cluster.engine().agenda(), time, TickKind::programs);
+        return time;
+    }
+};
+
+}  // namespace odradek::kafka::wire

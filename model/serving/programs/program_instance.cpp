@@ -1,0 +1,264 @@
+#include "model/serving/programs/program_instance.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/cluster/situation.h"
+#include "model/serving/programs/program_text.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr std::int32_t sigterm_number = 15;
+constexpr std::size_t stderr_tail_lines = 5;
+constexpr std::size_t stderr_tail_line_bytes = 300;
+constexpr std::size_t traced_line_bytes = 4096;
+constexpr sim::Duration exit_linger{100'000'000};
+constexpr sim::Duration max_exit_linger{5'000'000'000};  // Below Cluster::plan_programs()'s margin.
+constexpr sim::Duration min_restart_backoff{1'000'000'000};
+constexpr sim::Duration max_restart_backoff{16'000'000'000};
+
+// Shells and the JVM report a signal as 128 plus its number.
+bool is_sigterm_status(std::int32_t status)
+{
+    return status == -sigterm_number || status == 128 + sigterm_number;
+}
+
+std::string occurrence_count_text(std::uint64_t count)
+{
+    return count == 1 ? "once" : fmt::format("{} times", count);
+}
+
+}  // namespace
+
+ProgramInstance::ProgramInstance(Situation const& cluster, std::uint32_t client)
+    : origin_{0, client},
+      plan_(cluster.roster.plans()[client]),
+      name_(cluster.name(plan_.node)),
+      workload_(cluster.program(plan_))
+{
+}
+
+ExternalClient& ProgramInstance::process(ProgramContext const& context) const
+{
+    return *context.cluster.engine().process(plan_.node).as<ExternalClient>();
+}
+
+void ProgramInstance::report(ProgramContext const& context, ProgramEvent::Kind kind,
+                             std::string text) const
+{
+    context.cluster.report({kind, context.now(), context.cluster.engine().last().event.seq,
+                            origin_.client, std::move(text)});
+}
+
+// -- From the cluster
+
+void ProgramInstance::follow_process(ProgramContext const& context)
+{
+    Engine const& engine = context.cluster.engine();
+    bool const is_up = engine.running(plan_.node);
+    bool const is_new = engine.incarnation(plan_.node) != incarnation_;
+    if (state_ != State::down && (!is_up || is_new)) {
+        if (is_alive())
+            kill(context, "is killed");
+        state_ = State::down;
+        context.wake_after({});
+    }
+    if (is_up && is_new)
+        start(context);
+    if (!is_alive())
+        return;
+    if (bool const paused = engine.state(plan_.node) == sim::ProcessState::paused;
+        std::exchange(paused_, paused) != paused)
+        context.emit(paused ? ExternalOutput::Kind::pause_program
+                            : ExternalOutput::Kind::resume_program,
+                     origin_.client);
+    if (is_running() && process(context).stop_requested)
+        stop(context);
+}
+
+void ProgramInstance::advance(ProgramContext const& context)
+{
+    sim::Instant const now = context.now();
+    if (!retired_ && plan_.stop && now >= *plan_.stop)
+        stop_permanently(context);
+    if (state_ == State::stopping && now >= deadline_) {
+        ++stop_timeouts_;
+        kill(context, "is killed because it did not exit within stopTimeout");
+        close_process(context);
+    } else if (state_ == State::lingering && now >= deadline_) {
+        if (now < exited_ + max_exit_linger && context.has_unsent_requests(origin_.client))
+            deadline_ = context.wake_after(exit_linger);
+        else
+            close_process(context);
+    } else if (state_ == State::down && !retired_ && now >= next_start_) {
+        next_start_ = sim::Instant::never();
+        context.cluster.set_excluded(plan_.node, false);
+        context.cluster.start(plan_.node);  // If a fault prevents this, its end starts the process.
+        follow_process(context);
+    }
+}
+
+void ProgramInstance::schedule_first_start(ProgramContext const& context)
+{
+    sim::Instant const time = std::min(plan_.start, context.cluster.heal_time());
+    next_start_ = context.wake_after(time - context.now());
+    if (plan_.stop)
+        context.wake_after(*plan_.stop - context.now());
+}
+
+void ProgramInstance::restart_if_down(ProgramContext const& context)
+{
+    if (state_ != State::down || next_start_ != sim::Instant::never())
+        return;
+    context.cluster.start(plan_.node);  // Ignores an excluded process.
+    follow_process(context);
+}
+
+void ProgramInstance::stop_permanently(ProgramContext const& context)
+{
+    if (!retired_ && backoff_ == max_restart_backoff &&
+        (next_start_ != sim::Instant::never() || context.now() <= started_ + 2 * last_uptime_))
+        crash_loop_ = fmt::format("{} was still failing after every restart; it last {}", name_,
+                                  last_failure_);
+    retire(context);
+    if (is_running())
+        context.cluster.engine().shut_down(plan_.node);
+}
+
+void ProgramInstance::kill_permanently(ProgramContext const& context)
+{
+    retire(context);
+    if (!is_alive())
+        return;
+    kill(context, "is killed because the run ends early");
+    close_process(context);
+}
+
+// -- State changes
+
+void ProgramInstance::start(ProgramContext const& context)
+{
+    state_ = State::running;
+    incarnation_ = context.cluster.engine().incarnation(plan_.node);
+    paused_ = false;
+    started_ = context.now();
+    next_start_ = sim::Instant::never();
+    stderr_tail_.clear();
+    process(context) = {.waits_for_program = true};
+    context.emit(ExternalOutput::Kind::start_program, origin_.client);
+    context.observer.on_program_started(context.about(origin_));
+    report(context, ProgramEvent::Kind::started, incarnation_ == 1 ? "starts" : "restarts");
+}
+
+void ProgramInstance::stop(ProgramContext const& context)
+{
+    state_ = State::stopping;
+    deadline_ = context.wake_after(workload_->stop_timeout);
+    context.emit(ExternalOutput::Kind::stop_program, origin_.client);
+    report(context, ProgramEvent::Kind::stopping, "receives SIGTERM");
+}
+
+void ProgramInstance::kill(ProgramContext const& context, std::string text)
+{
+    context.emit(ExternalOutput::Kind::kill_program, origin_.client);
+    context.observer.on_program_ended(context.about(origin_));
+    report(context, ProgramEvent::Kind::killed, std::move(text));
+}
+
+void ProgramInstance::close_process(ProgramContext const& context)
+{
+    state_ = State::closing;
+    process(context).waits_for_program = false;
+    context.cluster.engine().shut_down(plan_.node);
+}
+
+void ProgramInstance::retire(ProgramContext const& context)
+{
+    retired_ = true;
+    context.cluster.set_excluded(plan_.node, true);
+}
+
+void ProgramInstance::schedule_restart(ProgramContext const& context)
+{
+    last_uptime_ = context.now() - started_;
+    if (last_uptime_ > max_restart_backoff)
+        backoff_ = {};
+    backoff_ = std::clamp(backoff_ * 2, min_restart_backoff, max_restart_backoff);
+    next_start_ = context.wake_after(backoff_);
+}
+
+// -- From the program
+
+void ProgramInstance::on_line(ProgramContext const& context, ExternalInput const& input)
+{
+    bool const is_stderr = input.kind == ExternalInput::Kind::stderr_line;
+    context.observer.on_program_line(context.about(origin_), input.bytes);
+    report(context, is_stderr ? ProgramEvent::Kind::stderr_line : ProgramEvent::Kind::stdout_line,
+           printable_line(input.bytes, traced_line_bytes));
+    if (!is_stderr || input.bytes.empty())
+        return;
+    stderr_tail_.push_back(printable_line(input.bytes, stderr_tail_line_bytes));
+    if (stderr_tail_.size() > stderr_tail_lines)
+        stderr_tail_.pop_front();
+}
+
+std::optional<check::Violation> ProgramInstance::on_exit(ProgramContext const& context,
+                                                         std::int32_t status)
+{
+    if (!is_alive())
+        return std::nullopt;  // The exit raced with a kill.
+    bool const by_itself = is_running();
+    bool const failed = status != 0 && (by_itself || !is_sigterm_status(status));
+    std::string const failure = failed ? failure_text(context, status) : "";
+    state_ = State::lingering;
+    exited_ = context.now();
+    deadline_ = context.wake_after(exit_linger);
+    context.observer.on_program_ended(context.about(origin_));
+    report(context, ProgramEvent::Kind::exited, exit_status_text(status));
+    if (failed && !workload_->restarts_on_failure) {
+        retire(context);
+        return check::violation_of({metadata_topic, 0},
+                                   {exited_, context.cluster.engine().last().event.seq}, 1,
+                                   name_ + " " + failure);
+    }
+    if (failed && tolerated_failures_++ == 0)
+        first_failure_ = failure;
+    if (by_itself && failed) {
+        last_failure_ = failure;
+        schedule_restart(context);
+    } else if (by_itself) {
+        retire(context);
+    }
+    return std::nullopt;
+}
+
+std::string ProgramInstance::failure_text(ProgramContext const& context, std::int32_t status) const
+{
+    std::string text = fmt::format("{} at {}{}", exit_status_text(status),
+                                   check::to_ms(context.now() - sim::Instant{}),
+                                   is_running() ? "" : ", after SIGTERM");
+    if (!stderr_tail_.empty())
+        text += fmt::format("; its stderr ends with: {}", fmt::join(stderr_tail_, " | "));
+    return text;
+}
+
+void ProgramInstance::add_notices(std::vector<Notice>& notices) const
+{
+    if (tolerated_failures_ != 0)
+        notices.push_back(
+            {"program-restarted", name_,
+             fmt::format("{} failed {}, which onFailure \"restart\" allows; it first {}", name_,
+                         occurrence_count_text(tolerated_failures_), first_failure_)});
+    if (stop_timeouts_ != 0)
+        notices.push_back({"program-stop-timeout", name_,
+                           fmt::format("{} was killed {} because it did not exit within {} of "
+                                       "SIGTERM; handle the signal, or raise stopTimeout",
+                                       name_, occurrence_count_text(stop_timeouts_),
+                                       to_string(workload_->stop_timeout))});
+}
+
+}  // namespace odradek::kafka::wire

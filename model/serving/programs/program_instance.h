@@ -1,0 +1,83 @@
+// Keeps one instance of a program in step with its simulated client process. Actions affect that
+// process like any other; this class turns the changes into orders for the runner.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+
+#include "model/serving/programs/program_context.h"
+
+namespace odradek::kafka::wire {
+
+class ProgramInstance {
+public:
+    ProgramInstance(Situation const& cluster, std::uint32_t client);
+
+    // Call after every event: applies the starts, kills, pauses and shutdowns of the process.
+    void follow_process(ProgramContext const& context);
+    // Acts on the deadlines that have passed.
+    void advance(ProgramContext const& context);
+    void on_line(ProgramContext const& context, ExternalInput const& input);
+    // Returns a violation if the program failed and its workload does not restart it.
+    std::optional<check::Violation> on_exit(ProgramContext const& context, std::int32_t status);
+
+    void schedule_first_start(ProgramContext const& context);
+    void restart_if_down(ProgramContext const& context);  // Respects the back-off.
+    void stop_permanently(ProgramContext const& context);
+    void kill_permanently(ProgramContext const& context);
+
+    std::string const& name() const { return name_; }
+    bool was_started() const { return incarnation_ != 0; }
+    bool is_running() const { return state_ == State::running; }
+    bool is_alive() const { return is_running() || state_ == State::stopping; }
+    bool has_finished() const { return retired_ && state_ == State::down; }
+    // Empty unless the instance was failing at every start when it was finally stopped.
+    std::string const& crash_loop() const { return crash_loop_; }
+    void add_notices(std::vector<Notice>& notices) const;
+
+private:
+    enum class State : std::uint8_t {
+        down,
+        running,
+        stopping,   // It has received SIGTERM.
+        lingering,  // It has exited. The simulated process sends its last requests.
+        closing,    // The simulated process is about to exit.
+    };
+
+    ExternalClient& process(ProgramContext const& context) const;
+    void report(ProgramContext const& context, ProgramEvent::Kind kind, std::string text) const;
+    void start(ProgramContext const& context);
+    void stop(ProgramContext const& context);
+    void kill(ProgramContext const& context, std::string text);
+    void close_process(ProgramContext const& context);
+    void retire(ProgramContext const& context);
+    void schedule_restart(ProgramContext const& context);
+    std::string failure_text(ProgramContext const& context, std::int32_t status) const;
+
+    Origin origin_;
+    Roster::Client plan_;
+    std::string name_;
+    ExternalWorkload const* workload_;  // In the scenario, which copies of the cluster share.
+
+    State state_{State::down};
+    std::uint32_t incarnation_{0};
+    bool paused_{false};
+    bool retired_{false};  // It never starts again.
+    sim::Instant started_;
+    sim::Instant exited_;
+    sim::Instant deadline_;  // Of the states `stopping` and `lingering`.
+    sim::Instant next_start_{sim::Instant::never()};
+    sim::Duration backoff_{};
+
+    std::deque<std::string> stderr_tail_;
+    std::uint64_t tolerated_failures_{0};
+    std::string first_failure_;
+    std::string last_failure_;
+    sim::Duration last_uptime_{};  // Before that failure.
+    std::string crash_loop_;
+    std::uint64_t stop_timeouts_{0};
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,264 @@
+#include "model/serving/programs/program_phases.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/cluster/outcome/notices.h"
+#include "model/cluster/situation.h"
+#include "model/serving/programs/program_text.h"
+#include "model/serving/wire/broker/readiness.h"
+
+namespace odradek::kafka::wire {
+
+namespace {
+
+constexpr sim::Duration readiness_interval{50'000'000};
+constexpr sim::Duration readiness_timeout{2'000'000'000};  // A fault may keep a broker away.
+constexpr sim::Duration drain_check_interval{1'000'000'000};
+constexpr std::size_t check_output_bytes = 2000;
+
+// If the failure does not decide the verdict, the run must go on so that the other checks do.
+bool program_failure_decides(Expect const& expect)
+{
+    std::string_view const name = laws[law("program-failed").value].name;
+    auto const is_in = [&](std::vector<std::string> const& list) {
+        return std::find(list.begin(), list.end(), name) != list.end();
+    };
+    return (expect.all_invariants || is_in(expect.invariants)) && !is_in(expect.skip) &&
+           std::none_of(expect.allow.begin(), expect.allow.end(),
+                        [&](Allow const& one) { return one.violation == name; });
+}
+
+bool all_brokers_serve_topics(Cluster const& cluster)
+{
+    std::vector<std::string> topics;
+    for (Topic const& topic : cluster.scenario().topics)
+        topics.push_back(topic.name);
+    return std::all_of(cluster.brokers().begin(), cluster.brokers().end(), [&](NodeId node) {
+        Broker const& broker = cluster.broker(cluster.broker_id(node));
+        return accepts_clients(broker) && has_topics(topics, cluster.scenario(), broker.image());
+    });
+}
+
+bool any_simulated_producer_runs(Situation const& cluster)
+{
+    auto const& clients = cluster.roster.plans();
+    return std::any_of(clients.begin(), clients.end(), [&](Roster::Client const& client) {
+        return cluster.engine.running(client.node) &&
+               std::holds_alternative<ProducerWorkload>(cluster.workload(client).is);
+    });
+}
+
+}  // namespace
+
+ProgramPhases::ProgramPhases(Situation const& cluster)
+    : expect_(&cluster.scenario.expect),
+      failure_ends_run_(program_failure_decides(cluster.scenario.expect))
+{
+    for (std::uint32_t i = 0; i < cluster.roster.plans().size(); ++i)
+        if (cluster.program(cluster.roster.plans()[i]) != nullptr)
+            instances_.try_emplace(i, cluster, i);
+}
+
+bool ProgramPhases::has_exited(std::uint32_t client) const
+{
+    auto const found = instances_.find(client);
+    return found != instances_.end() && !found->second.is_alive();
+}
+
+bool ProgramPhases::all_finished() const
+{
+    return std::all_of(instances_.begin(), instances_.end(),
+                       [](auto const& entry) { return entry.second.has_finished(); });
+}
+
+// -- Phases
+
+void ProgramPhases::follow_processes(ProgramContext const& context)
+{
+    for (auto& [client, instance] : instances_)
+        instance.follow_process(context);
+}
+
+void ProgramPhases::advance(ProgramContext const& context)
+{
+    Cluster& cluster = context.cluster;
+    for (auto& [client, instance] : instances_)
+        instance.advance(context);
+    if (phase_ == Phase::finished)
+        return;
+    if (context.now() >= next_readiness_check_)
+        start_when_ready(context);
+    if (phase_ == Phase::faults && (context.now() >= cluster.heal_time() || all_finished())) {
+        phase_ = Phase::drain;
+        cluster.begin_drain();
+        context.observer.on_drain(context.about({}));
+        follow_processes(context);
+        drain_end_ = context.wake_after(cluster.scenario().application.drain);
+        next_drain_check_ = context.wake_after(drain_check_interval);
+    }
+    if (phase_ == Phase::drain)
+        drain(context);
+    if (phase_ == Phase::stop && all_finished()) {
+        finish(context);
+        cluster.settle_early();
+    }
+}
+
+// A program that started earlier would create the topics itself, with the default settings.
+void ProgramPhases::start_when_ready(ProgramContext const& context)
+{
+    Cluster const& cluster = context.cluster;
+    if (!topics_created_ && cluster.engine().incarnation(cluster.situation().roster.admin()) != 0 &&
+        cluster.admin().results().size() >= cluster.scenario().topics.size())
+        topics_created_ = context.now();
+    bool const is_ready =
+        topics_created_ && (context.now() >= *topics_created_ + readiness_timeout ||
+                            (cluster.admin().done() && all_brokers_serve_topics(cluster)));
+    next_readiness_check_ =
+        is_ready ? sim::Instant::never() : context.wake_after(readiness_interval);
+    if (is_ready)
+        for (auto& [client, instance] : instances_)
+            instance.schedule_first_start(context);
+}
+
+void ProgramPhases::drain(ProgramContext const& context)
+{
+    bool is_over = context.now() >= drain_end_ || all_finished();
+    if (!is_over && context.now() >= next_drain_check_) {
+        is_over = has_caught_up(context);
+        next_drain_check_ = context.wake_after(drain_check_interval);
+    }
+    if (!is_over) {
+        for (auto& [client, instance] : instances_)
+            instance.restart_if_down(context);
+        return;
+    }
+    phase_ = Phase::stop;
+    context.observer.on_drain_end(context.about({}));
+    for (auto& [client, instance] : instances_)
+        instance.stop_permanently(context);
+}
+
+// A simulated producer that is still retrying would add inputs after the programs have stopped.
+bool ProgramPhases::has_caught_up(ProgramContext const& context) const
+{
+    for (auto const& [client, instance] : instances_)
+        if (!instance.is_running() && !instance.has_finished())
+            return false;
+    return !any_simulated_producer_runs(context.cluster.situation()) &&
+           context.observer.has_caught_up(context.cluster.state(), context.names, context.now());
+}
+
+void ProgramPhases::finish(ProgramContext const& context)
+{
+    phase_ = Phase::finished;
+    finished_ = context.now();
+    for (auto& [client, instance] : instances_)
+        instance.kill_permanently(context);
+    context.emit(ExternalOutput::Kind::programs_finished, 0);
+}
+
+// -- Inputs
+
+void ProgramPhases::interrupt(ProgramContext const& context, std::string const& reason)
+{
+    if (phase_ == Phase::finished)
+        return;
+    interruption_ = "the run was cut short at " + to_string(context.now()) +
+                    (reason.empty() ? "" : ": " + printable_line(reason, check_output_bytes));
+    finish(context);
+}
+
+void ProgramPhases::apply(ProgramContext const& context, ExternalInput const& input)
+{
+    if (input.kind == ExternalInput::Kind::check_result)
+        return on_check_result(context, input);
+    auto const found = instances_.find(input.client);
+    if (found == instances_.end() || !found->second.was_started())
+        return;
+    if (input.kind != ExternalInput::Kind::program_exit)
+        return found->second.on_line(context, input);
+    findings_.verdicts.exercised(law("program-failed"));
+    std::optional<check::Violation> failure = found->second.on_exit(context, input.status);
+    if (!failure)
+        return;
+    findings_.verdicts.violated(law("program-failed"), *std::move(failure));
+    if (failure_ends_run_) {
+        failed_ = true;
+        finish(context);
+        context.cluster.settle_early();
+    }
+}
+
+void ProgramPhases::on_check_result(ProgramContext const& context, ExternalInput const& input)
+{
+    if (std::exchange(has_check_result_, true))
+        return;
+    findings_.verdicts.exercised(law("check-failed"));
+    if (input.status == 0)
+        return;
+    std::string_view output = input.bytes;
+    output.remove_prefix(output.size() - std::min(output.size(), check_output_bytes));
+    std::string text = "the check command " + exit_status_text(input.status);
+    if (!output.empty())
+        text += "; its output ends with: " + printable_line(output, SIZE_MAX);
+    check::Moment const moment{context.now(), context.cluster.engine().last().event.seq};
+    findings_.verdicts.violated(
+        law("check-failed"), check::violation_of({metadata_topic, 0}, moment, 1, std::move(text)));
+}
+
+// -- The result
+
+std::string ProgramPhases::incomplete_reason() const
+{
+    if (!interruption_.empty())
+        return interruption_;
+    for (auto const& [client, instance] : instances_)
+        if (!instance.was_started())
+            return instance.name() + " never started, because the cluster was not ready in time";
+    return {};
+}
+
+void ProgramPhases::check_end(ClientObserver const& observer, check::ClusterEnd const& end,
+                              Names const& names, check::Verdicts& verdicts) const
+{
+    end_was_checked_ = true;
+    findings_.add_to(verdicts);
+    observer.check_end(end, names, verdicts);
+    // These invariants assume that the programs could complete their work.
+    if (failed_ || !incomplete_reason().empty())
+        for (LawId const invariant : {law("output-missing"), law("output-without-input"),
+                                      law("group-stuck"), law("check-failed")})
+            verdicts.discard(invariant);
+}
+
+void ProgramPhases::describe(ClientObserver const& observer, ExternalResult& external,
+                             std::vector<Notice>& notices) const
+{
+    external.programs_finished = finished_;
+    for (auto const& [client, instance] : instances_)
+        instance.add_notices(notices);
+    weigh(notices, *expect_);
+    if (!end_was_checked_)
+        return;
+    if (failed_) {
+        // Steps and simulated workloads that did not get their turn are consequences of the
+        // failure.
+        std::erase_if(notices, [](Notice const& one) {
+            return one.name == "step-unfinished" || one.name == "step-never-came" ||
+                   one.name == "step-met-nobody" || one.name.starts_with("nothing-");
+        });
+        return;
+    }
+    std::string reason = incomplete_reason();
+    for (auto const& [client, instance] : instances_)
+        if (reason.empty())
+            reason = instance.crash_loop();
+    if (reason.empty())
+        reason = observer.inconclusive_reason();
+    if (!reason.empty())
+        notices.insert(notices.begin(), {"programs-not-tested", "", std::move(reason), true});
+}
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,62 @@
+// The phases of a run with programs, and the invariants program-failed and check-failed.
+//
+// The instances start once the topics exist. After run.duration all faults heal and the programs
+// get time to catch up (drain). They are then stopped, and the cluster's settle phase begins. Every
+// decision depends only on the simulation and on recorded inputs, so a replay needs no programs.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/serving/programs/program_instance.h"
+
+namespace odradek::kafka::wire {
+
+class ProgramPhases {
+public:
+    explicit ProgramPhases(Situation const& cluster);
+
+    void follow_processes(ProgramContext const& context);  // After every event.
+    void advance(ProgramContext const& context);           // At a TickKind::programs event.
+    void apply(ProgramContext const& context, ExternalInput const& input);
+    // Kills the programs and makes the run inconclusive, unless they have finished.
+    void interrupt(ProgramContext const& context, std::string const& reason);
+    bool has_exited(std::uint32_t client) const;
+
+    // Includes the observer's final checks.
+    void check_end(ClientObserver const& observer, check::ClusterEnd const& end, Names const& names,
+                   check::Verdicts& verdicts) const;
+    void describe(ClientObserver const& observer, ExternalResult& external,
+                  std::vector<Notice>& notices) const;
+
+private:
+    enum class Phase : std::uint8_t { faults, drain, stop, finished };
+
+    void start_when_ready(ProgramContext const& context);
+    void drain(ProgramContext const& context);
+    bool has_caught_up(ProgramContext const& context) const;
+    bool all_finished() const;
+    void finish(ProgramContext const& context);
+    void on_check_result(ProgramContext const& context, ExternalInput const& input);
+    std::string incomplete_reason() const;
+
+    std::map<std::uint32_t, ProgramInstance> instances_;  // By client.
+    Phase phase_{Phase::faults};
+    std::optional<sim::Instant> topics_created_;
+    sim::Instant next_readiness_check_;
+    sim::Instant next_drain_check_;
+    sim::Instant drain_end_;
+    std::optional<sim::Instant> finished_;
+    Expect const* expect_;  // In the scenario, which copies of the cluster share.
+    bool failure_ends_run_;
+    bool failed_{false};  // A program's failure has ended the run.
+    std::string interruption_;
+    bool has_check_result_{false};
+    Findings findings_;
+    mutable bool end_was_checked_{false};
+};
+
+}  // namespace odradek::kafka::wire

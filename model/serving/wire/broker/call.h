@@ -1,0 +1,154 @@
+// One external request at a broker. Its handler, a handle() overload in model/serving/wire/handlers,
+// translates it into model requests for the broker's roles or the controller, and translates their
+// responses back.
+//
+// A handler or continuation must end with exactly one of respond(), finish(), reject(), ask() or
+// forward(). A cluster can be copied while a call waits, so continuations capture by value. Only
+// the decoded request, which is immutable and shared, may be captured by reference.
+#pragma once
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/base/process/out.h"
+#include "model/serving/wire/messages.h"
+#include "model/serving/wire/payloads.h"
+
+namespace odradek::kafka {
+class Broker;
+class MetadataImage;
+}  // namespace odradek::kafka
+
+namespace odradek::kafka::wire {
+
+// The part of a call that is kept between inputs.
+struct CallState {
+    enum class Next : std::uint8_t { undecided, ask, forward, respond, finish, reject };
+    using Continuation = std::function<void(Call&, std::span<Message const>)>;
+
+    Next next{Next::undecided};
+    std::vector<Message> requests;  // Dispatched one after the other.
+    std::vector<Message> responses;
+    std::optional<Message> timeout_response;  // Used if no controller responds.
+    Continuation continuation;
+    sim::Ref<DispatchPayload> in_flight;
+    ResponsePayload result;
+    Duration throttle_time;  // How long a quota has muted the connection (KIP-219).
+    std::int16_t kraft_version{0};
+};
+
+class Call {
+public:
+    Call(CallState& state, Broker const& broker, Env const& env)
+        : state_(state), broker_(broker), env_(env)
+    {
+    }
+
+    RequestPayload const& payload() const { return *state_.result.request; }
+    std::int16_t version() const { return payload().frame.version; }
+    std::string const& client_id() const { return payload().frame.client_id; }
+    Env const& env() const { return env_; }
+    Broker const& broker() const { return broker_; }
+    KafkaVersion release() const;
+    // The quorum keeps this feature level; the others are in image().
+    std::int16_t kraft_version() const { return state_.kraft_version; }
+    // This broker's view of the metadata, which may be stale.
+    MetadataImage const& image() const;
+    std::optional<TopicId> topic_id(std::string const& name) const;
+    std::optional<TopicId> topic_id(Uuid id) const;
+    // The address of a broker for the client that sent the request; port -1 if it has none.
+    std::string const& host() const { return payload().setup->advertised_host; }
+    std::int32_t port(BrokerId broker) const;
+
+    template <class Response>
+    void respond(Response response)
+    {
+        if constexpr (requires { response.throttle_time_ms; })
+            response.throttle_time_ms = static_cast<std::int32_t>(
+                std::min<std::int64_t>(state_.throttle_time.ms(), INT32_MAX));
+        Codec codec = begin_response(Response::key_of_api);
+        transfer(codec, response);
+    }
+    // No response: Produce with acks=0.
+    void finish() { decide(CallState::Next::finish); }
+    // Closes the connection. A reason that is not empty is shown to the user.
+    void reject(std::string reason);
+    // Tells the user about an exceeded limit, because many clients hide error messages.
+    void warn(std::string message) { state_.result.warning = std::move(message); }
+    // Tells the client observer about a part of the request that no role will see.
+    void report_refused(Message request, Message response);
+
+    // Passes the request to this broker's roles, then calls `then(Call&, Response const&)`. If the
+    // role closes the connection or finishes without a response, the call ends there.
+    template <class Request, class Then>
+    void ask(Request request, Then then)
+    {
+        dispatch_one(CallState::Next::ask, std::move(request), std::move(then));
+    }
+    // Calls `then(Call&, std::vector<Response>)`. The list may be empty.
+    template <class Request, class Then>
+    void ask_each(std::vector<Request> requests, Then then)
+    {
+        dispatch_each(CallState::Next::ask, std::move(requests), std::move(then));
+    }
+    // The same for the active controller (KIP-590). In ZooKeeper mode this server handles them.
+    template <class Request, class Then>
+    void forward(Request request, Then then)
+    {
+        set_timeout_response<typename Request::Response>();
+        dispatch_one(CallState::Next::forward, std::move(request), std::move(then));
+    }
+    template <class Request, class Then>
+    void forward_each(std::vector<Request> requests, Then then)
+    {
+        set_timeout_response<typename Request::Response>();
+        dispatch_each(CallState::Next::forward, std::move(requests), std::move(then));
+    }
+
+private:
+    void decide(CallState::Next next);
+    Codec begin_response(ApiKey key);
+
+    template <class Response>
+    void set_timeout_response()
+    {
+        Response response;
+        if constexpr (requires { response.error; })  // Otherwise it lacks the requested items.
+            response.error = Error::request_timed_out;
+        state_.timeout_response = std::move(response);
+    }
+    template <class Request, class Then>
+    void dispatch_one(CallState::Next next, Request request, Then then)
+    {
+        decide(next);
+        state_.requests.emplace_back(std::move(request));
+        state_.continuation =
+            [next_step = std::move(then)](Call& call, std::span<Message const> responses) mutable {
+                next_step(call, get<typename Request::Response>(responses.front()));
+            };
+    }
+    template <class Request, class Then>
+    void dispatch_each(CallState::Next next, std::vector<Request> requests, Then then)
+    {
+        decide(next);
+        for (Request& request : requests)
+            state_.requests.emplace_back(std::move(request));
+        state_.continuation =
+            [next_step = std::move(then)](Call& call, std::span<Message const> responses) mutable {
+                std::vector<typename Request::Response> typed;
+                for (Message const& response : responses)
+                    typed.push_back(get<typename Request::Response>(response));
+                next_step(call, std::move(typed));
+            };
+    }
+
+    CallState& state_;
+    Broker const& broker_;
+    Env const& env_;
+};
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,27 @@
+// The resources that have configs, and the sources of their values, as the wire identifies them.
+#pragma once
+
+#include "model/base/config/describe/descriptions.h"
+#include "model/serving/wire/handlers/admin/forwarding.h"
+
+namespace odradek::kafka::wire {
+
+enum class ConfigResourceType : std::int8_t {
+    unknown = 0,
+    topic = 2,
+    broker = 4,
+    broker_logger = 8,
+    client_metrics = 16,
+    group = 32
+};
+
+ConfigResourceType config_resource_type(Call const& call, std::int8_t id);
+std::int8_t config_source_id(ConfigSource source);
+// For loggers and client metrics.
+Problem unsimulated_resource_type(ConfigResourceType type);
+Problem check_config_topic_name(std::string const& name);
+
+// The configs of the broker that received the call.
+ServerConfigs local_server_configs(Call const& call);
+
+}  // namespace odradek::kafka::wire

@@ -1,0 +1,18 @@
+// The sender and the receiver of an external request.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "model/base/external/input.h"
+
+namespace odradek::kafka::wire {
+
+struct Origin {
+    ConnectionId connection{0};
+    std::uint32_t client{0};  // An index into Cluster::clients(). Many programs may share it.
+    BrokerId broker{no_broker};
+    std::string client_id{};
+};
+
+}  // namespace odradek::kafka::wire

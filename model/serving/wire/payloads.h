@@ -1,0 +1,47 @@
+// The payloads that the gateway and the brokers' listeners exchange.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/base/external/payload.h"
+#include "model/base/external/setup.h"
+#include "model/base/record_bytes/client_batch.h"
+#include "model/serving/wire/codec/frame.h"
+#include "model/serving/wire/origin.h"
+
+namespace odradek::kafka::wire {
+
+struct RequestPayload : WirePayload {
+    Origin origin;
+    std::string user;
+    RequestFrame frame;
+    // Produce: the records of each partition, in request order. They are moved out of the frame.
+    std::vector<ClientBatch> batches;
+    std::shared_ptr<ExternalSetup const> setup;
+};
+
+// One of the model requests into which a wire request is translated.
+struct DispatchPayload : WirePayload {
+    sim::Ref<RequestPayload> request;
+    Message message;
+    bool refused{false};  // By the handler, so no role has seen it.
+};
+
+struct ResponsePayload : WirePayload {
+    struct Exchange {
+        sim::Ref<DispatchPayload> request;
+        Message response;
+    };
+
+    sim::Ref<RequestPayload> request;
+    std::vector<Exchange> exchanges;
+    std::string warning;  // For the log of the server.
+    std::string bytes;    // If the request was rejected, the reason.
+};
+
+// Sets the size and the hash, through which the bytes enter the run's digest.
+void measure_frame(WirePayload& payload, std::string_view bytes);
+
+}  // namespace odradek::kafka::wire

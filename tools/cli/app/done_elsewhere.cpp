@@ -1,0 +1,108 @@
+#include "tools/cli/app/done_elsewhere.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct OtherTool {
+    std::string_view name;
+    std::string_view instead;
+};
+
+constexpr std::string_view by_running = "`odradek run FILE` starts and stops a whole cluster, and "
+                                        "`odradek serve` starts one for real clients";
+constexpr std::string_view by_workloads =
+    "define clients under \"workloads\" in a scenario, or use `odradek kafka-producer-perf-test` "
+    "or `odradek kafka-consumer-perf-test`";
+
+constexpr OtherTool other_tools[] = {
+    {"kafka-storage",
+     "log directories are formatted automatically; `odradek run FILE --backend posix --data DIR` "
+     "writes them as real files, and `odradek storage verify DIR` checks them"},
+    {"kafka-metadata-shell",
+     "`odradek kafka-dump-log --cluster-metadata-decoder --files FILE` prints the metadata log; "
+     "kafka-topics, kafka-configs and `odradek debug` show the metadata at a given time"},
+    {"kafka-server-start", by_running},
+    {"zookeeper-server-start", by_running},
+    {"kafka-server-stop", "add a step to the scenario's timeline: {\"at\": \"20s\", \"do\": "
+                          "\"shutdown\", \"target\": \"broker:1\"}"},
+    {"zookeeper-server-stop", by_running},
+    {"zookeeper-shell",
+     "the contents of znodes cannot be shown; `odradek debug` shows the leader of the ensemble"},
+    {"kafka-console-producer", by_workloads},
+    {"kafka-console-consumer", "`odradek kafka-dump-log --print-data-log` prints records; define "
+                               "consumers under \"workloads\" in a scenario"},
+    {"kafka-verifiable-producer", by_workloads},
+    {"kafka-verifiable-consumer", by_workloads},
+    {"kafka-e2e-latency", "`odradek run -v` reports the latency of each workload"},
+    {"kafka-groups", "`odradek kafka-consumer-groups --list --type` lists groups"},
+    {"kafka-cluster", "`odradek kafka-metadata-quorum describe --status` prints the cluster id"},
+    {"kafka-broker-api-versions", "`odradek kafka-features describe` prints the feature levels"},
+    {"kafka-replica-verification",
+     "`odradek run` always compares the replicas and reports any differences"},
+    {"kafka-run-class", "`odradek help` lists the Kafka tools that are available as commands"},
+    {"kafka-acls", "ACLs are not simulated"},
+    {"kafka-delegation-tokens", "delegation tokens are not simulated"},
+    {"kafka-client-metrics", "client metrics subscriptions are not simulated"},
+    {"kafka-console-share-consumer",
+     "add a `share-group` workload, or run Kafka's own tool against `odradek serve`"},
+    {"kafka-streams-groups", "streams groups are not simulated"},
+    {"kafka-streams-application-reset",
+     "`odradek kafka-consumer-groups --reset-offsets` previews an offset reset; a workload of type "
+     "\"transform\" models a stream processing application"},
+    {"kafka-mirror-maker", "only one cluster can be simulated at a time"},
+    {"kafka-jmx", "`odradek run --format json` prints the metrics of a run"},
+    {"connect-standalone", "Kafka Connect is not simulated"},
+    {"connect-distributed", "Kafka Connect is not simulated"},
+    {"connect-mirror-maker", "only one cluster can be simulated at a time"},
+};
+
+struct OtherOption {
+    std::string_view verb;
+    std::string_view option;
+    std::string_view instead;
+};
+
+constexpr std::string_view by_topics = "a saved run is read-only; define topics under \"topics\" "
+                                       "in the scenario, or change them with a timeline step";
+
+constexpr OtherOption other_options[] = {
+    {"kafka-topics", "--create", by_topics},
+    {"kafka-topics", "--delete", by_topics},
+    {"kafka-topics", "--alter", by_topics},
+    {"kafka-topics", "--zookeeper", "Kafka removed this option in 3.0; use --bootstrap-server"},
+    {"kafka-configs", "--alter",
+     "a saved run is read-only; add a \"config\" step to the scenario's timeline instead"},
+    {"kafka-transactions", "--producer-id", "identify the transaction with --start-offset"},
+};
+
+}  // namespace
+
+std::string without_sh(std::string_view word)
+{
+    std::string_view name = word.substr(word.rfind('/') + 1);
+    bool const of_kafka = name.starts_with("kafka-") || name.starts_with("zookeeper-") ||
+                          name.starts_with("connect-");
+    for (std::string_view const ending : {".sh", ".bat"})
+        if (name.ends_with(ending))
+            name.remove_suffix(ending.size());
+    return std::string(of_kafka && name.find('.') == std::string_view::npos ? name : word);
+}
+
+std::string_view done_instead_of(std::string_view tool)
+{
+    for (OtherTool const& other : other_tools)
+        if (other.name == tool)
+            return other.instead;
+    return {};
+}
+
+std::string_view done_instead_of(std::string_view verb, std::string_view option)
+{
+    for (OtherOption const& other : other_options)
+        if (other.verb == verb && other.option == option)
+            return other.instead;
+    return {};
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,234 @@
+// `odradek explore FILE`: finds the fewest faults that break a cluster.
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/commands/explore/output/formats.h"
+#include "tools/cli/commands/explore/output/text.h"
+#include "tools/cli/commands/explore/space/features.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/csv_line.h"
+#include "tools/cli/output/error_text.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/chosen_variants.h"
+#include "tools/cli/runner/loading/load.h"
+
+namespace odradek::cli::explore {
+
+using namespace sim::literals;
+
+namespace {
+
+struct ExploreArguments : ScenarioArguments {
+    std::string faults{"3"};
+    std::string kinds;
+    std::string fault_duration;
+    std::string outage;
+    std::string budget{"10m"};
+    std::string out{"odradek-findings"};
+    std::vector<std::string> reports;
+    bool keep_going{false};
+    bool no_failed_sends{false};
+    bool no_pruning{false};
+    std::string line;
+};
+
+std::optional<kafka::Scenario> load_explored_scenario(ExploreArguments const& arguments)
+{
+    if (arguments.files.size() != 1)
+        throw usage_error(arguments.files.empty()
+                              ? std::string{"explore needs a scenario file"}
+                              : fmt::format("unexpected argument \"{}\"", arguments.files[1]),
+                          "try `odradek explore first-failure`");
+    std::string const& file = arguments.files.front();
+    kafka::ReadResult read = refuse_external_workloads(load(file, arguments), file);
+    if (read.has_errors() && arguments.format == "json")
+        fmt::print("{}", errors_json(read.diagnostics, ExitCode::invalid));
+    else if (read.has_errors() || !arguments.quiet)
+        fmt::print(stderr, "{}",
+                   paint_diagnostics(kafka::render(read.diagnostics),
+                                     Paint{shows_color(arguments.color, stderr)}));
+    if (read.has_errors())
+        return {};
+    tell_version(file, read, arguments);
+    std::vector<std::size_t> const variants = chosen_variants(read.variants, arguments.variant);
+    if (variants.size() != 1)
+        throw usage_error(
+            fmt::format("the scenario has {} variants, but explore searches one", variants.size()),
+            "choose it, as in --variant " + shell_word(read.variants.front().variant));
+    kafka::Scenario scenario = std::move(read.variants[variants.front()]);
+    scenario.run.seed = arguments.seed.empty() ? scenario.run.seed.value_or(1)
+                                               : read_seed("--seed", arguments.seed);
+    return scenario;
+}
+
+std::vector<FaultKind> read_fault_kinds(std::string const& list, kafka::Scenario const& scenario)
+{
+    std::set<std::string> chosen;
+    for (std::string const& name : csv_fields(list))
+        chosen.emplace(choose("--kinds", name, {fault_kind_names.begin(), fault_kind_names.end()}));
+    std::vector<FaultKind> kinds;
+    for (std::size_t i = 0; i < fault_kind_names.size(); ++i) {
+        bool const named = chosen.contains(std::string{fault_kind_names[i]});
+        std::string_view const missing = missing_feature(static_cast<FaultKind>(i), scenario);
+        if (named && !missing.empty())
+            throw usage_error(fmt::format("--kinds: {} needs {}", fault_kind_names[i], missing),
+                              "remove it from the list");
+        if (named || (chosen.empty() && missing.empty()))
+            kinds.push_back(static_cast<FaultKind>(i));
+    }
+    return kinds;
+}
+
+Context read_search_options(ExploreArguments const& arguments, kafka::Scenario const& scenario)
+{
+    auto const duration = [](char const* option, std::string const& value, sim::Duration fallback) {
+        sim::Duration const result =
+            value.empty() ? fallback : read_time(option, value) - sim::Instant{};
+        if (!value.empty() && (result < 1_ms || result > 24 * 60_min))
+            throw usage_error(fmt::format("{}: \"{}\" is out of range", option, value),
+                              "use a time from 1ms to 24h");
+        return result;
+    };
+    // A failover takes two session timeouts if the controller fails during the first.
+    DetectionTimes const detection = detection_times(scenario);
+    sim::Duration const failover = 2 * detection.session + 6_s;
+    Context context;
+    context.max_faults = read_count("--faults", arguments.faults);
+    if (context.max_faults > 9)
+        throw usage_error("--faults: the limit is 9", "three lost disks destroy three replicas");
+    context.keep_going = arguments.keep_going;
+    // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
+    context.outage_margin = detection.session * 3 / 8;
+    context.jobs = read_jobs(arguments.jobs);
+    context.budget_ms = duration("--budget", arguments.budget, 10_min).ms();
+    context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty(),
+                      arguments.no_failed_sends};
+    // Faults outlast every outage limit, or a partition that never fails over would pass.
+    sim::Duration const limit = std::max(context.outage.longest, longest_outage_bound(scenario));
+    FaultSpace& space = context.space;
+    space.kinds = read_fault_kinds(arguments.kinds, scenario);
+    space.prune = !arguments.no_pruning;
+    space.duration =
+        duration("--fault-duration", arguments.fault_duration, std::max(failover, limit) + 1_s);
+    space.partial_cut_duration = arguments.fault_duration.empty()
+                                     ? std::max(space.duration, detection.partial_cut + 10_s)
+                                     : space.duration;
+    return context;
+}
+
+// Fails before the search, and leaves no empty folder behind.
+void check_findings_folder(std::string const& folder)
+{
+    if (folder.empty())
+        throw usage_error("--out: the folder name is empty", "use . for the current folder");
+    bool const created = std::filesystem::create_directories(folder);
+    check_writable(folder + "/finding.json");
+    if (created)
+        std::filesystem::remove(folder);
+}
+
+ExitCode explore_command(ExploreArguments const& arguments)
+{
+    std::vector<std::string_view> const formats{"text", "json", "junit"};
+    choose("--format", arguments.format, formats);
+    read_exit_code_style(arguments.exit_code_style);
+    Paint const color{shows_color(arguments.color, stdout)};
+    std::vector<ReportFile> reports = read_reports(arguments.reports, formats);
+    std::optional<kafka::Scenario> scenario = load_explored_scenario(arguments);
+    if (!scenario)
+        return ExitCode::invalid;
+    for (ReportFile const& file : reports)
+        if (std::error_code missing;
+            std::filesystem::equivalent(file.path, arguments.files[0], missing))
+            throw usage_error(fmt::format("--report: \"{}\" is the scenario file", file.path),
+                              "choose another name");
+    Exploration all;
+    all.baseline = make_baseline(std::move(*scenario));
+    all.context = read_search_options(arguments, all.baseline.scenario);
+    all.run_options = arguments.lenient_config ? " --lenient-config" : "";
+    check_findings_folder(arguments.out);
+
+    catch_interrupts();
+    ProgressLine progress{!arguments.quiet};
+    all.context.progress = [&](std::string const& line) { progress.say(line); };
+    run_exploration(all);
+    progress.clear();
+    save_findings(all, arguments.out);
+
+    auto const render = [&](std::string const& format, Paint const& paint) {
+        return format == "json"    ? exploration_json(all)
+               : format == "junit" ? exploration_junit(all)
+                                   : exploration_text(all, arguments.verbose, paint);
+    };
+    fmt::print("{}", render(arguments.format, color));
+    std::fflush(stdout);
+    for (ReportFile const& file : reports)
+        if (!file.shows_runs())
+            write_file(file.path, render(file.format, Paint{}));
+    std::erase_if(reports, [](ReportFile const& file) { return !file.shows_runs(); });
+    write_finding_reports(all, reports, "odradek explore " + arguments.line);
+    return all.exit_code();
+}
+
+void explore_options(Options& options, ExploreArguments& a)
+{
+    a.line = options.line();
+    options.value("FILE", a.files, "FILE",
+                  "Scenario to search: a file or the name of a built-in example.");
+    options.value("--faults", a.faults, "N", "Combine up to N faults (default: 3).");
+    options.value("--kinds", a.kinds, "A,B,...",
+                  "Use only these kinds of fault: crash, network-cut, pause, replication-cut, "
+                  "response-cut, power-loss, lost-disk, failed-directory, store-outage, "
+                  "consumer-crash, consumer-pause (default: all that apply).");
+    options.value("--fault-duration", a.fault_duration, "TIME",
+                  "End each fault after this time. By default, a fault outlasts the cluster's "
+                  "failure detection and every outage limit.");
+    options.value("--outage", a.outage, "TIME",
+                  "Fail if a partition is unavailable for writes for longer than this. By default, "
+                  "outages that outlast a failover are reported, but do not fail.");
+    options.flag("--no-failed-sends", a.no_failed_sends,
+                 "Fail if a producer gives up on a record. By default, failed sends are reported, "
+                 "but do not fail.");
+    options.value("--budget", a.budget, "TIME",
+                  "Stop after this much wall-clock time (default: 10m). An incomplete search "
+                  "without a failure is inconclusive.");
+    options.flag("--keep-going", a.keep_going,
+                 "Continue after a data loss, and search every topic with up to --faults faults.");
+    options.flag("--no-pruning", a.no_pruning,
+                 "Also search placements and states that appear equivalent. This is much slower.");
+    options.value("--out", a.out, "DIR",
+                  "Save the scenarios of the findings in DIR (default: odradek-findings).");
+    options.value("--seed", a.seed, "N", "Use this seed instead of the scenario's.");
+    options.variant(a);
+    options.set(a);
+    options.lenient_config(a);
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.format(a, "text|json|junit");
+    options.value("--report", a.reports, "FORMAT=FILE",
+                  "Also write the result to a file, as in --report junit=explore.xml or --report "
+                  "html=explore.html. May be repeated.");
+    options.quiet(a);
+    options.flag("-v,--verbose", a.verbose, "List the partition classes and their coverage.");
+    options.color(a);
+    options.exit_code_style(a);
+}
+
+}  // namespace
+
+}  // namespace odradek::cli::explore
+
+namespace odradek::cli {
+
+Verb explore_verb() { return {explore::explore_options, explore::explore_command}; }
+
+}  // namespace odradek::cli

@@ -1,0 +1,63 @@
+// Breadth-first search of one reduced scenario, by the number of faults.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/cli/commands/explore/search/trial.h"
+
+namespace odradek::cli::explore {
+
+// A power loss after a segment roll has a random effect, so it is tried at this many rolls.
+inline constexpr unsigned roll_samples = 8;
+
+struct Coverage {
+    unsigned faults{0};  // All combinations of up to this many were run or pruned.
+    std::uint64_t runs{0};
+    std::uint64_t pruned{0};
+    std::set<Category> seen;
+    AcceptedFailures accepted;
+    std::string gap;  // The first reason why a part of the search proves nothing.
+};
+
+class ClassSearch {
+public:
+    // Called in an order that does not depend on the number of jobs. False ends the search.
+    using Visitor = std::function<bool(Faults const&, std::vector<Symptom> const&)>;
+
+    ClassSearch(Subject const& reduced, Context const& context, Coverage& coverage);
+
+    // Runs the combinations with one more fault than the previous call. False: the visitor ended
+    // the search, which cannot continue.
+    bool deepen(Visitor const& visit);
+
+private:
+    struct BranchPoint {
+        Faults earlier;
+        State state;
+    };
+    struct Branch {
+        Faults faults;
+        std::vector<Symptom> symptoms{};
+        std::vector<State> moments{};
+        std::string gap{};
+        AcceptedFailures accepted{};
+    };
+
+    std::vector<Branch> plan(BranchPoint const& point);
+    void run(std::vector<Branch>& branches, std::atomic<bool> const& stop) const;
+    void record(BranchPoint const& point, Branch const& branch);
+
+    Subject const& subject_;
+    Context const& context_;
+    Coverage& coverage_;
+    bool idempotent_;
+    std::vector<BranchPoint> frontier_;
+    std::set<std::string> visited_;
+};
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,384 @@
+#include "tools/cli/commands/explore/search/exploration.h"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <numeric>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/config/server_config.h"
+#include "model/base/observations/any.h"
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+#include "tools/cli/commands/explore/search/internal_topics.h"
+#include "tools/cli/commands/explore/search/own_timeline.h"
+#include "tools/cli/commands/explore/search/portable.h"
+#include "tools/cli/commands/explore/search/remedies.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli::explore {
+
+namespace {
+
+constexpr unsigned max_confirmation_attempts = 24;
+
+// A quorum that a single fault destroys must not pass.
+void check_quorum_placement(Exploration& all)
+{
+    FaultSpace const& space = all.context.space;
+    if (std::ranges::count(space.kinds, FaultKind::lost_disk) == 0)
+        return;
+    std::map<std::string, std::size_t> voters;
+    for (Server const& server : space.servers) {
+        std::string const place = server.rack.empty() ? server.selector : "rack " + server.rack;
+        if (server.voter && ++voters[place] == space.quorum_majority())
+            all.gaps.push_back(fmt::format(
+                "one fault that is not searched can lose data: {} has a majority of the metadata "
+                "quorum's disks; {}, or omit lost-disk from --kinds",
+                place, space.quorum_majority() == 1 ? "add voters" : "spread the quorum"));
+    }
+}
+
+// Runs the full scenario without faults, to learn its servers and its placement.
+RunRecord survey_cluster(Exploration& all)
+{
+    RunRecord record;
+    record.seed = *all.baseline.scenario.run.seed;
+    kafka::Cluster cluster{std::make_shared<kafka::Scenario const>(all.baseline.scenario),
+                           record.seed};
+    all.context.space.servers = servers_of(cluster);
+    std::map<kafka::TopicPartition, Placement::Partition> observed;
+    cluster.listen_to_facts([&](kafka::check::Fact const& fact) {
+        if (auto const* const ack = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
+            ++observed[ack->partition].acknowledgements;
+            if (ack->acks >= 0 && cluster.now() >= all.baseline.start)
+                ++observed[ack->partition].weak_acknowledgements;
+        }
+    });
+    for (unsigned events = 0; cluster.step(); ++events)
+        if (events % 4096 == 0) {
+            all.context.check_budget();
+            all.context.progress("running the scenario without faults");
+        }
+    cluster.image().for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
+        std::string const topic = cluster.names().topic(id.topic);
+        observed[id].replicas = broker_numbers(partition.replicas);
+        if (!is_kafka_topic(topic)) {
+            all.placement.topics[topic].push_back(observed[id]);
+            return;
+        }
+        Placement::InternalTopic& internal = all.placement.internal[topic];
+        internal.partitions.push_back(observed[id].replicas);
+        if (auto const* const replica = cluster.situation().replica(partition.replicas.front(), id))
+            internal.min_isr = replica->topic().min_insync_replicas;
+    });
+    all.placement.controller = active_controller(cluster);
+    conclude(cluster, {}, record);
+    name_causes(record,
+                {std::make_shared<kafka::Scenario const>(all.baseline.scenario), record.seed});
+    return record;
+}
+
+void check_without_faults(Exploration& all, RunRecord const& run)
+{
+    if (std::string const reason = inconclusive_reason(run); !reason.empty())
+        all.gaps.push_back("the run without faults is inconclusive: " + reason);
+    if (all.classes.empty())
+        all.gaps.emplace_back("the cluster has no topic to search");
+    all.add_failures({all.baseline.scenario, run}, {});
+}
+
+std::set<std::string> user_topics(Placement const& placement)
+{
+    std::set<std::string> topics;
+    for (auto const& [topic, partitions] : placement.topics)
+        topics.insert(topic);
+    return topics;
+}
+
+bool loses_records(RunRecord const& run, Exploration const& all)
+{
+    return std::ranges::count(symptoms_of(run, user_topics(all.placement), all.context.outage),
+                              Category::loss, &Symptom::category) != 0;
+}
+
+void confirm_finding(Finding& finding, std::size_t origin, Faults const& faults,
+                     Exploration const& all)
+{
+    PartitionClass const& group = all.classes[origin];
+    Context const& context = all.context;
+    context.progress("confirming a finding on the full scenario");
+    finding.origin = origin;
+    finding.faults = finding.reduced_faults = faults;
+    finding.reduced = with_faults(group.reduced.scenario, faults, context.space);
+    // A failure can depend on the phase of a timer, so it is also tried a few seconds later.
+    Moment const first = faults.front().moment;
+    unsigned samples = finding.symptom.fails && !first.startup ? 3 : 1;
+    if (first.kind == Moment::Kind::roll)
+        samples = roll_samples;
+    Faults sampled = faults;
+    for (unsigned i = 0; i < samples && !finding.confirmed; ++i) {
+        sampled.front().moment.sample = i;
+        finding.faults = retime(sampled, group.full, context);
+        finding.full = reproduce(
+            group.full, with_faults(group.full.scenario, finding.faults, context.space), context);
+        ++finding.attempts;
+        auto const symptom =
+            find_symptom(finding.full.run, finding.symptom, group.topics, context.outage);
+        if (finding.full.run.outcome == Outcome::violated &&
+            (!finding.other_failure || loses_records(finding.full.run, all)))
+            finding.other_failure = {finding.full, finding.faults};
+        if (symptom) {
+            finding.symptom = *symptom;
+            finding.confirmed = true;
+        }
+    }
+}
+
+// Classes with the same durability settings share a finding. True if that is confirmed.
+bool add_candidate(Exploration& all, std::size_t origin, Faults const& faults,
+                   Symptom const& symptom)
+{
+    auto known = std::ranges::find_if(all.findings, [&](Finding const& finding) {
+        if (!finding.is_searched())
+            return finding.faults.empty() && finding.symptom.same_as(symptom);
+        return (finding.symptom.same_as(symptom) || finding.reduced_symptom.same_as(symptom)) &&
+               (symptom.category >= Category::invariant ||
+                all.classes[finding.origin].settings == all.classes[origin].settings) &&
+               (finding.faults.size() == faults.size() ||
+                (finding.confirmed && finding.classes.contains(origin)));
+    });
+    if (known != all.findings.end() && known->faults.size() < faults.size())
+        return true;
+    Finding& finding = known == all.findings.end() ? all.findings.emplace_back() : *known;
+    bool const is_new_class = finding.classes.insert(origin).second;
+    if (!finding.confirmed &&
+        (is_new_class || finding.attempts < max_confirmation_attempts / (symptom.fails ? 1 : 3))) {
+        finding.symptom = finding.reduced_symptom = symptom;
+        confirm_finding(finding, origin, faults, all);
+    }
+    return finding.confirmed;
+}
+
+// A class's search ends at its first loss, but single faults are cheap and are all run. The other
+// classes continue up to two faults, which distinguishes weak settings from safe ones.
+void search_classes(Exploration& all)
+{
+    std::vector<ClassSearch> searches;
+    for (std::size_t i = 0; i < all.classes.size(); ++i)
+        searches.emplace_back(all.classes[i].reduced, all.context, all.coverage[i]);
+    // Faults that are aimed at an internal topic confirm its failures most reliably.
+    std::vector<std::size_t> order(searches.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::stable_partition(order.begin(), order.end(),
+                          [&](std::size_t i) { return all.classes[i].is_internal(); });
+    std::set<std::size_t> ended;
+    for (unsigned count = 1; count <= all.context.max_faults && (count <= 2 || ended.empty());
+         ++count)
+        for (std::size_t const i : order) {
+            if (ended.contains(i))
+                continue;
+            searches[i].deepen([&](Faults const& faults, std::vector<Symptom> const& symptoms) {
+                for (Symptom const& symptom : symptoms)
+                    if (add_candidate(all, i, faults, symptom) &&
+                        (symptom.category == Category::loss ||
+                         symptom.internal_topic == all.classes[i].full.topic) &&
+                        !all.context.keep_going)
+                        ended.insert(i);
+                return !ended.contains(i) || count == 1;
+            });
+        }
+}
+
+// Whether `other` is a confirmed failure that says as much, with no more faults.
+bool is_covered_by(Finding const& finding, Finding const& other, Exploration const& all)
+{
+    Symptom const& symptom = finding.symptom;
+    if (&other == &finding || !other.is_failure() || other.faults.size() > finding.faults.size())
+        return false;
+    bool const is_side_effect = symptom.cause &&
+                                symptom.cause_name() == other.symptom.cause_name() &&
+                                (!finding.confirmed || (symptom.category == Category::invariant &&
+                                                        other.symptom.category < symptom.category &&
+                                                        symptom.internal_topic.empty()));
+    if (!is_side_effect && !symptom.same_as(other.symptom))
+        return false;
+    std::set<std::string> topics = all.topics_of(finding);
+    std::erase_if(topics, is_kafka_topic);
+    // A finding of the search has a remedy, so the timeline's does not replace it.
+    if (finding.confirmed && finding.is_searched() && !is_side_effect &&
+        symptom.internal_topic.empty())
+        return other.is_searched() && std::ranges::includes(other.classes, finding.classes);
+    return std::ranges::includes(all.topics_of(other), topics);
+}
+
+// The full scenario can fail in a way that the reduced one does not.
+void add_other_failures(Exploration& all)
+{
+    for (std::size_t i = 0; i < all.findings.size(); ++i)
+        if (auto const other = std::exchange(all.findings[i].other_failure, std::nullopt);
+            other && std::ranges::none_of(all.findings, [&](Finding const& known) {
+                return known.is_failure() && known.faults.size() <= other->second.size() &&
+                       (known.symptom.category == Category::loss ||
+                        !loses_records(other->first.run, all));
+            }))
+            all.add_failures(other->first, other->second);
+}
+
+void remove_repeated_findings(Exploration& all)
+{
+    // Faults in a row can outlast any delivery timeout by a moment.
+    std::erase_if(all.findings, [](Finding const& finding) {
+        return finding.symptom.category == Category::failed_sends && !finding.symptom.fails &&
+               !finding.confirmed && finding.faults.size() > 1;
+    });
+    std::ranges::stable_sort(all.findings, {}, [](Finding const& finding) {
+        return std::tuple{finding.symptom.category, finding.faults.size(), !finding.is_searched()};
+    });
+    for (std::size_t i = all.findings.size(); i-- > 0;)
+        if (std::ranges::any_of(all.findings, [&](Finding const& other) {
+                return is_covered_by(all.findings[i], other, all);
+            }))
+            all.findings.erase(all.findings.begin() + static_cast<std::ptrdiff_t>(i));
+}
+
+void collect_gaps(Exploration& all)
+{
+    for (std::size_t i = 0; i < all.classes.size(); ++i) {
+        Subject const& full = all.classes[i].full;
+        Coverage const& coverage = all.coverage[i];
+        if (!coverage.gap.empty())
+            all.gaps.push_back(fmt::format("the search of {}-{} is incomplete: {}", full.topic,
+                                           full.partition, coverage.gap));
+        std::string const acks = durability_of(full).acks;
+        if (coverage.faults != 0 && !coverage.seen.contains(Category::loss) &&
+            full.replicas.size() > 1 && acks != "all" &&
+            !coverage.accepted.contains("acks-" + acks))
+            all.gaps.push_back(full.topic + " lost nothing with little traffic, but any failover "
+                                            "can lose its records under load; use acks=all");
+    }
+    for (Finding const& finding : all.findings)
+        if (!finding.confirmed && finding.symptom.fails) {
+            std::string const reason = inconclusive_reason(finding.full.run);
+            all.gaps.push_back(fmt::format(
+                "a finding ({}, {}) was not confirmed on the full scenario{}",
+                name_of(finding.symptom.category).key, counted(finding.faults.size(), "fault"),
+                reason.empty() ? "" : ": " + reason));
+        }
+    all.gaps.erase(std::unique(all.gaps.begin(), all.gaps.end()), all.gaps.end());
+}
+
+// False if the budget or an interrupt ended the work.
+bool within_budget(std::function<void()> const& work)
+{
+    try {
+        work();
+        return true;
+    } catch (SearchStopped const&) {
+        return false;
+    }
+}
+
+}  // namespace
+
+void Exploration::add_failures(Reproduction const& full, Faults const& faults)
+{
+    add_accepted(accepted, accepted_in(full.run));
+    for (Symptom const& symptom : symptoms_of(full.run, user_topics(placement), context.outage))
+        if (symptom.fails) {
+            Finding& finding = findings.emplace_back();
+            finding.symptom = symptom;
+            finding.faults = faults;
+            finding.full = full;
+            finding.confirmed = true;
+            finding.attempts = 1;
+        }
+}
+
+std::map<std::string, std::vector<std::size_t>> Exploration::findings_by_cause() const
+{
+    std::map<std::string, std::vector<std::size_t>> groups;
+    for (std::size_t i = 0; i < findings.size(); ++i)
+        if (auto const& cause = findings[i].symptom.cause; cause && !cause->cause.allowed)
+            groups[findings[i].symptom.cause_name()].push_back(i);
+    return groups;
+}
+
+unsigned Exploration::faults_covered() const
+{
+    return coverage.empty() ? 0 : std::ranges::min_element(coverage, {}, &Coverage::faults)->faults;
+}
+
+std::set<std::string> Exploration::topics_of(Finding const& finding) const
+{
+    if (!finding.symptom.internal_topic.empty())
+        return {finding.symptom.internal_topic};
+    std::set<std::string> topics;
+    if (!finding.is_searched())
+        for (std::string const& partition : finding.symptom.partitions)
+            topics.insert(topic_of_partition(partition));
+    for (std::size_t const i : finding.classes)
+        topics.insert(classes[i].topics.begin(), classes[i].topics.end());
+    return topics;
+}
+
+std::size_t Exploration::partitions_of(Finding const& finding) const
+{
+    if (auto const topic = placement.internal.find(finding.symptom.internal_topic);
+        topic != placement.internal.end())
+        return topic->second.partitions.size();
+    if (!finding.is_searched())
+        return finding.symptom.partitions.size();
+    std::size_t count = 0;
+    for (std::size_t const i : finding.classes)
+        count += classes[i].partitions;
+    return count;
+}
+
+ExitCode Exploration::exit_code() const
+{
+    if (interrupted_flag())
+        return ExitCode::interrupted;
+    for (Finding const& finding : findings)
+        if (finding.is_failure())
+            return ExitCode::violated;
+    return gaps.empty() && faults_covered() == context.max_faults ? ExitCode::held
+                                                                  : ExitCode::inconclusive;
+}
+
+void run_exploration(Exploration& all)
+{
+    all.gaps = all.baseline.gaps;
+    bool const finished = within_budget([&] {
+        RunRecord const run = survey_cluster(all);
+        all.classes = classify(all.baseline, all.placement, all.context.space);
+        add_internal_topics(all);
+        all.coverage.resize(all.classes.size());
+        check_without_faults(all, run);
+        check_quorum_placement(all);
+        run_own_timeline(all);
+        search_classes(all);
+    });
+    if (!finished)
+        all.gaps.emplace_back(interrupted_flag()
+                                  ? "the search was interrupted"
+                                  : "the budget ended first; raise --budget or lower --faults");
+    for (Coverage const& coverage : all.coverage)
+        add_accepted(all.accepted, coverage.accepted);
+    add_other_failures(all);
+    remove_repeated_findings(all);
+    collect_gaps(all);
+    within_budget([&] {
+        for (Finding& finding : all.findings)
+            if (finding.confirmed && finding.is_searched()) {
+                make_portable(finding, all);
+                find_remedy(finding, all);
+            }
+    });
+}
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,76 @@
+// Searches all partition classes of a scenario, and confirms the findings on the full scenario.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tools/cli/commands/explore/search/class_search.h"
+#include "tools/cli/commands/explore/space/classes.h"
+#include "tools/cli/host/exit_code.h"
+
+namespace odradek::cli::explore {
+
+struct Remedy {
+    // The result of a new search with as many faults.
+    enum class Others : std::uint8_t { not_searched, none_found, found };
+
+    std::string change;
+    kafka::Scenario scenario;           // The full scenario with the change and the same faults.
+    std::set<std::string> remaining{};  // Other failures of that run.
+    Others others{Others::not_searched};
+    std::string file{};
+};
+
+struct Finding {
+    Symptom symptom;
+    Symptom reduced_symptom;
+    std::size_t origin{0};          // The class that the faults are aimed at.
+    std::set<std::size_t> classes;  // Those with its settings that break with as many faults.
+    Faults faults;                  // Timed for the full scenario.
+    Faults reduced_faults;
+    Reproduction full;
+    // An attempt to confirm it that failed, perhaps in another way.
+    std::optional<std::pair<Reproduction, Faults>> other_failure;
+    kafka::Scenario reduced;
+    bool confirmed{false};
+    unsigned attempts{0};  // To confirm it.
+    bool remedies_tried{false};
+    std::optional<Remedy> remedy;
+    std::string file;
+    std::string reduced_file;
+
+    bool is_failure() const { return confirmed && symptom.fails; }
+    // False if only the full scenario has shown it, as with the timeline of the file.
+    bool is_searched() const { return !reduced_faults.empty(); }
+};
+
+struct Exploration {
+    Context context;
+    Baseline baseline;
+    Placement placement;
+    std::vector<PartitionClass> classes;
+    std::vector<Coverage> coverage;  // By class.
+    std::vector<Finding> findings;
+    AcceptedFailures accepted;
+    std::vector<std::string> gaps;  // Each one rules out a pass.
+    std::string run_options;        // Needed to run the saved scenarios.
+
+    // Records a run of the full scenario that was not aimed at a class.
+    void add_failures(Reproduction const& full, Faults const& faults);
+
+    std::map<std::string, std::vector<std::size_t>> findings_by_cause() const;
+    unsigned faults_covered() const;  // In every class.
+    std::set<std::string> topics_of(Finding const& finding) const;
+    std::size_t partitions_of(Finding const& finding) const;
+    ExitCode exit_code() const;
+};
+
+// Needs `context` and `baseline`, and fills in the rest.
+void run_exploration(Exploration& exploration);
+
+}  // namespace odradek::cli::explore

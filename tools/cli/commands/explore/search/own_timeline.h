@@ -1,0 +1,11 @@
+// Runs the faults of the file's own timeline, with the file's traffic.
+#pragma once
+
+#include "tools/cli/commands/explore/search/exploration.h"
+
+namespace odradek::cli::explore {
+
+// Adds its failures as findings if the faults are within --faults and --kinds.
+void run_own_timeline(Exploration& all);
+
+}  // namespace odradek::cli::explore

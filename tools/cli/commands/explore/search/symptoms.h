@@ -1,0 +1,94 @@
+// Classifies the failures of a finished run.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli::explore {
+
+enum class Category : std::uint8_t {
+    loss,
+    duplicates,
+    unavailability,
+    invariant,
+    bound,
+    failed_sends
+};
+
+struct CategoryName {
+    Category category;
+    char const* key;
+    char const* title;
+};
+inline constexpr std::array<CategoryName, 6> categories{{
+    {Category::loss, "loss", "Data loss"},
+    {Category::duplicates, "duplicates", "Duplicates"},
+    {Category::unavailability, "unavailability", "Unavailability"},
+    {Category::invariant, "invariant", "Other violation"},
+    {Category::bound, "bound", "Exceeded bound"},
+    {Category::failed_sends, "failed-sends", "Failed sends"},
+}};
+
+inline CategoryName const& name_of(Category category)
+{
+    return categories[static_cast<std::size_t>(category)];
+}
+
+struct OutageLimit {
+    sim::Duration longest;
+    bool stated{false};  // By the user. Otherwise a longer outage is only reported.
+    bool forbids_failed_sends{false};
+};
+
+struct Symptom {
+    Category category{};
+    bool fails{true};    // The gate.
+    std::string name{};  // Of the invariant or bound, in those two categories.
+    std::string detail{};
+    std::optional<kafka::explain::Attribution> cause{};
+    std::set<std::string> partitions{};  // Those with a violation.
+    std::string internal_topic{};        // Set if that topic failed.
+
+    std::string cause_name() const { return cause ? cause->cause.name : ""; }
+    // One cause violates many invariants, so their names count only if it is unknown.
+    bool same_as(Symptom const& other) const
+    {
+        return category == other.category && fails == other.fails &&
+               cause_name() == other.cause_name() && internal_topic == other.internal_topic &&
+               (cause || name == other.name);
+    }
+};
+
+// Failures that `expect.allow` accepts, by the name of their cause, or else of their invariant.
+struct AcceptedFailure {
+    std::optional<kafka::explain::Cause> cause;
+    std::set<std::string> violations;
+    std::uint64_t runs{0};
+};
+using AcceptedFailures = std::map<std::string, AcceptedFailure>;
+AcceptedFailures accepted_in(RunRecord const& run);
+void add_accepted(AcceptedFailures& total, AcceptedFailures const& more);
+
+// Empty unless the cause is a weak setting of an internal topic.
+std::string internal_topic_of_cause(std::string const& cause);
+std::string topic_of_partition(std::string const& partition);
+
+// Loss, duplicates and outages count only in `topics`.
+std::vector<Symptom> symptoms_of(RunRecord const& run, std::set<std::string> const& topics,
+                                 OutageLimit limit);
+
+// Also finds a violation or an unmet expectation that symptoms_of() omits beside another failure.
+std::optional<Symptom> find_symptom(RunRecord const& run, Symptom const& wanted,
+                                    std::set<std::string> const& topics, OutageLimit limit);
+
+// The reason why a run proves nothing; empty if there is none.
+std::string inconclusive_reason(RunRecord const& run);
+
+}  // namespace odradek::cli::explore

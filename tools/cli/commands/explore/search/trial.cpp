@@ -1,0 +1,216 @@
+#include "tools/cli/commands/explore/search/trial.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "model/base/observations/any.h"
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+#include "model/scenario/reader.h"
+#include "tools/cli/commands/explore/space/classes.h"
+#include "tools/cli/commands/explore/space/features.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli::explore {
+
+using namespace sim::literals;
+
+void Context::check_budget() const
+{
+    if (interrupted_flag() || clock.milliseconds() >= budget_ms)
+        throw SearchStopped{};
+}
+
+Trial::Trial(Subject const& subject, kafka::Scenario scenario, Context const& context)
+    : subject_(subject),
+      context_(context),
+      scenario_(std::make_shared<kafka::Scenario const>(std::move(scenario))),
+      cluster_(scenario_, *subject.scenario.run.seed),
+      state_{subject.replicas, subject.replicas.front(), subject.replicas},
+      has_weak_acks_(durability_of(subject).acks != "all")
+{
+}
+
+void Trial::run_while(std::function<bool()> const& condition)
+{
+    cluster_.listen_to_facts([this](kafka::check::Fact const& fact) { observe(fact); });
+    for (unsigned events = 0; condition() && cluster_.step(); ++events)
+        if (events % 4096 == 0)
+            context_.check_budget();
+}
+
+void Trial::advance_to(sim::Instant time)
+{
+    run_while([&] { return cluster_.now().ns == 0 || cluster_.next_event_time() < time; });
+    moments_.clear();
+    state_.moment = {};
+    committing_client_.reset();
+    first_new_offset_.reset();
+}
+
+void Trial::extend(kafka::Scenario longer)
+{
+    scenario_ = std::make_shared<kafka::Scenario const>(std::move(longer));
+    cluster_.lengthen_timeline(scenario_);
+}
+
+std::optional<State> Trial::await(Moment moment)
+{
+    auto const find = [&] { return std::ranges::find(moments_, moment, &State::moment); };
+    run_while([&] { return find() == moments_.end() && cluster_.now() < cluster_.heal_time(); });
+    return find() == moments_.end() ? std::nullopt : std::optional{*find()};
+}
+
+std::optional<State> Trial::await_first(Moment moment)
+{
+    awaits_roll_ = moment.kind == Moment::Kind::roll;
+    if (moment.kind == Moment::Kind::idle) {
+        advance_to(sim::Instant{} + client_starts(subject_).producer.value_or(0_s) - 500_ms);
+        mark(Moment::Kind::idle);
+    } else if (!moment.startup) {
+        advance_to(subject_.start + (roll_interval + 500_ms) * moment.sample);
+    }
+    auto const find = [&] {
+        return std::ranges::find(moments_, moment.kind,
+                                 [](State const& state) { return state.moment.kind; });
+    };
+    run_while([&] { return find() == moments_.end() && cluster_.now() < cluster_.heal_time(); });
+    if (find() == moments_.end())
+        return {};
+    State state = *find();
+    state.moment = moment;
+    return state;
+}
+
+bool Trial::begins_segment(kafka::TopicPartition partition, kafka::Offset offset) const
+{
+    auto const* const leader =
+        cluster_.situation().replica(kafka::BrokerId{state_.leader}, partition);
+    return leader != nullptr && leader->log().segments().back().base() == offset;
+}
+
+RunRecord Trial::finish()
+{
+    RunRecord record;
+    record.seed = *subject_.scenario.run.seed;
+    keep_failure(record, [&] {
+        run_while([] { return true; });
+        conclude(cluster_, {}, record);
+        name_causes(record, {scenario_, record.seed});
+    });
+    return record;
+}
+
+void Trial::observe(kafka::check::Fact const& fact)
+{
+    auto const is_subject = [&](auto const* event) {
+        return event != nullptr && event->partition.partition == subject_.partition &&
+               cluster_.names().topic(event->partition.topic) == subject_.topic;
+    };
+    if (auto const* ack = get_if<kafka::RecordsAcknowledged>(&fact.is); is_subject(ack)) {
+        if (has_weak_acks_ && ack->acks < 0)
+            return;
+        // A batch that has waited for an ISR change may already have been flushed.
+        if (ack->acks != 0 && (!first_new_offset_ || ack->base_offset < *first_new_offset_))
+            return;
+        // A transactional record counts as acknowledged when its transaction commits.
+        if (ack->batch->transactional)
+            committing_client_ = ack->client;
+        else
+            mark(Moment::Kind::acknowledgement);
+    } else if (auto const* end = get_if<kafka::TransactionEnded>(&fact.is)) {
+        if (committing_client_ == end->client &&
+            end->outcome == kafka::TransactionOutcome::committed)
+            mark(Moment::Kind::acknowledgement);
+    } else if (auto const* append = get_if<kafka::RecordsAppended>(&fact.is); is_subject(append)) {
+        if (awaits_roll_ && !append->as_leader &&
+            begins_segment(append->partition, append->batch->base_offset))
+            mark(Moment::Kind::roll);
+        if (!append->as_leader)
+            mark(Moment::Kind::replication);
+        else if (!first_new_offset_)
+            first_new_offset_ = append->batch->base_offset;
+    } else if (auto const* commit = get_if<kafka::HighWatermarkAdvanced>(&fact.is);
+               !subject_.client_topic.empty() && is_subject(commit)) {
+        // The delay lets the coordinator's response reach its client.
+        if (commit->as_leader && first_new_offset_ && commit->to > *first_new_offset_) {
+            mark(Moment::Kind::acknowledgement, 10_ms);
+            mark(Moment::Kind::later, 6_s);
+        }
+    } else if (auto const* change = get_if<kafka::PartitionChanged>(&fact.is); is_subject(change)) {
+        bool const is_election = state_.leader != change->leader.value;
+        state_.leader = change->leader.value;
+        state_.isr = broker_numbers(change->isr);
+        state_.elr = broker_numbers(change->elr);
+        ++state_.moment.changes;
+        committing_client_.reset();
+        first_new_offset_.reset();
+        mark(is_election ? Moment::Kind::election : Moment::Kind::isr_change);
+    } else if (get_if<kafka::QuorumLeaderElected>(&fact.is) != nullptr) {
+        mark(Moment::Kind::controller_election);
+    } else if (auto const* log = get_if<kafka::TieredLogChanged>(&fact.is); is_subject(log)) {
+        if (log->kind == kafka::TieredLogChanged::Kind::rebuild_started)
+            mark(Moment::Kind::rebuild);
+    } else if (auto const* poll = get_if<kafka::ShareConsumerEvent>(&fact.is);
+               poll != nullptr && poll->kind == kafka::ShareConsumerEvent::Kind::delivered &&
+               is_subject(poll)) {
+        lock_holder_ = cluster_.names().client(poll->client);
+        mark(Moment::Kind::delivery);
+    }
+}
+
+// Records the first moment of each kind after each change of the partition.
+void Trial::mark(Moment::Kind kind, sim::Duration delay)
+{
+    state_.moment.kind = kind;
+    if (cluster_.now() >= cluster_.heal_time() ||
+        std::ranges::count(moments_, state_.moment, &State::moment) != 0)
+        return;
+    state_.at = sim::Instant{(cluster_.now().ns / 1000 + 1) * 1000} + delay;
+    state_.controller = active_controller(cluster_);
+    state_.features = feature_state(subject_, cluster_.situation());
+    state_.features.lock_holder = lock_holder_;
+    moments_.push_back(state_);
+}
+
+Faults retime(Faults const& faults, Subject const& subject, Context const& context)
+{
+    Faults moved;
+    std::optional<State> state;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        Fault fault = faults[i];
+        sim::Instant const previous = i == 0 ? subject.start : moved.back().at;
+        fault.at = i == 0 ? previous : previous + (faults[i].at - faults[i - 1].at);
+        if (fault.moment.kind != Moment::Kind::together) {
+            Trial trial{subject, with_faults(subject.scenario, moved, context.space), context};
+            if (i != 0)
+                trial.advance_to(previous);
+            state = i == 0 ? trial.await_first(fault.moment) : trial.await(fault.moment);
+            if (state)
+                fault.at = state->at;
+        }
+        if (state)
+            retarget(fault, *state, context.space);
+        moved.push_back(std::move(fault));
+    }
+    return moved;
+}
+
+Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
+                       Context const& context)
+{
+    kafka::ReadOptions options;
+    options.lenient_config = true;
+    kafka::ReadResult const read =
+        kafka::read_scenario(kafka::resolved_json(scenario), "generated scenario", options);
+    if (!read.has_errors())
+        return {read.variants.front(), Trial{subject, read.variants.front(), context}.finish()};
+    Reproduction invalid{scenario, {}};
+    invalid.run.outcome = Outcome::broken;
+    invalid.run.error = kafka::render(read.diagnostics);
+    return invalid;
+}
+
+}  // namespace odradek::cli::explore

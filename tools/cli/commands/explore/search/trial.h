@@ -1,0 +1,84 @@
+// A run that records the moments at which another fault could begin. A copy runs independently.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+#include "tools/cli/commands/explore/search/symptoms.h"
+#include "tools/cli/commands/explore/space/branches.h"
+#include "tools/cli/output/terminal.h"
+
+namespace odradek::cli::explore {
+
+// Thrown by any run when the budget ends or the user interrupts.
+struct SearchStopped {};
+
+struct Context {
+    FaultSpace space;
+    OutageLimit outage;
+    sim::Duration outage_margin;
+    unsigned max_faults{0};
+    bool keep_going{false};
+    unsigned jobs{1};
+    std::int64_t budget_ms{0};
+    Stopwatch clock;
+    std::function<void(std::string const&)> progress;
+
+    void check_budget() const;
+};
+
+// Copies share reference counts, so they must stay on one thread.
+class Trial {
+public:
+    // `scenario` is the subject's, with faults.
+    Trial(Subject const& subject, kafka::Scenario scenario, Context const& context);
+
+    // Runs to just before `time`, and restarts the recording of moments there.
+    void advance_to(sim::Instant time);
+    // The scenario must differ only in additional steps.
+    void extend(kafka::Scenario longer);
+    std::optional<State> await(Moment moment);
+    // For the first fault, in a new trial without faults.
+    std::optional<State> await_first(Moment moment);
+    RunRecord finish();
+
+    std::vector<State> const& moments() const { return moments_; }
+    std::vector<kafka::Deed> const& deeds() const { return cluster_.deeds(); }
+
+private:
+    void run_while(std::function<bool()> const& condition);
+    void observe(kafka::check::Fact const& fact);
+    bool begins_segment(kafka::TopicPartition partition, kafka::Offset offset) const;
+    void mark(Moment::Kind kind, sim::Duration delay = {});
+
+    Subject const& subject_;
+    Context const& context_;
+    std::shared_ptr<kafka::Scenario const> scenario_;  // With the steps of extend().
+    kafka::Cluster cluster_;
+    State state_;
+    bool has_weak_acks_;  // Then only acknowledgements without acks=all are moments.
+    bool awaits_roll_{false};
+    std::vector<State> moments_;
+    std::optional<kafka::Offset> first_new_offset_;  // Since the last fault or partition change.
+    std::optional<std::uint32_t> committing_client_;
+    std::string lock_holder_;
+};
+
+// Moves each fault to its moment in a run of `subject`. A fault whose moment does not occur there
+// keeps its distance from the previous one.
+Faults retime(Faults const& faults, Subject const& subject, Context const& context);
+
+struct Reproduction {
+    kafka::Scenario scenario;
+    RunRecord run;
+};
+// Writes the scenario as JSON, reads it back and runs it from the start, as `odradek run` would.
+Reproduction reproduce(Subject const& subject, kafka::Scenario const& scenario,
+                       Context const& context);
+
+}  // namespace odradek::cli::explore

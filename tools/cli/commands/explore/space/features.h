@@ -1,0 +1,38 @@
+// The adaptations of the search to tiered storage, share groups and separate disks.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/cli/commands/explore/space/baseline.h"
+#include "tools/cli/commands/explore/space/branches.h"
+
+namespace odradek::kafka {
+struct Situation;
+}
+
+namespace odradek::cli::explore {
+
+// Empty if the scenario can have this kind of fault.
+std::string_view missing_feature(FaultKind kind, kafka::Scenario const& scenario);
+
+// Makes the features active within the few seconds before the first fault.
+void prepare_features(Baseline& baseline);
+// Keeps the topics and settings that the features need.
+void reduce_features(kafka::Scenario& reduced, Subject const& full);
+
+// A power loss can keep a new segment, and lose the end of the previous one.
+bool rolls_during_search(Subject const& subject);
+bool loses_writes_at_random(kafka::Scenario const& scenario);
+inline constexpr sim::Duration roll_interval{2'000'000'000};
+
+void set_on_all_brokers(kafka::ClusterSpec& cluster, std::string const& key,
+                        std::string const& value);
+
+// Whether some of the subject's records should be only in the remote store.
+bool expects_remote_records(Subject const& subject);
+FeatureState feature_state(Subject const& subject, kafka::Situation const& cluster);
+
+std::vector<std::string> features_not_covered(kafka::Scenario const& scenario);
+
+}  // namespace odradek::cli::explore

@@ -1,0 +1,302 @@
+#include "tools/cli/commands/explore/space/reduction.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/config/client_config.h"
+#include "model/base/config/server_config.h"
+#include "model/base/text/name_pattern.h"
+#include "model/scenario/extensions.h"
+#include "model/scenario/reader.h"
+#include "tools/cli/commands/explore/space/features.h"
+
+namespace odradek::cli::explore {
+
+using namespace sim::literals;
+
+namespace {
+
+constexpr kafka::Rate reduced_rate{1, 500_ms};
+
+bool writes_topic(kafka::Workload const& workload, std::string const& topic)
+{
+    if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is))
+        return std::ranges::count(transform->to, topic) != 0;
+    auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+    return producer != nullptr && std::ranges::count(producer->topics, topic) != 0;
+}
+
+bool reads_topic(kafka::Workload const& workload, std::string const& topic)
+{
+    auto const* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is);
+    return reader != nullptr && (reader->topic_pattern.empty()
+                                     ? std::ranges::count(reader->topics, topic) != 0
+                                     : kafka::NamePattern{reader->topic_pattern}.matches(topic));
+}
+
+kafka::Workload reduce_workload(kafka::Workload workload, std::string const& topic)
+{
+    // The members of a share group compete for the same partition.
+    workload.count =
+        kafka::share_spec_of(workload) != nullptr ? std::clamp(workload.count, 1, 2) : 1;
+    workload.start = 5_s;
+    if (auto* const reader = std::get_if<kafka::ReaderWorkload>(&workload.is)) {
+        reader->topics = {topic};
+        reader->topic_pattern.clear();
+        reader->partitions.clear();
+        return workload;
+    }
+    if (auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is)) {
+        kafka::ProducerWorkload output;
+        output.config = transform->producer_config;
+        workload.is = std::move(output);
+    }
+    auto& producer = std::get<kafka::ProducerWorkload>(workload.is);
+    producer.topics = {topic};
+    producer.rate = reduced_rate;
+    producer.arrival = kafka::Arrival::steady;
+    producer.partitioner = {};
+    if (producer.config.contains("transactional.id"))
+        producer.transactions.records = std::min<std::int64_t>(producer.transactions.records, 4);
+    return workload;
+}
+
+std::string anonymous_text(kafka::Workload const& workload, kafka::Scenario const& scenario)
+{
+    kafka::Scenario holder;
+    kafka::Workload& copy = holder.workloads.emplace_back(reduce_workload(workload, "topic"));
+    copy.name = "workload";
+    auto* const reader = std::get_if<kafka::ReaderWorkload>(&copy.is);
+    if (reader != nullptr && reader->group && !scenario.groups.contains(reader->group->group))
+        reader->group->group = "group";
+    kafka::ConfigMap& config = reader != nullptr ? reader->config : *producer_config(copy, "topic");
+    config.erase("client.id");
+    if (config.contains("transactional.id"))
+        config["transactional.id"] = "id";
+    // Link rules can refer to a workload by name.
+    return (scenario.network.links.empty() ? "" : workload.name) + kafka::resolved_json(holder);
+}
+
+// One workload for each distinct combination of client settings.
+std::map<std::string, kafka::Workload const*> distinct_clients(kafka::Scenario const& scenario,
+                                                               std::string const& topic)
+{
+    std::map<std::string, kafka::Workload const*> clients;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (writes_topic(workload, topic) || reads_topic(workload, topic))
+            clients.emplace(anonymous_text(workload, scenario), &workload);
+    return clients;
+}
+
+// An automatically created topic has no declaration.
+kafka::ConfigMap declared_config(kafka::Scenario const& scenario, std::string const& topic)
+{
+    auto const found = std::ranges::find(scenario.topics, topic, &kafka::Topic::name);
+    if (found != scenario.topics.end())
+        return found->config;
+    if (topic == "__consumer_offsets")
+        return {{"cleanup.policy", "compact"}};
+    if (topic != "__transaction_state")
+        return {};
+    auto const broker = kafka::resolve_broker_config(
+        scenario.run.kafka, scenario.cluster.config_of_broker(scenario.cluster.brokers.first_id));
+    return {{"cleanup.policy", "compact"},
+            {"min.insync.replicas", std::to_string(broker.transaction_state_log_min_isr)},
+            {"unclean.leader.election.enable", "false"}};
+}
+
+void remove_dangling_references(kafka::Scenario& scenario, std::string const& topic)
+{
+    auto const is_removed = [&](std::string const& workload) {
+        return !workload.empty() && workload != "*" &&
+               std::ranges::count(scenario.workloads, workload, &kafka::Workload::name) == 0;
+    };
+    for (auto* const entries : {&scenario.expect.allow, &scenario.expect.allow_causes})
+        std::erase_if(*entries, [&](kafka::Allow const& allow) {
+            return !allow.topic.empty() && allow.topic != topic && !allow.topic.starts_with("__");
+        });
+    if (!scenario.expect.metrics.empty() || !scenario.expect.final_states.empty() ||
+        !scenario.expect.all_invariants)
+        scenario.expect.allow.push_back(
+            {"nothing-checked", {}, "", "the other topics and clients were removed"});
+    std::erase_if(scenario.expect.metrics, [&](kafka::MetricBound const& bound) {
+        return is_removed(bound.workload) ||
+               (!bound.labels.empty() && bound.labels != kafka::Labels{{"topic", topic}});
+    });
+    for (kafka::LinkRule& link : scenario.network.links)
+        for (kafka::Selector* const side : {&link.from, &link.to})
+            std::erase_if(side->terms, [&](kafka::SelectorTerm const& term) {
+                return term.kind == kafka::SelectorKind::client &&
+                       (is_removed(term.name) || term.first.value_or(0) != 0);
+            });
+    std::erase_if(scenario.network.links,
+                  [](kafka::LinkRule const& link) { return link.from.empty() || link.to.empty(); });
+}
+
+kafka::Topic single_partition(Subject const& full)
+{
+    return {.name = full.topic,
+            .replication_factor = static_cast<std::int32_t>(full.replicas.size()),
+            .assignment = {{0, full.replicas}},
+            .config = declared_config(full.scenario, full.topic),
+            .source = {}};
+}
+
+// Without another group, only a transform of the topic writes to __consumer_offsets.
+void keep_transforms(kafka::Scenario& reduced, Subject const& full)
+{
+    for (kafka::Workload workload : full.scenario.workloads) {
+        auto* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
+        if (transform == nullptr || std::ranges::count(transform->topics, full.client_topic) == 0 ||
+            writes_topic(workload, full.client_topic))
+            continue;
+        workload.count = 1;
+        workload.start = 5_s;
+        transform->topics = {full.client_topic};
+        transform->to.resize(1);
+        if (std::ranges::count(reduced.topics, transform->to[0], &kafka::Topic::name) == 0)
+            reduced.topics.push_back(single_partition(
+                {full.scenario, transform->to[0], 0, full.client_replicas, full.start}));
+        reduced.workloads.push_back(std::move(workload));
+    }
+    std::ranges::sort(reduced.workloads, {}, &kafka::Workload::name);
+}
+
+Subject reduce_internal(Subject const& full)
+{
+    Subject reduced =
+        reduce({full.scenario, full.client_topic, 0, full.client_replicas, full.start});
+    if (full.topic == "__consumer_offsets")
+        keep_transforms(reduced.scenario, full);
+    reduced.scenario.topics.push_back(single_partition(full));
+    std::ranges::sort(reduced.scenario.topics, {}, &kafka::Topic::name);
+    reduced.client_topic = std::exchange(reduced.topic, full.topic);
+    reduced.client_replicas = std::exchange(reduced.replicas, full.replicas);
+    return reduced;
+}
+
+}  // namespace
+
+bool is_kafka_topic(std::string const& topic)
+{
+    return topic == "__consumer_offsets" || topic == "__transaction_state" ||
+           topic == "__share_group_state" || topic == "__remote_log_metadata";
+}
+
+sim::Duration ClientStarts::consumer_lead() const
+{
+    return producer && consumer ? std::max(*producer - *consumer, 0_s) : 0_s;
+}
+
+ClientStarts client_starts(Subject const& subject)
+{
+    ClientStarts starts;
+    for (kafka::Workload const& workload : subject.scenario.workloads)
+        if (writes_topic(workload, subject.topic))
+            starts.producer = std::min(starts.producer.value_or(workload.start), workload.start);
+        else if (reads_topic(workload, subject.topic))
+            starts.consumer = std::min(starts.consumer.value_or(workload.start), workload.start);
+    return starts;
+}
+
+Subject reduce(Subject const& full)
+{
+    if (!full.client_topic.empty())
+        return reduce_internal(full);
+    sim::Duration const lead = std::min(client_starts(full).consumer_lead(), 15_s);
+    Subject reduced{full.scenario, full.topic, 0, full.replicas, sim::Instant{} + 15_s + lead};
+    kafka::Scenario& scenario = reduced.scenario;
+    scenario.run.duration = 45_s + lead;
+    scenario.topics = {single_partition(full)};
+    scenario.workloads.clear();
+    for (auto const& [settings, workload] : distinct_clients(full.scenario, full.topic))
+        scenario.workloads.push_back(reduce_workload(*workload, full.topic));
+    for (kafka::Workload& workload : scenario.workloads)
+        if (writes_topic(workload, full.topic))
+            workload.start = workload.start + lead;
+    std::ranges::sort(scenario.workloads, {}, &kafka::Workload::name);
+    scenario.cluster.config["offsets.topic.num.partitions"] = "1";
+    scenario.cluster.config["transaction.state.log.num.partitions"] = "1";
+    remove_dangling_references(scenario, full.topic);
+    reduce_features(scenario, full);
+    if (kafka::uses_tiered_storage(scenario) || kafka::uses_share_groups(scenario))
+        reduced.start = reduced.start + 5_s;
+    return reduced;
+}
+
+std::string settings_key(kafka::Scenario const& scenario, std::string const& topic)
+{
+    bool const has_own_expectations =
+        std::ranges::count(scenario.expect.allow, topic, &kafka::Allow::topic) != 0 ||
+        std::ranges::count(scenario.expect.allow_causes, topic, &kafka::Allow::topic) != 0 ||
+        std::ranges::count(scenario.expect.metrics, kafka::Labels{{"topic", topic}},
+                           &kafka::MetricBound::labels) != 0;
+    std::string key = has_own_expectations ? topic : "";
+    for (auto const& [name, value] : declared_config(scenario, topic))
+        key += fmt::format("\n{}={}", name, value);
+    for (auto const& [settings, workload] : distinct_clients(scenario, topic)) {
+        key += settings;
+        if (kafka::ShareSpec const* const share = kafka::share_spec_of(*workload);
+            share != nullptr &&
+            std::ranges::count(share->rules, topic, &kafka::ShareRule::topic) != 0)
+            key += topic;
+    }
+    return key;
+}
+
+kafka::ConfigMap* producer_config(kafka::Workload& workload, std::string const& topic)
+{
+    if (!writes_topic(workload, topic))
+        return nullptr;
+    auto* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
+    return transform != nullptr ? &transform->producer_config
+                                : &std::get<kafka::ProducerWorkload>(workload.is).config;
+}
+
+bool has_producer(kafka::Scenario const& scenario, std::string const& topic)
+{
+    return std::ranges::any_of(scenario.workloads,
+                               [&](auto const& workload) { return writes_topic(workload, topic); });
+}
+
+void add_default_producer(Subject& subject)
+{
+    kafka::ProducerWorkload producer;
+    producer.topics = {subject.topic};
+    producer.rate = reduced_rate;
+    producer.key = {kafka::KeySpec::Gen::sequence, 1000};
+    producer.partitioner.keys = {{0, 999, subject.partition}};
+    std::vector<kafka::Workload>& workloads = subject.scenario.workloads;
+    kafka::Workload workload;
+    workload.name = "default-producer";
+    while (std::ranges::count(workloads, workload.name, &kafka::Workload::name) != 0)
+        workload.name += "-2";
+    workload.start = subject.start - sim::Instant{} - 5_s;
+    workload.is = std::move(producer);
+    workloads.push_back(std::move(workload));
+    std::ranges::sort(workloads, {}, &kafka::Workload::name);
+}
+
+Durability durability_of(Subject const& subject)
+{
+    kafka::Scenario const& scenario = subject.scenario;
+    kafka::KafkaVersion const version = scenario.run.kafka;
+    auto const topic = kafka::resolve_topic_config(
+        version, declared_config(scenario, subject.topic),
+        kafka::resolve_broker_config(version,
+                                     scenario.cluster.config_of_broker(subject.replicas.front())));
+    Durability result{topic->min_insync_replicas, topic->unclean_leader_election_enable};
+    for (kafka::Workload workload : scenario.workloads)
+        if (kafka::ConfigMap const* const settings = producer_config(workload, subject.topic)) {
+            auto const config = kafka::resolve_producer_config(version, *settings);
+            if (config.acks != kafka::Acks::all && result.acks != "0")
+                result.acks = config.acks == kafka::Acks::none ? "0" : "1";
+            result.idempotent = result.idempotent && config.enable_idempotence;
+        }
+    return result;
+}
+
+}  // namespace odradek::cli::explore

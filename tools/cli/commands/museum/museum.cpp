@@ -1,0 +1,361 @@
+// `odradek museum`: flaws that Kafka once had, each with the scenario that provokes it, the judge
+// that must speak, and the fix that must hold.
+#include "tools/cli/commands/museum/museum.h"
+
+#include <algorithm>
+#include <cstdio>
+
+#include <fmt/format.h>
+
+#include "tools/cli/app/components/component.h"
+#include "tools/cli/app/components/entry_points.h"
+#include "tools/cli/commands/museum/json.h"
+#include "tools/cli/commands/museum/real_visit.h"
+#include "tools/cli/commands/museum/text.h"
+#include "tools/cli/commands/museum/tournament_report.h"
+#include "tools/cli/commands/museum/visits_report.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/runs/all_runs.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct MuseumArguments : ScenarioArguments {
+    std::string action;
+    std::vector<std::string> names;
+    bool all{false};
+    bool until_caught{false};
+    std::string fix_seeds;
+    std::string starts;
+    std::string strategies;
+    std::string budget;
+    std::string real;
+    std::string real_out;
+    std::vector<std::string> reports;
+};
+
+constexpr std::uint64_t fix_seeds_until_caught = 3;
+
+struct MuseumOptions {
+    Format format{Format::text};
+    ExitCodeStyle style{ExitCodeStyle::plain};
+    bool until_caught{false};
+    std::optional<SeedRange> seeds;
+    std::optional<std::uint64_t> fix_seeds;
+    unsigned jobs{1};
+    std::vector<ReportFile> reports;
+};
+
+MuseumOptions read_museum_options(MuseumArguments const& arguments)
+{
+    MuseumOptions options;
+    options.format = read_format(arguments.format);
+    options.style = read_exit_code_style(arguments.exit_code_style);
+    choose("--color", arguments.color, {"auto", "always", "never"});
+    if (!arguments.seeds.empty())
+        options.seeds = read_seeds_in_a_row(arguments.seeds);
+    if (!arguments.fix_seeds.empty())
+        options.fix_seeds = read_seed("--fix-seeds", arguments.fix_seeds);
+    options.until_caught = arguments.until_caught || (arguments.all && !options.seeds);
+    options.jobs = read_jobs(arguments.jobs);
+    options.reports = read_reports(arguments.reports);
+    return options;
+}
+
+VisitPlan plan_for(FoundExhibit const& found, MuseumOptions const& options)
+{
+    VisitPlan plan{found.first_seed, static_cast<std::uint64_t>(found.exhibit.seeds),
+                   options.until_caught, 0, options.jobs};
+    if (options.seeds) {
+        plan.seeds = options.seeds->count;
+        if (options.seeds->has_first)
+            plan.first_seed = options.seeds->first;
+    }
+    constexpr std::uint64_t most = 1'000'000;
+    if (plan.seeds == 0 || plan.seeds > most)
+        throw usage_error(fmt::format("--seeds: the limit is {} seeds per exhibit", most));
+    plan.fix_seeds =
+        options.fix_seeds.value_or(options.until_caught ? fix_seeds_until_caught : plan.seeds);
+    return plan;
+}
+
+ExitCode code_of(std::vector<Visit> const& visits)
+{
+    auto const any = [&](auto const& is) { return std::any_of(visits.begin(), visits.end(), is); };
+    if (any([](Visit const& visit) { return visit.interrupted; }))
+        return ExitCode::interrupted;
+    if (any([](Visit const& visit) { return visit.broken() != nullptr; }))
+        return ExitCode::internal;
+    return any([](Visit const& visit) { return !visit.good(); }) ? ExitCode::violated
+                                                                 : ExitCode::held;
+}
+
+// Many exhibits at a time, or many seeds of one.
+std::vector<Visit> visit_all(std::vector<FoundExhibit> const& exhibits,
+                             MuseumOptions const& options, bool quiet)
+{
+    catch_interrupts();
+    catch_crashes(number(ExitCode::internal, options.style));
+    Watch watch{interrupted_flag()};
+    ProgressLine progress(!quiet);
+    Progress shown;
+    shown.runs = exhibits.size();
+    auto const show = [&] {
+        shown.events = watch.events;
+        shown.virtual_ns = watch.virtual_ns;
+        progress.show(shown);
+    };
+    std::vector<VisitPlan> plans;
+    for (FoundExhibit const& found : exhibits)
+        plans.push_back(plan_for(found, options));
+    std::vector<Visit> visits(exhibits.size());
+    std::size_t done = 0;
+    if (exhibits.size() == 1) {
+        visits.front() = visit_exhibit(exhibits.front(), plans.front(), watch, show);
+        done = 1;
+    } else {
+        done = in_order(
+            exhibits.size(), options.jobs,
+            [&](std::size_t i) {
+                plans[i].jobs = 1;
+                visits[i] = visit_exhibit(exhibits[i], plans[i], watch, [] {});
+            },
+            [&](std::size_t i) {
+                ++shown.runs_done;
+                shown.failed += !visits[i].good();
+            },
+            show, interrupted_flag());
+    }
+    visits.resize(done);
+    return visits;
+}
+
+std::string summary(std::vector<Visit> const& visits, ExitCode code, Paint const& paint)
+{
+    auto const caught = std::count_if(visits.begin(), visits.end(), [](Visit const& visit) {
+        return visit.first_catch() != nullptr;
+    });
+    auto const held = std::count_if(visits.begin(), visits.end(), [](Visit const& visit) {
+        return !visit.fixed.empty() && visit.first_failure() == nullptr;
+    });
+    std::string const word = verdict_word(code);
+    return fmt::format("{}  {} exhibit{}: {} caught, {} pass{} with the fix\n",
+                       code == ExitCode::held ? paint.good(word) : paint.bad(word), visits.size(),
+                       visits.size() == 1 ? "" : "s", caught, held, held == 1 ? "es" : "");
+}
+
+ExitCode run_exhibits(MuseumArguments const& arguments, std::vector<FoundExhibit> const& exhibits)
+{
+    MuseumOptions const options = read_museum_options(arguments);
+    Stopwatch const watch;
+    std::vector<Visit> const visits = visit_all(exhibits, options, arguments.quiet);
+    ExitCode const code = code_of(visits);
+    Paint const paint{shows_color(arguments.color, stdout)};
+    auto const text = [&](Paint const& in) {
+        return (visits.size() == 1 ? visit_text(visits.front(), arguments.verbose, in)
+                                   : table_text(visits, in) + failures_text(visits, in)) +
+               "\n" + summary(visits, code, in);
+    };
+    fmt::print("{}", options.format == Format::json  ? visits_json(visits, code)
+                     : options.format == Format::tsv ? table_tsv(visits)
+                                                     : text(paint));
+    std::fflush(stdout);
+    if (code != ExitCode::interrupted && !options.reports.empty())
+        write_visits(options.reports, visits, text(Paint{}));
+    if (!arguments.quiet) {
+        std::int64_t cpu_us = 0;
+        for (Visit const& visit : visits)
+            cpu_us += visit.cpu_us_of_all();
+        fmt::print(stderr, "{} s of CPU in {}.{:03} s\n", seconds_text(cpu_us),
+                   watch.milliseconds() / 1000, watch.milliseconds() % 1000);
+    }
+    return code;
+}
+
+// Of each once, and its control; more often with --seeds.
+ExitCode run_on_real_brokers(MuseumArguments const& arguments,
+                             std::vector<FoundExhibit> const& exhibits)
+{
+    MuseumOptions const options = read_museum_options(arguments);
+    std::vector<Visit> const visits = entry_points.real_exhibits(
+        exhibits, {arguments.real, arguments, options.format, options.seeds, options.fix_seeds,
+                   arguments.real_out});
+    ExitCode code = code_of(visits);
+    if (code == ExitCode::violated && std::ranges::all_of(visits, [](Visit const& visit) {
+            return visit.good() || visit.inconclusive();
+        }))
+        code = ExitCode::inconclusive;
+    if (options.format == Format::json)
+        fmt::print("{}", visits_json(visits, code));
+    else if (options.format == Format::tsv)
+        fmt::print("{}", table_tsv(visits));
+    return code;
+}
+
+ExitCode hold_tournament(MuseumArguments const& arguments,
+                         std::vector<FoundExhibit> const& exhibits)
+{
+    MuseumOptions const options = read_museum_options(arguments);
+    TournamentResult result;
+    result.whole_museum = arguments.all;
+    if (options.seeds && (options.seeds->has_first || options.seeds->count == 0))
+        throw usage_error("museum tournament does not take a seed range",
+                          "use --seeds N to set the number of seeds per search");
+    if (!arguments.strategies.empty())
+        result.plan.searches = read_searches(arguments.strategies);
+    std::vector<Search> const& searches = result.plan.searches;
+    if (!arguments.budget.empty()) {
+        result.plan.budget_us = (read_time("--budget", arguments.budget) - sim::Instant{}).us();
+        if (*result.plan.budget_us <= 0)
+            throw usage_error("--budget must be greater than zero", "use a time such as 20s");
+        result.plan.seeds = 1'000'000;
+    }
+    if (options.seeds)
+        result.plan.seeds = options.seeds->count;
+    if (!arguments.starts.empty())
+        result.plan.starts = read_count("--starts", arguments.starts);
+    catch_interrupts();
+    catch_crashes(number(ExitCode::internal, options.style));
+    Watch watch{interrupted_flag()};
+    ProgressLine progress(!arguments.quiet);
+    Progress shown;
+    shown.runs = exhibits.size() * searches.size();
+    result.matches.resize(shown.runs);
+    std::size_t const done = in_order(
+        result.matches.size(), options.jobs,
+        [&](std::size_t i) {
+            result.matches[i] = play(exhibits[i / searches.size()], searches[i % searches.size()],
+                                     result.plan, watch);
+        },
+        [&](std::size_t) { ++shown.runs_done; },
+        [&] {
+            shown.events = watch.events;
+            shown.virtual_ns = watch.virtual_ns;
+            progress.show(shown);
+        },
+        interrupted_flag());
+    result.matches.resize(done - done % searches.size());
+    progress.clear();
+    fmt::print("{}", options.format == Format::json ? tournament_json(result)
+                     : options.format == Format::tsv
+                         ? tournament_tsv(result)
+                         : tournament_text(result, Paint{shows_color(arguments.color, stdout)}));
+    if (interrupted_flag())
+        return ExitCode::interrupted;
+    return any_error(result) ? ExitCode::internal : ExitCode::held;
+}
+
+ExitCode list(MuseumArguments const& arguments, std::vector<FoundExhibit> const& exhibits)
+{
+    switch (read_format(arguments.format)) {
+    case Format::json:
+        fmt::print("{}", exhibits_json(exhibits));
+        break;
+    case Format::tsv:
+        fmt::print("{}", exhibits_tsv(exhibits));
+        break;
+    case Format::text:
+        fmt::print("{}", exhibits_text(exhibits));
+        break;
+    }
+    return ExitCode::held;
+}
+
+ExitCode show(MuseumArguments const& arguments, std::vector<FoundExhibit> const& exhibits)
+{
+    if (read_format(arguments.format) != Format::text)
+        return list(arguments, exhibits);
+    for (FoundExhibit const& found : exhibits)
+        fmt::print("{}{}", &found == &exhibits.front() ? "" : "\n", exhibit_text(found));
+    return ExitCode::held;
+}
+
+}  // namespace
+
+static ExitCode museum(MuseumArguments const& arguments)
+{
+    if (arguments.action.empty())
+        throw usage_error("museum needs an action",
+                          "use list, show NAME, run NAME or tournament NAME");
+    std::string_view const action =
+        choose("museum", arguments.action, {"list", "show", "run", "tournament"});
+    bool const all = arguments.all || (action == "list" && arguments.names.empty());
+    if (!all && arguments.names.empty())
+        throw usage_error(fmt::format("museum {} needs the name of an exhibit", action),
+                          "choose one from `odradek museum list`, or use --all");
+    if (arguments.all && !arguments.names.empty())
+        throw usage_error("--all cannot be used with exhibit names");
+    if (action != "tournament" && !(arguments.strategies.empty() && arguments.budget.empty()))
+        throw usage_error("--strategy and --budget only work with `museum tournament`",
+                          "remove them");
+    if (arguments.real.empty() && !arguments.real_out.empty())
+        throw usage_error("--out only works with --real",
+                          "use `odradek run --exhibit NAME --out DIR` to keep a simulated run");
+    if (!arguments.real.empty())
+        require_component(Component::real);
+    if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
+        throw usage_error("--report only works with `museum run` and without --real",
+                          "remove --report");
+    if (!arguments.real.empty() && (action != "run" || all))
+        throw usage_error("--real only works with `museum run` and exhibit names",
+                          "`odradek examples list` shows the supported exhibits under found/");
+    std::vector<FoundExhibit> const exhibits =
+        all ? gallery_exhibits() : find_exhibits(arguments.names);
+    if (!arguments.real.empty())
+        return run_on_real_brokers(arguments, exhibits);
+    if (action == "list")
+        return list(arguments, exhibits);
+    if (action == "tournament")
+        return hold_tournament(arguments, exhibits);
+    return action == "show" ? show(arguments, exhibits) : run_exhibits(arguments, exhibits);
+}
+
+static void museum_options(Options& options, MuseumArguments& a)
+{
+    options.value("ACTION", a.action, "list|show|run|tournament",
+                  "List exhibits, describe them, run them with and without the bug, or compare how "
+                  "quickly chaos strategies find the bug (tournament).");
+    options.value("NAME", a.names, "NAME...",
+                  "Exhibit names or scenario files. A file selects all of its exhibits.");
+    options.flag("--all", a.all, "Select every built-in exhibit.");
+    options.flag("--until-caught", a.until_caught,
+                 "Stop at the first seed that reproduces the bug. This is the default for --all "
+                 "without --seeds.");
+    options.value("--seeds", a.seeds, "N|A..B",
+                  "Run N consecutive seeds starting at the scenario's seed, or the range A to B "
+                  "(default: the exhibit's seed count).");
+    options.value("--fix-seeds", a.fix_seeds, "N",
+                  "Test the fix on the last N seeds (default: all, or 3 with --until-caught).");
+    options.value("--starts", a.starts, "N",
+                  "Repeat each tournament search N times with different seeds and report the "
+                  "median (default: 3).");
+    options.value("--strategy", a.strategies, "NAME,...",
+                  "Compare these strategies in a tournament: story, uniform, swarm, priorities, "
+                  "triggers, guided or unguided (default: the first five).");
+    options.value("--budget", a.budget, "TIME",
+                  "End each tournament search after this much CPU time, such as 20s.");
+    options.value("--real", a.real, "RELEASE|FOLDER",
+                  "Run the exhibit and a control on real brokers of this Kafka release, such as "
+                  "4.4.0. Use --seeds for more than one attempt.");
+    options.value("--out", a.real_out, "DIR", "With --real, keep the run folders in DIR.");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). Only the timings depend on N.");
+    options.format(a, "text|json|tsv");
+    add_reports(options, a.reports);
+    options.quiet(a, "progress or hints");
+    options.flag("-v,--verbose", a.verbose, "Print the result of every seed.");
+    options.color(a);
+    options.exit_code_style(a);
+}
+
+Verb museum_verb() { return {museum_options, museum}; }
+
+}  // namespace odradek::cli

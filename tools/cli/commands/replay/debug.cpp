@@ -1,0 +1,130 @@
+// `odradek debug RUN`: reads commands, from somebody who types or from a script, and prints what
+// tools/cli/commands/replay/debug_session.h answers.
+#include <cstdio>
+#include <fstream>
+#include <iostream>
+#include <optional>
+#include <string>
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "sim/ensure.h"
+#include "tools/cli/commands/replay/debug_session.h"
+#include "tools/cli/commands/replay/narrow_text.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/typed_line.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct DebugArguments : ScenarioArguments {
+    std::string script;  // debug
+    std::string break_at;
+};
+
+// A mistake of somebody who types is answered, and he types again.
+void converse(DebugSession& session)
+{
+    fmt::print("Type `help` to list the commands. An empty line repeats the last command.\n");
+    std::string last;
+    while (!session.ended()) {
+        std::optional<std::string> const line = typed_line("(odradek) ");
+        if (!line) {
+            fmt::print("\n");
+            return;
+        }
+        if (line->find_first_not_of(" \t") != std::string::npos)
+            last = *line;
+        try {
+            fmt::print("{}", session.perform(last));
+        } catch (UserError const& error) {
+            fmt::print("{}",
+                       in_narrow_lines(error.message + (error.suggestion.empty() ? "" : "; ") +
+                                       error.suggestion));
+        } catch (sim::BrokenLaw const& broken) {
+            fmt::print("{}\n", sim::to_string(broken));  // What led there can be looked at.
+        }
+        if (interrupted_flag())
+            fmt::print("interrupted\n");
+    }
+}
+
+// The first mistake in a script ends it.
+ExitCode follow(DebugSession& session, std::istream& script, std::string const& name)
+{
+    std::string line;
+    for (int number = 1; !session.ended() && std::getline(script, line); ++number) {
+        if (line.starts_with('#'))
+            continue;
+        try {
+            fmt::print("{}", session.perform(line));
+        } catch (UserError const& error) {
+            throw UserError{error.code, fmt::format("{}:{}", name, number), error.message,
+                            error.suggestion};
+        }
+        if (interrupted_flag())
+            return ExitCode::interrupted;
+    }
+    return ExitCode::held;
+}
+
+}  // namespace
+
+static ExitCode debug(DebugArguments const& arguments)
+{
+    if (arguments.files.empty())
+        throw usage_error("debug needs a run",
+                          "pass a scenario, a run folder or a quoted `odradek run` command");
+    if (arguments.files.size() > 1)
+        throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
+                          "put the whole `odradek run` command in quotes");
+    std::string const& script = arguments.script;
+    if (arguments.files.front() == "-" && script.empty())
+        throw usage_error("the scenario and the commands cannot both come from stdin",
+                          "use --script FILE to read the commands from a file");
+    std::ifstream file;
+    if (!script.empty()) {
+        file.open(script);
+        if (!file)
+            throw io_error(script, "cannot be read");
+    }
+    catch_interrupts();
+    catch_crashes(number(ExitCode::internal, ExitCodeStyle::plain));
+    NamedRun const run = find_run(arguments.files.front(), {arguments.seed, arguments.variant,
+                                                            arguments.set, arguments.quiet});
+    if (!arguments.quiet)
+        run.warn_of_other_build();
+    DebugSession session(run,
+                         arguments.verbose ? sim::Telling::everything : sim::Telling::decisions);
+    if (!arguments.break_at.empty())
+        fmt::print("{}", session.break_at(read_event("--break-at-event", arguments.break_at)));
+    if (!script.empty())
+        return follow(session, file, script);
+    if (isatty(STDIN_FILENO) == 0)
+        return follow(session, std::cin, "<stdin>");
+    converse(session);
+    return ExitCode::held;
+}
+
+static void debug_options(Options& options, DebugArguments& a)
+{
+    options.value("RUN", a.files, "RUN",
+                  "Run to debug: a scenario, a run folder or a quoted `odradek run` command.");
+    options.value("--seed", a.seed, "N", "Use this seed instead of the run's own.");
+    options.variant(a);
+    options.set(a);
+    options.value("--script", a.script, "FILE",
+                  "Read commands from this file, one per line, instead of stdin.");
+    options.value("--break-at-event", a.break_at, "N",
+                  "Break into an attached debugger, such as gdb, just before event N.");
+    options.flag("-v,--verbose", a.verbose, "Also stop at routine events.");
+    options.quiet(a, "warnings or hints");
+}
+
+Verb debug_verb() { return {debug_options, debug}; }
+
+}  // namespace odradek::cli

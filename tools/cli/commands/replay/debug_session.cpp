@@ -1,0 +1,382 @@
+#include "tools/cli/commands/replay/debug_session.h"
+
+#include <algorithm>
+#include <charconv>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/text/spelling.h"
+#include "model/cluster/process.h"
+#include "tools/cli/commands/replay/narrow_text.h"
+#include "tools/cli/commands/replay/views.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/more_steps.h"
+#include "tools/cli/runner/results/story_choice.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr std::size_t reasons_at_most = 8;
+
+// How often, or how many; empty: `otherwise`.
+std::uint64_t count_or(std::string const& text, std::uint64_t otherwise)
+{
+    if (text.empty())
+        return otherwise;
+    std::uint64_t count = 0;
+    auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
+    if (error != std::errc{} || end != text.data() + text.size())
+        throw usage_error(fmt::format("\"{}\" is not a number", text));
+    return count;
+}
+
+// Of Linux; elsewhere nobody can tell, and a signal does no harm to a debugger.
+bool is_traced()
+{
+    std::ifstream status("/proc/self/status");
+    std::string word;
+    while (status >> word)
+        if (word == "TracerPid:" && status >> word)
+            return word != "0";
+    return !std::filesystem::exists("/proc/self/status");
+}
+
+std::uint64_t violations_in(kafka::Cluster const& cluster)
+{
+    std::uint64_t count = 0;
+    for (kafka::check::Violation const& violation : cluster.violations())
+        count += violation.count;
+    return count;
+}
+
+}  // namespace
+
+struct DebugSession::Command {
+    std::string_view name;
+    std::string_view arguments;
+    std::string_view doc;
+    std::string (DebugSession::*perform)(std::string const& rest);
+};
+
+// The first letters of a name are enough; of two that begin alike, the first is meant.
+std::vector<DebugSession::Command> const& DebugSession::commands()
+{
+    static std::vector<Command> const all{
+        {"step", "[N]", "advance to the next event that appears in the trace", &DebugSession::step},
+        {"next", "[NAME]",
+         "advance to the next traced event of a node, partition, group or transactional id "
+         "(default: the current node)",
+         &DebugSession::next},
+        {"event", "[N]", "advance one event, traced or not", &DebugSession::event},
+        {"run", "", "continue to the next violation, or to the end", &DebugSession::run},
+        {"run", "TIME", "go forward or back to a time such as 20s", &DebugSession::run},
+        {"run", "#N", "go forward or back to event N", &DebugSession::run},
+        {"run", "CONDITION",
+         "continue until an event such as LeaderElected, or a `when` condition such as "
+         "{\"metric\":...}",
+         &DebugSession::run},
+        {"back", "[N]", "go back to the previous traced event", &DebugSession::back},
+        {"why", "[N|#N]", "list up to N causes of the current event, or the causes of event #N",
+         &DebugSession::why},
+        {"show", "", "show an overview of all processes", &DebugSession::show},
+        {"show", "WHAT [NAME]",
+         "show one of: node, partition, segments, group, quorum, transaction, clients, disks, "
+         "violations",
+         &DebugSession::show},
+        {"show", "event", "show the complete trace of the current event", &DebugSession::show},
+        {"do", "STEP", "inject a step now, such as {\"do\":\"crash\",\"target\":\"broker:2\"}",
+         &DebugSession::add_step},
+        {"gdb", "[#N]", "break into the debugger before event N, or print how to start one",
+         &DebugSession::gdb},
+        {"help", "", "show this list", &DebugSession::help},
+        {"quit", "", "exit (same as Ctrl-D)", &DebugSession::quit},
+    };
+    return all;
+}
+
+DebugSession::DebugSession(NamedRun const& run, sim::Telling telling)
+    : given_(run.given), settings_(run.over_name), walk_(run.scenario, run.seed, telling)
+{
+}
+
+std::string DebugSession::perform(std::string const& line)
+{
+    std::size_t const begin = line.find_first_not_of(" \t\r");
+    if (begin == std::string::npos)
+        return {};
+    std::size_t const end = std::min(line.find_first_of(" \t\r", begin), line.size());
+    std::string const name = line.substr(begin, end - begin);
+    std::size_t const rest = line.find_first_not_of(" \t\r", end);
+    std::string const arguments =
+        rest == std::string::npos ? std::string{}
+                                  : line.substr(rest, line.find_last_not_of(" \t\r") + 1 - rest);
+    std::vector<std::string_view> names;
+    for (Command const& command : commands()) {
+        if (command.name.starts_with(name)) {
+            std::string text = (this->*command.perform)(arguments);
+            // It says what to type, in one line.
+            return command.name == "gdb" ? text : in_narrow_lines(text);
+        }
+        names.push_back(command.name);
+    }
+    throw usage_error(fmt::format("unknown command \"{}\"", name),
+                      kafka::did_you_mean(kafka::nearest_names(name, names)));
+}
+
+std::string DebugSession::help(std::string const& /*rest*/)
+{
+    std::string text;
+    for (Command const& command : commands())
+        text += paragraph(fmt::format("  {} {}", command.name, command.arguments), 21, command.doc,
+                          narrow_width);
+    return text;
+}
+
+std::string DebugSession::what_happened()
+{
+    kafka::Cluster& cluster = walk_.cluster();
+    if (walk_.over()) {
+        RunRecord record;
+        conclude(cluster, {}, record);
+        return fmt::format("the run ended at {}: {}\n", sim::to_string(cluster.now()),
+                           record.outcome == Outcome::held ? "ok" : to_string(record.outcome)) +
+               view_of_violations(cluster);
+    }
+    if (walk_.place() == 0)
+        return "before the first event\n";
+    std::string text = numbered_lines(walk_.in_words());
+    if (text.empty())
+        text = fmt::format("{:>14}  internal event; `step` advances to the next decision  #{}\n",
+                           sim::to_string(cluster.engine().last().event.time), walk_.last_event());
+    return text;
+}
+
+void DebugSession::go_on(std::function<bool()> const& enough)
+{
+    while (walk_.step() && !enough())
+        if (interrupted_flag())
+            return;
+}
+
+std::string DebugSession::step(std::string const& rest)
+{
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && !walk_.over() && !interrupted_flag(); --i)
+        go_on([this] { return !walk_.told().empty(); });
+    return what_happened();
+}
+
+std::string DebugSession::next(std::string const& rest)
+{
+    std::string name = rest;
+    if (name.empty() && !walk_.in_words().empty())
+        name = walk_.in_words().front().node;
+    std::vector<std::string> const known = names_so_far(walk_.cluster());
+    if (!rest.empty() && std::find(known.begin(), known.end(), rest) == known.end()) {
+        std::string const meant =
+            kafka::did_you_mean(kafka::nearest_names(rest, {known.begin(), known.end()}));
+        throw usage_error(fmt::format("\"{}\" does not exist at this time", rest),
+                          meant.empty() ? "`show` lists the names" : meant);
+    }
+    go_on([&] {
+        return std::any_of(
+            walk_.told().begin(), walk_.told().end(), [&](sim::StoryEvent const& event) {
+                return rest.empty() ? event.node == name : !part_about(event, name).notes.empty();
+            });
+    });
+    return what_happened();
+}
+
+std::string DebugSession::event(std::string const& rest)
+{
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && !walk_.over() && !interrupted_flag(); --i)
+        walk_.step();
+    return what_happened();
+}
+
+void DebugSession::go_to_event(std::uint64_t number)
+{
+    if (std::optional<std::uint64_t> const place = walk_.place_of(number)) {
+        walk_.go_to(*place);
+        return;
+    }
+    std::uint64_t const here = walk_.place();
+    go_on([&] { return walk_.last_event() == number; });
+    if (walk_.place_of(number) || interrupted_flag())
+        return;
+    walk_.go_to(here);
+    throw usage_error(fmt::format("this run has no event {}", number));
+}
+
+std::string DebugSession::run(std::string const& rest)
+{
+    if (rest.empty()) {
+        std::uint64_t const before = violations_in(walk_.cluster());
+        go_on([&] { return violations_in(walk_.cluster()) != before; });
+        if (walk_.over() || violations_in(walk_.cluster()) == before)
+            return what_happened();
+        return "stopped at an invariant violation\n" + what_happened() +
+               view_of_violations(walk_.cluster());
+    }
+    if (rest.starts_with('#')) {
+        go_to_event(read_event("run", rest));
+        return what_happened();
+    }
+    if (rest.front() >= '0' && rest.front() <= '9') {
+        walk_.go_to(read_time("run", rest));
+        std::string const last = what_happened();
+        return walk_.over() ? last
+                            : fmt::format("{}; last event:\n{}",
+                                          sim::to_string(walk_.cluster().now()), last);
+    }
+    conditions_.push_back(read_condition(walk_.scenario(), rest, "run"));
+    std::size_t const number = walk_.cluster().watch(*conditions_.back());
+    if (walk_.cluster().seen(number) != 0)
+        return "the condition is already true\n";
+    go_on([&] { return walk_.cluster().seen(number) != 0; });
+    return (walk_.cluster().seen(number) != 0 ? "stopped, condition reached: "
+                                              : "condition not reached: ") +
+           rest + "\n" + what_happened();
+}
+
+std::string DebugSession::back(std::string const& rest)
+{
+    std::uint64_t place = walk_.place();
+    for (std::uint64_t i = count_or(rest, 1); i != 0 && place != 0; --i)
+        place = walk_.last_told_before(place);
+    walk_.go_to(place);
+    return what_happened();
+}
+
+std::string DebugSession::why(std::string const& rest)
+{
+    bool const names_event = rest.starts_with('#');
+    std::uint64_t const number = names_event ? read_event("why", rest) : walk_.last_event();
+    if (!walk_.place_of(number))
+        throw usage_error(fmt::format("event {} has not happened yet", number),
+                          fmt::format("use `run #{}` to advance to it", number));
+    std::uint64_t const count = count_or(names_event ? std::string{} : rest, reasons_at_most);
+    Walk::Reasons const reasons = walk_.why(number, count + 1);
+    return (reasons.all ? "" : "  earlier causes are omitted; `why 50` shows more\n") +
+           numbered_lines(reasons.events);
+}
+
+std::string DebugSession::show(std::string const& rest)
+{
+    std::size_t const space = std::min(rest.find(' '), rest.size());
+    std::string const what = rest.substr(0, space);
+    std::string const name = rest.substr(std::min(rest.size(), space + 1));
+    kafka::Cluster& cluster = walk_.cluster();
+    if (what.empty())
+        return view_of_cluster(cluster);
+    if (what == "event") {
+        std::string text;
+        for (sim::StoryEvent const& each : walk_.in_words())
+            text += numbered_lines(each, each.notes.size());
+        return text;
+    }
+    struct View {
+        std::string_view what;
+        std::string (*all)(kafka::Cluster&);
+        std::string (*one)(kafka::Cluster&, std::string const&);
+    };
+    static constexpr View views[] = {
+        {"node", view_of_cluster, view_of_node},
+        {"partition", view_of_partitions, view_of_partition},
+        {"segment", view_of_segments, view_of_segments},
+        {"group", view_of_groups, view_of_group},
+        {"quorum", view_of_quorum, nullptr},
+        {"transaction", [](kafka::Cluster& it) { return view_of_transactions(it, {}); },
+         view_of_transactions},
+        {"clients", view_of_clients, view_of_node},
+        {"disks", view_of_disks, nullptr},
+        {"violations", view_of_violations, nullptr},
+    };
+    std::vector<std::string_view> names;
+    for (View const& view : views) {
+        names.push_back(view.what);
+        // "partitions" is as good as "partition", and so is "p".
+        if (!view.what.starts_with(what) && what != std::string{view.what} + "s")
+            continue;
+        if (name.empty() || view.one == nullptr)
+            return view.all(cluster);
+        std::string const text = view.one(cluster, name);
+        if (text.empty())
+            throw usage_error(fmt::format("{} \"{}\" does not exist at this time", view.what, name),
+                              fmt::format("`show {}` lists the names", view.what));
+        return text;
+    }
+    // `show orders-0`, `show broker-1`
+    for (auto const& one : {view_of_node, view_of_partition, view_of_group, view_of_transactions})
+        if (std::string const text = one(cluster, rest); !text.empty())
+            return text;
+    std::string const kinds = kafka::quoted_list(names, "and");
+    std::vector<std::string> const known = names_so_far(cluster);
+    names.insert(names.end(), known.begin(), known.end());
+    std::string const meant = kafka::did_you_mean(kafka::nearest_names(rest, names));
+    throw usage_error(fmt::format("cannot show \"{}\"", rest),
+                      meant.empty()
+                          ? fmt::format("choose {}, or a name such as broker-1 or orders-0", kinds)
+                          : meant);
+}
+
+std::string DebugSession::add_step(std::string const& rest)
+{
+    if (walk_.scenario().external)
+        refuse_change_of_served_run("`do`");
+    if (rest.empty())
+        throw usage_error("do needs a step", R"(such as {"do":"crash","target":"broker:2"})");
+    walk_.add_steps(with_more_steps(walk_.scenario(), rest, walk_.cluster().now(), "do"));
+    return fmt::format(
+        "step added at {}; it also applies if you go back and pass this time again\n",
+        sim::to_string(walk_.cluster().now()));
+}
+
+std::string DebugSession::gdb_command(std::uint64_t event) const
+{
+    std::error_code error;
+    std::filesystem::path const program = std::filesystem::read_symlink("/proc/self/exe", error);
+    // Everything that a process is given comes through one of these.
+    constexpr char const* handlers =
+        R"(^odradek::kafka::\(Server\|Producer\|Reader\|Admin\|Transformer\)::on_)";
+    return fmt::format("gdb -ex run -ex 'rbreak {}' -ex continue --args {} debug {}{} "
+                       "--break-at-event {}",
+                       handlers, error ? "odradek" : shell_word(program.string()),
+                       shell_word(given_), settings_, event);
+}
+
+std::string DebugSession::break_at(std::uint64_t event)
+{
+    go_to_event(event);
+    if (!is_traced())
+        return what_happened() +
+               fmt::format("no debugger is attached; this command starts gdb and stops in the "
+                           "event's handler (a debug build also shows the source):\n  {}\n",
+                           gdb_command(event));
+    walk_.go_to(walk_.place() - 1);
+    std::raise(SIGTRAP);  // The event is handled next.
+    walk_.step();
+    return what_happened();
+}
+
+std::string DebugSession::gdb(std::string const& rest)
+{
+    return break_at(rest.empty() ? walk_.last_event() : read_event("gdb", rest));
+}
+
+std::string DebugSession::quit(std::string const& /*rest*/)
+{
+    ended_ = true;
+    return {};
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,57 @@
+// A run that somebody goes through step by step: the commands of `odradek debug`, as text in and
+// text out.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/cli/commands/replay/walk.h"
+#include "tools/cli/runner/loading/named_run.h"
+
+namespace odradek::cli {
+
+class DebugSession {
+public:
+    DebugSession(NamedRun const& run, sim::Telling telling);
+
+    // What a command has to say. UserError for one that cannot be understood or carried out.
+    std::string perform(std::string const& line);
+    bool ended() const { return ended_; }
+    // Goes to just before an event, stops the debugger that is attached, and handles the event.
+    // Without a debugger: says how to start one.
+    std::string break_at(std::uint64_t event);
+
+private:
+    struct Command;
+    static std::vector<Command> const& commands();
+
+    std::string help(std::string const& rest);
+    std::string step(std::string const& rest);
+    std::string next(std::string const& rest);
+    std::string event(std::string const& rest);
+    std::string run(std::string const& rest);
+    std::string back(std::string const& rest);
+    std::string why(std::string const& rest);
+    std::string show(std::string const& rest);
+    std::string add_step(std::string const& rest);
+    std::string gdb(std::string const& rest);
+    std::string quit(std::string const& rest);
+
+    // On until `enough` says so after an event, or the run is over.
+    void go_on(std::function<bool()> const& enough);
+    void go_to_event(std::uint64_t number);
+    std::string what_happened();
+    std::string gdb_command(std::uint64_t event) const;
+
+    std::string given_;
+    std::string settings_;  // What was said over the run's name.
+    Walk walk_;
+    std::vector<std::shared_ptr<kafka::Condition const>> conditions_;
+    bool ended_{false};
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,17 @@
+// A recording cannot show how programs would react to a change, but `odradek test` can.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/cli/runner/loading/named_run.h"
+
+namespace odradek::cli {
+
+// Throws a UserError with the `odradek test` command that applies the choice and the steps to a
+// saved run. `at` is the time of steps without a trigger.
+[[noreturn]] void refuse_change_of_program_run(NamedRun const& run, RunChoice const& choice,
+                                               std::vector<std::string> const& steps,
+                                               sim::Instant at);
+
+}  // namespace odradek::cli

@@ -1,0 +1,445 @@
+// `odradek replay RUN`: a run once more, to its end or to a moment, held against what was saved of
+// it; and what comes of it when something else happens from there on.
+#include <cstdio>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
+
+#include "model/cluster/cluster.h"
+#include "model/cluster/process.h"
+#include "tools/cli/commands/replay/program_change.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/json_text.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/more_steps.h"
+#include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/results/outcome_figures.h"
+#include "tools/cli/runner/results/result_json.h"
+#include "tools/cli/runner/results/result_text.h"
+#include "tools/cli/runner/results/summary.h"
+#include "tools/cli/runner/runs/causes.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct ReplayArguments : ScenarioArguments {
+    std::string event;              // replay, debug: the number of an event.
+    std::vector<std::string> then;  // replay: steps, as JSON or in files.
+    bool story{false};
+};
+
+using kafka::Cluster;
+using Json = nlohmann::ordered_json;
+
+// Where to stop; nothing: at the end.
+struct Moment {
+    std::optional<sim::Instant> time;
+    std::optional<std::uint64_t> event;
+    char const* option{""};  // Who says so.
+
+    bool given() const { return time || event; }
+};
+
+Moment moment_of(ReplayArguments const& arguments, NamedRun const& run)
+{
+    if (!arguments.until.empty() && !arguments.event.empty())
+        throw usage_error("--until and --event cannot be used together");
+    if (!arguments.until.empty())
+        return {read_time("--until", arguments.until), {}, "--until"};
+    if (!arguments.event.empty())
+        return {{}, read_event("--event", arguments.event), "--event"};
+    return {run.until, {}, "--until"};
+}
+
+// False: interrupted.
+bool run_while(Cluster& cluster, std::function<bool()> const& wanted)
+{
+    constexpr std::uint64_t events_between_looks = 1024;
+    while (wanted() && cluster.step())
+        if (cluster.engine().events_handled() % events_between_looks == 0 && interrupted_flag())
+            return false;
+    return true;
+}
+
+bool run_to(Cluster& cluster, Moment const& moment)
+{
+    if (moment.event) {
+        bool const goes_on = run_while(cluster, [&] {
+            return cluster.engine().events_handled() == 0 ||
+                   cluster.engine().last().event.seq != *moment.event;
+        });
+        if (goes_on && cluster.over())
+            throw usage_error(
+                fmt::format("--event {}: the run ended without an event of that number",
+                            *moment.event),
+                "find event numbers with `odradek debug`, or in the violations of --format json");
+        return goes_on;
+    }
+    if (!moment.time)
+        return run_while(cluster, [] { return true; });
+    auto const is_before = [&] {
+        return cluster.engine().events_handled() == 0 || cluster.next_event_time() <= *moment.time;
+    };
+    if (!run_while(cluster, is_before))
+        return false;
+    cluster.run_until(*moment.time);
+    return true;
+}
+
+// As far as the saved run went, if it was stopped: after the same event, at the same moment.
+bool run_as_saved(Cluster& cluster, SavedRun const& saved)
+{
+    bool const was_stopped =
+        saved.end && saved.events != 0 &&
+        saved.events < static_cast<std::uint64_t>(cluster.scenario().run.max_events);
+    if (!was_stopped)
+        return run_to(cluster, {});
+    if (!run_while(cluster, [&] { return cluster.engine().events_handled() < saved.events; }))
+        return false;
+    if (!cluster.over() && cluster.next_event_time() > *saved.end)
+        cluster.run_until(*saved.end);
+    return true;
+}
+
+void conclude_run(Cluster& cluster, bool finished, Moment const& moment, RunRecord& record)
+{
+    if (finished) {
+        bool const stopped = !cluster.over();
+        conclude(cluster, moment.given() ? moment.option : "the end of the saved run", record);
+        name_cluster_causes(cluster, stopped, record);
+        return;
+    }
+    record.result = cluster.stop("interrupted");
+    record.outcome = Outcome::interrupted;
+}
+
+Report report_of(NamedRun const& run, RunRecord record)
+{
+    Report report{&run.alone, {}, record.outcome == Outcome::interrupted, {}, ExitCode::held};
+    report.runs.push_back(std::move(record));
+    judge(report);
+    return report;
+}
+
+RunRecord new_record(NamedRun const& run)
+{
+    RunRecord record;
+    record.seed = run.seed;
+    record.result.seed = run.seed;
+    return record;
+}
+
+void tell_story(Cluster& cluster, bool routine)
+{
+    cluster.listen([](sim::StoryEvent const& event) { fmt::print("{}", sim::story_lines(event)); },
+                   routine ? sim::Telling::everything : sim::Telling::decisions);
+}
+
+NamedRun run_to_replay(ReplayArguments const& arguments)
+{
+    std::string const& given = arguments.files.front();
+    std::error_code ignored;
+    if ((arguments.seed.empty() && arguments.set.empty() && arguments.then.empty()) ||
+        !std::filesystem::exists(std::filesystem::path(given) / program_settings_file, ignored))
+        return find_run(given, {arguments.seed, arguments.variant, {}, arguments.quiet});
+    NamedRun const run = find_run(given, {});
+    Cluster cluster(run.scenario, run.seed);
+    if (auto const moment = moment_of(arguments, run); moment.given() && !arguments.then.empty())
+        run_to(cluster, moment);
+    refuse_change_of_program_run(run, {arguments.seed, "", arguments.set}, arguments.then,
+                                 cluster.now());
+}
+
+class Replay {
+public:
+    explicit Replay(ReplayArguments const& arguments)
+        : arguments_(arguments),
+          json_(is_json(arguments.format)),
+          story_(arguments.story && !json_),
+          run_(run_to_replay(arguments)),
+          moment_(moment_of(arguments, run_)),
+          note_("repeat: " + command())
+    {
+    }
+
+    ExitCode perform()
+    {
+        if (run_.scenario->external && (!arguments_.then.empty() || !arguments_.set.empty()))
+            refuse_change_of_served_run(arguments_.then.empty() ? "--set" : "--then");
+        bool const is_another_run =
+            moment_.given() || !arguments_.then.empty() || !arguments_.set.empty();
+        if (!arguments_.quiet && is_another_run)
+            run_.warn_of_other_build();
+        ExitCode const code = !arguments_.then.empty()  ? branch()
+                              : !arguments_.set.empty() ? change()
+                                                        : repeat();
+        std::fflush(stdout);
+        if (!arguments_.quiet && stopped_)
+            fmt::print(stderr, "to inspect this state: odradek debug {}{}, and then `run {}`\n",
+                       shell_word(run_.given), run_.over_name, place_in_debug());
+        fmt::print(stderr, "repeat: {}\n", command());
+        return code;
+    }
+
+private:
+    // As its `run` takes it.
+    std::string place_in_debug() const
+    {
+        std::string const& event = arguments_.event;
+        return event.empty() || event.starts_with('#') ? arguments_.until + event : "#" + event;
+    }
+
+    std::string command() const
+    {
+        std::string text = "odradek replay " + shell_word(run_.given);
+        auto const add = [&](char const* option, std::string const& value) {
+            if (!value.empty())
+                text += fmt::format(" {} {}", option, shell_word(value));
+        };
+        add("--seed", arguments_.seed);
+        add("--variant", arguments_.variant);
+        for (std::string const& set : arguments_.set)
+            add("--set", set);
+        add("--until", arguments_.until);
+        add("--event", arguments_.event);
+        for (std::string const& step : arguments_.then)
+            add("--then", step);
+        return text;
+    }
+
+    // Where something else is tried, a folder of another build is only a beginning: the comparison
+    // is between two runs of this one.
+    void check_beginning(std::string const& digest, bool comparable)
+    {
+        if (run_.saved && is_of_this_build(*run_.saved))
+            check(digest, comparable);
+    }
+
+    // Is it the run that was saved, where that can be said?
+    void check(std::string const& digest, bool comparable)
+    {
+        if (!run_.saved || !comparable)
+            return;
+        SavedRun const& saved = *run_.saved;
+        if (saved.digest.empty()) {
+            if (!arguments_.quiet)
+                fmt::print(stderr,
+                           "odradek: {} is incomplete, so the replay cannot be compared with it\n",
+                           run_.given);
+        } else if (digest != saved.digest) {
+            std::fflush(stdout);
+            throw UserError{
+                ExitCode::nondeterminism, run_.given,
+                fmt::format("the replay differs from the saved run: digest {}, saved digest {}",
+                            digest, saved.digest),
+                cause_of_difference(saved)};
+        } else {
+            same_ = true;
+        }
+    }
+
+    std::string result_text(Report const& report) const
+    {
+        return arguments_.verbose ? report_text(report, true, paint())
+                                  : run_summary(report, {}, paint());
+    }
+
+    ExitCode repeat()
+    {
+        RunRecord record = new_record(run_);
+        bool finished = false;
+        keep_failure(record, [&] {
+            Cluster cluster(run_.scenario, run_.seed);
+            if (story_)
+                tell_story(cluster, arguments_.verbose);
+            finished = run_.saved && !moment_.given() ? run_as_saved(cluster, *run_.saved)
+                                                      : run_to(cluster, moment_);
+            stopped_ = moment_.given() && !cluster.over();
+            conclude_run(cluster, finished, moment_, record);
+        });
+        if (story_)
+            fmt::print("\n");
+        Report const report = report_of(run_, std::move(record));
+        std::string const digest = report.runs.front().result.digest;
+        bool const comparable = finished && !moment_.given();
+        if (json_) {
+            check(digest, comparable);
+            Json json = Json::parse(report_json(report));
+            if (same_)
+                json["sameAsSaved"] = true;
+            fmt::print("{}", dump(json));
+        } else {
+            fmt::print("{}", result_text(report));
+            check(digest, comparable);
+            if (same_)
+                fmt::print("SAME  digest {}, as saved by build {}\n", digest, run_.saved->build);
+        }
+        return report.code;
+    }
+
+    // The world as it is at the moment, twice: one goes on, in the other something else happens.
+    ExitCode branch()
+    {
+        if (!arguments_.set.empty())
+            throw usage_error(
+                "--then and --set cannot be used together",
+                "--set changes the run from the start, while --then changes it midway");
+        RunRecord as_it_was = new_record(run_);
+        RunRecord with_it = new_record(run_);
+        std::string where;
+        bool finished = true;
+        keep_failure(as_it_was, [&] {
+            Cluster cluster(run_.scenario, run_.seed);
+            finished = run_to(cluster, moment_.given() ? moment_ : Moment{sim::Instant{}, {}, ""});
+            if (!finished)
+                return;
+            where = fmt::format("from {} on", sim::to_string(cluster.now()));
+            Cluster other = cluster;
+            keep_failure(with_it, [&] { finished = run_with_steps(other, with_it); });
+            if (!finished)
+                return;
+            finished = run_to(cluster, {});
+            conclude_run(cluster, finished, {}, as_it_was);
+        });
+        if (!finished)
+            return ExitCode::interrupted;
+        if (where.empty())
+            return repeat();  // It breaks before that moment, and says why.
+        check_beginning(as_it_was.result.digest, run_.saved && run_.saved->complete);
+        return compare(run_, as_it_was, std::move(with_it),
+                       fmt::format("{}: {}", where, fmt::join(arguments_.then, ", ")));
+    }
+
+    bool run_with_steps(Cluster& other, RunRecord& record)
+    {
+        auto scenario = run_.scenario;
+        for (std::string const& steps : arguments_.then)
+            scenario = with_more_steps(*scenario, steps, other.now(), "--then");
+        if (story_)
+            tell_story(other, arguments_.verbose);
+        other.lengthen_timeline(scenario);
+        bool const finished = run_to(other, {});
+        if (story_)
+            fmt::print("\n");
+        conclude_run(other, finished, {}, record);
+        return finished;
+    }
+
+    // The same run of a scenario that says something else.
+    ExitCode change()
+    {
+        NamedRun const changed =
+            find_run(arguments_.files.front(),
+                     {arguments_.seed, arguments_.variant, arguments_.set, arguments_.quiet});
+        RunRecord as_it_was = new_record(run_);
+        RunRecord with_it = new_record(changed);
+        bool finished = true;
+        auto const run_it = [&](NamedRun const& run, bool tells, RunRecord& record) {
+            keep_failure(record, [&] {
+                Cluster cluster(run.scenario, run.seed);
+                if (tells)
+                    tell_story(cluster, arguments_.verbose);
+                finished = finished && run_to(cluster, moment_);
+                conclude_run(cluster, finished, moment_, record);
+            });
+        };
+        run_it(run_, false, as_it_was);
+        run_it(changed, story_, with_it);
+        if (!finished)
+            return ExitCode::interrupted;
+        if (story_)
+            fmt::print("\n");
+        check_beginning(as_it_was.result.digest,
+                        !moment_.given() && run_.saved && run_.saved->complete);
+        return compare(changed, as_it_was, std::move(with_it),
+                       fmt::format("with {}", fmt::join(arguments_.set, ", ")));
+    }
+
+    ExitCode compare(NamedRun const& run, RunRecord const& as_it_was, RunRecord with_it,
+                     std::string const& what)
+    {
+        std::vector<FigurePair> const figures = compare_outcomes(as_it_was, with_it);
+        Report const report = report_of(run, std::move(with_it));
+        if (json_) {
+            Json json = Json::parse(report_json(report));
+            Json& compared = json["compared"] = {{"what", what}, {"figures", Json::array()}};
+            for (FigurePair const& figure : figures)
+                compared["figures"].push_back(
+                    {{"name", figure.name}, {"asItWas", figure.left}, {"withIt", figure.right}});
+            fmt::print("{}", dump(json));
+        } else {
+            fmt::print("{}\n{}\n{}", result_text(report), what,
+                       figures_text(figures, "original", "changed"));
+        }
+        return report.code;
+    }
+
+    Paint paint() const { return Paint{shows_color(arguments_.color, stdout)}; }
+
+    ReplayArguments const& arguments_;
+    bool json_;
+    bool story_;
+    NamedRun run_;
+    Moment moment_;
+    CrashNote note_;
+    bool same_{false};
+    bool stopped_{false};  // At the moment that was asked for.
+};
+
+}  // namespace
+
+static ExitCode replay(ReplayArguments const& arguments)
+{
+    if (arguments.files.empty())
+        throw usage_error("replay needs a run", "pass a folder written by `odradek run FILE --out "
+                                                "DIR`, or a quoted `odradek run` command");
+    if (arguments.files.size() > 1)
+        throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
+                          "put the whole `odradek run` command in quotes");
+    ExitCodeStyle const style = read_exit_code_style(arguments.exit_code_style);
+    choose("--color", arguments.color, {"auto", "always", "never"});
+    catch_interrupts();
+    catch_crashes(number(ExitCode::internal, style));
+    return Replay(arguments).perform();
+}
+
+static void replay_options(Options& options, ReplayArguments& a)
+{
+    options.value("RUN", a.files, "RUN",
+                  "Run to replay: a folder written by `run --out`, a quoted `odradek run` command, "
+                  "or a scenario.");
+    options.value("--until", a.until, "TIME", "Stop at this virtual time, such as 9.5s.");
+    options.value("--event", a.event, "N", "Stop after event N.");
+    options.json_value(
+        "--then", a.then, "STEP|FILE",
+        "Inject a timeline step, such as {\"do\":\"crash\",\"target\":\"broker:2\"}, or a file of "
+        "steps at the --until or --event point, then continue. A step without a trigger runs "
+        "immediately. May be repeated.");
+    options.value(
+        "--set", a.set, "/POINTER=VALUE",
+        "Override a scenario field and compare the result with the original run. May be repeated.");
+    options.value("--seed", a.seed, "N", "Use this seed instead of the run's own.");
+    options.variant(a);
+    options.flag("--story", a.story,
+                 "Print a trace of each process's decisions before the result.");
+    options.format(a);
+    options.flag("-v,--verbose", a.verbose,
+                 "Print the full result, and include routine events in the --story trace.");
+    options.quiet(a, "warnings or hints");
+    options.color(a);
+    options.exit_code_style(a);
+}
+
+Verb replay_verb() { return {replay_options, replay}; }
+
+}  // namespace odradek::cli

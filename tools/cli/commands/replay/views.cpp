@@ -1,0 +1,480 @@
+#include "tools/cli/commands/replay/views.h"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+#include "tools/cli/commands/replay/narrow_text.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/runner/results/described_group.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::BrokerId;
+using kafka::Cluster;
+using kafka::NodeId;
+
+// Of a table that is too wide: a paragraph for each row, with the titles in it.
+std::string as_paragraphs(std::vector<std::vector<std::string>> const& rows)
+{
+    constexpr std::size_t longest_name = 20;
+    bool const has_titles = rows.front().front().empty();
+    std::size_t width = 0;
+    for (std::vector<std::string> const& row : rows)
+        width = std::max(width, row.front().size());
+    std::size_t const margin = width > longest_name ? 4 : width + 4;
+    std::string text;
+    for (std::size_t i = has_titles ? 1 : 0; i < rows.size(); ++i) {
+        std::string words;
+        for (std::size_t column = 1; column < rows[i].size(); ++column) {
+            if (rows[i][column].empty())
+                continue;
+            std::string const title = has_titles ? rows.front()[column] : std::string{};
+            words +=
+                (words.empty() ? "" : ", ") + title + (title.empty() ? "" : " ") + rows[i][column];
+        }
+        text += paragraph("  " + rows[i].front(), margin, words, narrow_width);
+    }
+    return text;
+}
+
+// Rows under titles, each column as wide as it has to be.
+std::string aligned(std::vector<std::vector<std::string>> const& rows)
+{
+    std::vector<std::size_t> widths;
+    for (std::vector<std::string> const& row : rows)
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            if (i == widths.size())
+                widths.push_back(0);
+            widths[i] = std::max(widths[i], row[i].size());
+        }
+    std::size_t const width = std::accumulate(widths.begin(), widths.end(), 2 * widths.size());
+    if (width > narrow_width)
+        return as_paragraphs(rows);
+    std::string text;
+    for (std::vector<std::string> const& row : rows) {
+        std::string line = " ";
+        for (std::size_t i = 0; i < row.size(); ++i)
+            line += fmt::format(" {:<{}} ", row[i], widths[i]);
+        text += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
+    }
+    return text;
+}
+
+std::string state_of(Cluster const& cluster, NodeId node)
+{
+    if (!cluster.engine().has_power(cluster.engine().host_of(node)))
+        return "powered off";
+    switch (cluster.engine().state(node)) {
+    case sim::ProcessState::down:
+        return cluster.engine().incarnation(node) == 0 ? "not started" : "down";
+    case sim::ProcessState::paused:
+        return "paused";
+    case sim::ProcessState::running:
+        break;
+    }
+    return "up";
+}
+
+std::string offset_text(kafka::Offset offset)
+{
+    return offset == kafka::no_offset ? "-" : std::to_string(offset.value);
+}
+
+std::string broker_text(Cluster const& cluster, BrokerId id)
+{
+    std::optional<NodeId> const node = cluster.broker_node(id);
+    return node ? cluster.engine().name_of_node(*node) : std::string{"nobody"};
+}
+
+std::string head(Cluster const& cluster)
+{
+    return fmt::format("{}, {} events so far, {} pending\n", sim::to_string(cluster.now()),
+                       cluster.engine().events_handled(), cluster.engine().events_pending());
+}
+
+// What one broker does, in a few words.
+std::string role_of(Cluster const& cluster, kafka::Broker const& broker)
+{
+    std::size_t leads = 0;
+    std::size_t follows = 0;
+    kafka::PartitionTable const& table = broker.replicas().partitions();
+    for (std::uint32_t slot = 0; slot < table.slots(); ++slot)
+        if (kafka::Partition const* const partition = table.at(slot)) {
+            leads += partition->is_leader();
+            follows += partition->follower_role() != nullptr;
+        }
+    kafka::NodeId const node = *cluster.broker_node(broker.id());
+    auto const& life = *cluster.engine().process(node).as<kafka::BrokerLifecycle>();
+    bool const is_member =
+        std::any_of(cluster.image().brokers().begin(), cluster.image().brokers().end(),
+                    [&](kafka::BrokerRegistration const& each) { return each.id == broker.id(); });
+    return fmt::format("{}{}, broker epoch {}, leads {}, follows {}", to_string(life.state()),
+                       !is_member         ? ", not registered"
+                       : life.is_fenced() ? ", fenced"
+                                          : "",
+                       life.broker_epoch().value, leads, follows);
+}
+
+std::string controller_text(kafka::Controller const& controller)
+{
+    return controller.is_active()
+               ? fmt::format("active controller, epoch {}", controller.epoch().value)
+               : std::string{"standby controller"};
+}
+
+std::string client_text(kafka::Process const& process)
+{
+    if (auto const* const external = process.as<kafka::ExternalClient>())
+        return external->waits_for_program ? "program instance" : "external clients";
+    std::string text;
+    if (auto const* producer = process.as<kafka::Producer>()) {
+        kafka::ProducerStatistics const& did = producer->statistics();
+        text = fmt::format("{} records sent, {} acknowledged, {} failed, {} unknown",
+                           did.records_accepted, did.records_acknowledged, did.records_failed,
+                           did.records_unknown);
+        if (producer->in_transaction())
+            text += fmt::format(", in transaction {}", producer->transaction());
+    }
+    if (auto const* reader = process.as<kafka::Reader>())
+        text += fmt::format("{}{} records consumed", text.empty() ? "" : ", ",
+                            reader->statistics().records);
+    if (auto const* admin = process.as<kafka::Admin>())
+        text = fmt::format("{} calls completed, {} remaining", admin->results().size(),
+                           admin->waiting());
+    return text;
+}
+
+std::string what_it_does(Cluster const& cluster, NodeId node)
+{
+    kafka::Process const& process = cluster.engine().process(node);
+    std::string text;
+    if (process.image() != nullptr && !cluster.engine().running(node))
+        return text;
+    if (auto const* controller = process.as<kafka::Controller>())
+        text = controller_text(*controller);
+    if (auto const* broker = process.as<kafka::Broker>())
+        text += (text.empty() ? "" : "; ") + role_of(cluster, *broker);
+    return text.empty() ? client_text(process) : text;
+}
+
+template <class Visit>
+void for_each_node(Cluster const& cluster, Visit&& visit)
+{
+    for (std::size_t i = 0; i < cluster.engine().node_count(); ++i)
+        visit(NodeId{static_cast<std::uint16_t>(i)});
+}
+
+std::vector<std::string> partition_row(Cluster const& cluster, kafka::check::PartitionEnd const& it)
+{
+    return {cluster.names().partition(it.partition),
+            it.leader == kafka::no_broker ? "no leader"
+                                          : "led by " + broker_text(cluster, it.leader),
+            fmt::format("leader epoch {}", it.leader_epoch.value),
+            "replicas " + sim::print(it.replicas), "ISR " + sim::print(it.isr)};
+}
+
+}  // namespace
+
+std::string view_of_cluster(Cluster& cluster)
+{
+    std::vector<std::vector<std::string>> rows;
+    for_each_node(cluster, [&](NodeId node) {
+        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
+                        what_it_does(cluster, node)});
+    });
+    std::string text = head(cluster) + aligned(rows);
+    std::vector<std::vector<std::string>> unwell;
+    std::size_t partitions = 0;
+    for (kafka::check::PartitionEnd const& each : cluster.state().partitions) {
+        ++partitions;
+        if (each.leader == kafka::no_broker || each.isr.size() < each.replicas.size())
+            unwell.push_back(partition_row(cluster, each));
+    }
+    text += fmt::format("{} partitions, {} of them without a leader or with replicas out of sync\n",
+                        partitions, unwell.size());
+    return text + aligned(unwell) + view_of_violations(cluster);
+}
+
+std::string view_of_node(Cluster& cluster, std::string const& name)
+{
+    std::string text;
+    for_each_node(cluster, [&](NodeId node) {
+        if (cluster.engine().name_of_node(node) != name)
+            return;
+        kafka::Process const& process = cluster.engine().process(node);
+        sim::Clock const& clock = cluster.engine().clock(cluster.engine().host_of(node));
+        text = fmt::format("{} is {}, incarnation {}\n", name, state_of(cluster, node),
+                           cluster.engine().incarnation(node));
+        std::string const does = what_it_does(cluster, node);
+        if (!does.empty())
+            text += "  " + does + "\n";
+        if (kafka::MetadataImage const* const image = process.image())
+            text += fmt::format("  metadata up to offset {}\n", image->end_offset().value);
+        if (auto const* broker = process.as<kafka::Broker>())
+            text += fmt::format("  waiting in purgatory: {} produces, {} fetches\n",
+                                broker->replicas().delayed_produces(),
+                                broker->replicas().delayed_fetches());
+        if (clock.error(cluster.now()) != sim::Duration{} || clock.is_frozen())
+            text += fmt::format("  its clock is off by {}{}\n",
+                                sim::to_string(clock.error(cluster.now())),
+                                clock.is_frozen() ? " and is frozen" : "");
+    });
+    return text;
+}
+
+std::string view_of_partition(Cluster& cluster, std::string const& name)
+{
+    kafka::check::ClusterEnd const end = cluster.state();
+    for (kafka::check::PartitionEnd const& each : end.partitions) {
+        if (cluster.names().partition(each.partition) != name)
+            continue;
+        std::string text = aligned({partition_row(cluster, each)});
+        std::vector<std::vector<std::string>> rows{
+            {"", "role, epoch", "log start", "log end", "HW", "LSO"}};
+        auto const [first, last] = end.replicas_of(each.partition);
+        for (auto const* replica = first; replica != last; ++replica)
+            rows.push_back(
+                {broker_text(cluster, replica->broker),
+                 !replica->running ? "down"
+                 : replica->leads  ? fmt::format("leader, {}", replica->leader_epoch.value)
+                                   : fmt::format("follower, {}", replica->leader_epoch.value),
+                 offset_text(replica->log_start), offset_text(replica->log_end),
+                 offset_text(replica->high_watermark), offset_text(replica->last_stable_offset)});
+        return text + aligned(rows);
+    }
+    return {};
+}
+
+// Null: the broker has none, or does not run.
+static kafka::Log const* log_on(Cluster const& cluster, kafka::TopicPartition id, BrokerId broker)
+{
+    std::optional<NodeId> const node = cluster.broker_node(broker);
+    if (!node || !cluster.engine().running(*node))
+        return nullptr;
+    kafka::Partition const* const partition = cluster.broker(broker).replicas().partition(id);
+    return partition == nullptr ? nullptr : &partition->log();
+}
+
+std::string view_of_segments(Cluster& cluster, std::string const& partition)
+{
+    constexpr std::size_t most = 20;  // Of each log the last ones, which are at work.
+    for (kafka::check::PartitionEnd const& each : cluster.state().partitions) {
+        if (cluster.names().partition(each.partition) != partition)
+            continue;
+        std::vector<std::vector<std::string>> rows{{"", "offsets", "bytes", "unflushed"}};
+        for (BrokerId const broker : each.replicas) {
+            std::string const name = broker_text(cluster, broker);
+            kafka::Log const* const log = log_on(cluster, each.partition, broker);
+            if (log == nullptr) {
+                rows.push_back({name, "no log", "", ""});
+                continue;
+            }
+            sim::Disk const& disk =
+                cluster.engine().disk(cluster.engine().host_of(*cluster.broker_node(broker)));
+            auto const& segments = log->segments();
+            std::size_t const first = segments.size() - std::min(segments.size(), most);
+            if (first != 0)
+                rows.push_back({name, fmt::format("{} earlier", first), "", ""});
+            for (std::size_t i = first; i < segments.size(); ++i) {
+                std::uint64_t const bytes = segments[i].size_bytes();
+                std::uint64_t const durable =
+                    std::min(bytes, disk.durable_size(cluster.now(), segments[i].file()));
+                rows.push_back({name,
+                                segments[i].empty()
+                                    ? fmt::format("from {} on", segments[i].base().value)
+                                    : fmt::format("{} to {}", segments[i].base().value,
+                                                  segments[i].end().value - 1),
+                                std::to_string(bytes), std::to_string(bytes - durable)});
+            }
+        }
+        return aligned(rows);
+    }
+    return {};
+}
+
+std::string view_of_segments(Cluster& cluster)
+{
+    std::vector<std::vector<std::string>> rows;
+    for (kafka::check::PartitionEnd const& each : cluster.state().partitions) {
+        std::string counts;
+        for (BrokerId const broker : each.replicas)
+            if (kafka::Log const* const log = log_on(cluster, each.partition, broker))
+                counts += fmt::format("{}{} on {}", counts.empty() ? "" : ", ",
+                                      log->segments().size(), broker_text(cluster, broker));
+        rows.push_back({cluster.names().partition(each.partition),
+                        counts.empty() ? "not on any running broker" : counts});
+    }
+    return rows.empty() ? "there are no partitions yet\n" : aligned(rows);
+}
+
+std::string view_of_partitions(Cluster& cluster)
+{
+    std::vector<std::vector<std::string>> rows;
+    for (kafka::check::PartitionEnd const& each : cluster.state().partitions)
+        rows.push_back(partition_row(cluster, each));
+    return rows.empty() ? "there are no partitions yet\n" : aligned(rows);
+}
+
+std::string view_of_group(Cluster& cluster, std::string const& name)
+{
+    std::map<std::string, DescribedGroup> const groups = described_groups(cluster);
+    auto const found = groups.find(name);
+    if (found == groups.end())
+        return {};
+    DescribedGroup const& group = found->second;
+    std::string text = fmt::format("group {} is {}, generation {}{}, coordinated by {}\n", name,
+                                   to_string(group.state), group.generation,
+                                   group.assignor.empty() ? "" : ", assignor " + group.assignor,
+                                   broker_text(cluster, group.coordinator));
+    std::vector<std::vector<std::string>> rows;
+    for (DescribedMember const& member : group.members) {
+        std::string partitions;
+        for (kafka::TopicPartition const each : member.assignment)
+            partitions += (partitions.empty() ? "" : ", ") + cluster.names().partition(each);
+        rows.push_back(
+            {member.client_id, partitions.empty() ? "no assignment" : "assigned " + partitions});
+    }
+    text += aligned(rows);
+    rows.clear();
+    if (auto const* offsets = group.offsets->of(name))
+        for (auto const& [partition, committed] : *offsets)
+            rows.push_back({fmt::format("{}-{}", partition.topic, partition.partition),
+                            fmt::format("committed {}", committed.is.offset.value)});
+    return text + aligned(rows);
+}
+
+std::string view_of_groups(Cluster& cluster)
+{
+    std::string text;
+    for (auto const& [name, group] : described_groups(cluster))
+        text +=
+            fmt::format("  {}  {}, {} members, coordinated by {}\n", name, to_string(group.state),
+                        group.members.size(), broker_text(cluster, group.coordinator));
+    return text.empty() ? "there are no groups\n" : text;
+}
+
+static std::string view_of_ensemble(Cluster& cluster)
+{
+    std::string text = "no broker is the controller\n";
+    if (std::optional<NodeId> const active = cluster.active_controller())
+        text = fmt::format(
+            "{} is the controller, epoch {}\n", cluster.engine().name_of_node(*active),
+            cluster.engine().process(*active).as<kafka::KafkaController>()->epoch().value);
+    std::vector<std::vector<std::string>> rows;
+    for (NodeId const node : cluster.situation().roster.zookeepers()) {
+        auto const& server = *cluster.engine().process(node).as<zookeeper::Server>();
+        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
+                        !server.serves() ? "not serving"
+                        : server.leads() ? "ensemble leader"
+                                         : "follows",
+                        fmt::format("zxid {:#x}", server.tree().last()),
+                        fmt::format("{} znodes", server.tree().size())});
+    }
+    return text + aligned(rows);
+}
+
+std::string view_of_quorum(Cluster& cluster)
+{
+    if (cluster.scenario().cluster.zookeeper)
+        return view_of_ensemble(cluster);
+    std::string text = "no controller is active\n";
+    if (std::optional<NodeId> const active = cluster.active_controller()) {
+        kafka::DescribeQuorumResponse const quorum =
+            cluster.situation().controllers().describe_quorum();
+        text = fmt::format("{} leads the metadata quorum in epoch {}, high watermark {}\n",
+                           cluster.engine().name_of_node(*active), quorum.leader_epoch.value,
+                           quorum.high_watermark.value);
+    }
+    std::vector<std::vector<std::string>> rows;
+    for_each_node(cluster, [&](NodeId node) {
+        auto const* raft = cluster.engine().process(node).as<kafka::RaftClient>();
+        if (raft == nullptr)
+            return;
+        bool const votes = std::find(cluster.controllers().begin(), cluster.controllers().end(),
+                                     node) != cluster.controllers().end();
+        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
+                        votes ? "controller" : "observer",
+                        fmt::format("log end {}", raft->log().end_offset().value),
+                        fmt::format("high watermark {}", raft->high_watermark().value)});
+    });
+    return text + aligned(rows);
+}
+
+std::string view_of_transactions(Cluster& cluster, std::string const& id)
+{
+    std::vector<std::vector<std::string>> rows;
+    for (kafka::check::TransactionEnd const& each : cluster.state().transactions) {
+        if (!id.empty() && each.transactional_id != id)
+            continue;
+        std::string partitions;
+        for (kafka::TopicPartition const partition : each.is.partitions)
+            partitions += (partitions.empty() ? "" : ", ") + cluster.names().partition(partition);
+        rows.push_back({each.transactional_id,
+                        fmt::format("{}{}", to_string(each.is.state),
+                                    each.pending ? ", transition pending" : ""),
+                        fmt::format("producer id {}, epoch {}", each.is.producer_id.value,
+                                    each.is.producer_epoch),
+                        "coordinated by " + broker_text(cluster, each.broker),
+                        partitions.empty() ? "" : "partitions " + partitions});
+    }
+    if (rows.empty())
+        return id.empty() ? "there are no transactional ids\n" : "";
+    return aligned(rows);
+}
+
+std::string view_of_clients(Cluster& cluster)
+{
+    std::vector<std::vector<std::string>> rows;
+    for (NodeId const node : cluster.clients())
+        rows.push_back({cluster.engine().name_of_node(node), state_of(cluster, node),
+                        what_it_does(cluster, node)});
+    return aligned(rows);
+}
+
+std::string view_of_disks(Cluster& cluster)
+{
+    std::vector<std::vector<std::string>> rows{{"", "files", "bytes", "unflushed"}};
+    for_each_node(cluster, [&](NodeId node) {
+        if (cluster.engine().process(node).image() == nullptr)
+            return;
+        sim::Disk const& disk = cluster.engine().disk(cluster.engine().host_of(node));
+        std::size_t files = 0;
+        std::uint64_t bytes = 0;
+        std::uint64_t durable = 0;
+        for (std::uint32_t i = 0; i < disk.file_count(); ++i) {
+            sim::FileId const file{i};
+            if (!disk.exists(file))
+                continue;
+            ++files;
+            bytes += disk.size(file);
+            durable += std::min(disk.size(file), disk.durable_size(cluster.now(), file));
+        }
+        rows.push_back({cluster.engine().name_of_node(node), std::to_string(files),
+                        std::to_string(bytes), std::to_string(bytes - durable)});
+    });
+    return aligned(rows);
+}
+
+std::string view_of_violations(Cluster& cluster)
+{
+    std::string text;
+    for (kafka::check::Violation const& violation : cluster.violations()) {
+        text += fmt::format("{}{}, detected at {}\n    {}\n", violation.name,
+                            extent_text(violation.count, violation.unit),
+                            sim::to_string(violation.time), violation.what);
+        for (std::string const& fact : violation.because)
+            text += fmt::format("      {}\n", fact);
+    }
+    return text.empty() ? "no invariant has been violated so far\n" : text;
+}
+
+}  // namespace odradek::cli

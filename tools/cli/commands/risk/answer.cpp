@@ -1,0 +1,286 @@
+#include "tools/cli/commands/risk/answer.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "model/base/versions/version.h"
+#include "model/base/words/name.h"
+#include "model/scenario/extensions.h"
+#include "sim/trace/one_line.h"
+#include "tools/cli/commands/risk/interval.h"
+#include "tools/cli/commands/risk/ties.h"
+#include "tools/cli/output/csv_line.h"
+#include "tools/cli/output/json_text.h"
+#include "tools/cli/output/markdown.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/results/failed_sends.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+// What can happen, and how a table, a sentence and a program call it.
+struct Harm {
+    char const* key;
+    char const* title;
+    char const* sentence;  // "2 % of runs ..."
+    Hits RiskRow::*hits;
+};
+constexpr std::array<Harm, 5> harms{{
+    {"loss", "data loss", "lost acknowledged records", &RiskRow::loss},
+    {"duplicates", "duplicates", "had duplicate records", &RiskRow::duplicates},
+    {"outage", "not writable for", "had a partition that was unavailable for writes for",
+     &RiskRow::outage},
+    {"skipped", "skipped records", "had a share group that skipped records", &RiskRow::skipped},
+    {"failedSends", "failed sends", "had sends that failed", &RiskRow::failed_sends},
+}};
+
+constexpr std::string_view skip_invariant = "share-record-skipped";
+
+// Skipped records are counted only if a share group is checked for them.
+std::vector<Harm> harms_of(Risks const& risks)
+{
+    kafka::Expect const& expect = risks.scenario->expect;
+    bool const checked =
+        kafka::uses_share_groups(*risks.scenario) &&
+        std::ranges::count(expect.skip, skip_invariant) == 0 &&
+        (expect.all_invariants || std::ranges::count(expect.invariants, skip_invariant) != 0);
+    std::vector<Harm> shown{harms.begin(), harms.end()};
+    std::erase_if(shown,
+                  [&](Harm const& harm) { return !checked && harm.hits == &RiskRow::skipped; });
+    return shown;
+}
+
+std::string with_bound(Harm const& harm, char const* words, sim::Duration bound)
+{
+    return harm.hits == &RiskRow::outage
+               ? fmt::format("{} more than {}", words, kafka::words::brief(bound))
+               : words;
+}
+
+// Compared with the file as it is: only what chance does not explain.
+char const* mark_against(RiskRow const& base, RiskRow const& row, Harm const& harm)
+{
+    Interval const before = interval_of((base.*harm.hits).runs, base.runs);
+    Interval const now = interval_of((row.*harm.hits).runs, row.runs);
+    return now.low > before.high ? " -" : now.high < before.low ? " +" : "";
+}
+
+Table risk_table(Risks const& risks)
+{
+    using Is = TableColumn::Is;
+    Table table;
+    table.columns.push_back({"", "configuration", Is::text});
+    for (Harm const& harm : harms_of(risks))
+        table.columns.push_back({with_bound(harm, harm.title, risks.bound), harm.key, Is::text});
+    for (RiskRow const& row : risks.rows) {
+        TableRow& cells = table.rows.emplace_back();
+        cells.cells.emplace_back(risks.name(row));
+        for (Harm const& harm : harms_of(risks))
+            cells.cells.emplace_back(share_words((row.*harm.hits).runs, row.runs) +
+                                     mark_against(risks.rows.front(), row, harm));
+    }
+    return table;
+}
+
+// "None of 200 runs lost acknowledged records: the probability is below 1.8 %."
+std::string answer(Risks const& risks, RiskRow const& row, Harm const& harm)
+{
+    std::uint64_t const hits = (row.*harm.hits).runs;
+    std::string const what = with_bound(harm, harm.sentence, risks.bound);
+    Interval const interval = interval_of(hits, row.runs);
+    if (hits == 0)
+        return fmt::format("None of {} runs {}: the probability is below {}.", row.runs, what,
+                           percentage(interval.high));
+    return fmt::format("{} of {} runs {}: {}.", hits, row.runs, what,
+                       hits == row.runs ? "the probability is above " + percentage(interval.low)
+                                        : share_words(hits, row.runs));
+}
+
+std::string what_runs_are(Risks const& risks)
+{
+    return fmt::format(
+        "Each run simulates {}. Ranges and bounds are 95 % confidence intervals. Compared "
+        "with the first row, - is significantly worse and + significantly better.",
+        kafka::words::brief(risks.scenario->run.duration));
+}
+
+std::string without_markup(std::string const& text) { return text; }
+
+std::string trial_options(Trial const& trial)
+{
+    std::string text;
+    for (std::string const& set : trial.sets)
+        text += " --set " + shell_word(set);
+    return text;
+}
+
+// A run to look at; `verbose`: for each harm.
+std::string ways_to_see(Risks const& risks, bool verbose)
+{
+    std::string text;
+    for (RiskRow const& row : risks.rows)
+        for (Harm const& harm : harms_of(risks))
+            if (std::optional<std::uint64_t> const seed = (row.*harm.hits).seed;
+                seed && (verbose || text.empty()))
+                text += fmt::format("  {}, {}:\n    {}\n", risks.name(row),
+                                    with_bound(harm, harm.title, risks.bound),
+                                    risks.command(row, *seed));
+    return text.empty() ? text : "\n" + text;
+}
+
+}  // namespace
+
+void RiskRow::add(RunRecord const& run, sim::Duration bound, RiskRow const& first)
+{
+    if (run.outcome == Outcome::broken) {
+        ++broken;
+        return;
+    }
+    if (!run.result.records) {
+        ++unfinished;
+        return;
+    }
+    ++runs;
+    loss.add(run.result.records->lost != 0, run.seed);
+    duplicates.add(run.result.records->duplicated != 0, run.seed);
+    outage.add(run.result.availability.outages.unwritable.longest > bound, run.seed);
+    skipped.add(std::ranges::count(run.result.violations, skip_invariant,
+                                   &kafka::check::Violation::name) != 0,
+                run.seed);
+    failed_sends.add(!failed_sends_of(run.result).empty(), run.seed);
+    latest_seed = run.seed;
+    if (this == &first || first.latest_seed != run.seed)
+        return;
+    ++compared;
+    for (Harm const& harm : harms)
+        if ((this->*harm.hits).in_latest_run != (first.*harm.hits).in_latest_run)
+            ++(this->*harm.hits).differing;
+}
+
+std::string Risks::name(RiskRow const& row, char const* baseline) const
+{
+    std::string text;
+    for (std::size_t i = 0; i < grid.keys.size(); ++i)
+        if (!row.trial.values[i].empty())
+            text +=
+                fmt::format("{}{}={}", text.empty() ? "" : ", ", grid.keys[i], row.trial.values[i]);
+    return text.empty() ? baseline : sim::one_line(text);
+}
+
+std::string Risks::command(RiskRow const& row, std::uint64_t seed) const
+{
+    return fmt::format("odradek run {} --seed {}{}{}", shell_word(file), seed, settings,
+                       trial_options(row.trial));
+}
+
+std::string Risks::explore_command(RiskRow const& row) const
+{
+    return "odradek explore " + shell_word(file) + explore_settings + trial_options(row.trial);
+}
+
+std::string risk_faults_text(Risks const& risks)
+{
+    return paragraph("  ", 2, fault_sentences(risks.faults, without_markup)) + "\n";
+}
+
+std::string risk_ties_text(Risks const& risks)
+{
+    TieWarning const ties = tie_warning(risks, without_markup);
+    return ties.text.empty() ? "" : paragraph("  ", 2, ties.text) + "    " + ties.command + "\n\n";
+}
+
+std::string risks_text(Risks const& risks, bool verbose, Paint const& paint)
+{
+    if (risks.rows.empty() || risks.rows.front().runs == 0)
+        return "no run was completed\n";
+    RiskRow const& first = risks.rows.front();
+    std::string text = fmt::format("{}, {}\n\n", paint.strong(sim::one_line(risks.scenario->name)),
+                                   risks.name(first));
+    text += risk_faults_text(risks);
+    for (Harm const& harm : harms_of(risks))
+        if (harm.hits != &RiskRow::failed_sends || first.failed_sends.runs != 0)
+            text += paragraph("  ", 4, answer(risks, first, harm));
+    text += "\n" + table_text(risk_table(risks)) + risk_ties_text(risks);
+    text += paragraph("  ", 2, what_runs_are(risks));
+    return text + ways_to_see(risks, verbose);
+}
+
+std::string risks_markdown(Risks const& risks)
+{
+    std::string text = fault_sentences(risks.faults, in_markdown) + "\n\n" +
+                       table_markdown(risk_table(risks)) + "\n";
+    if (TieWarning const ties = tie_warning(risks, in_markdown); !ties.text.empty())
+        text += fmt::format("{0}\n\n{1}\n{2}\n{1}\n\n", ties.text,
+                            longer_than_any_in(ties.command, 3), ties.command);
+    return text + what_runs_are(risks) + "\n";
+}
+
+std::string risks_json(Risks const& risks)
+{
+    Json json{{"schema", "odradek/risk/1"},
+              {"scenario", risks.scenario->name},
+              {"kafka", kafka::to_string(risks.scenario->run.kafka)},
+              {"durationNs", risks.scenario->run.duration.ns},
+              {"outageAboveNs", risks.bound.ns},
+              {"confidence", 0.95},
+              {"faults",
+               {{"timeline", risks.faults.timeline},
+                {"chaos", risks.faults.chaos},
+                {"random", risks.faults.random},
+                {"defaultChaos", risks.faults.default_chaos},
+                {"varied", risks.faults.varied}}},
+              {"configurations", Json::array()}};
+    for (RiskRow const& row : risks.rows) {
+        Json one{{"settings", Json::object()}, {"runs", row.runs}};
+        if (row.unfinished != 0)
+            one["unfinished"] = row.unfinished;
+        for (std::size_t i = 0; i < risks.grid.keys.size(); ++i)
+            if (!row.trial.values[i].empty())
+                one["settings"][risks.grid.keys[i]] = row.trial.values[i];
+        for (Harm const& harm : harms_of(risks)) {
+            Hits const& hits = row.*harm.hits;
+            Interval const interval = interval_of(hits.runs, row.runs);
+            one[harm.key] = {{"runs", hits.runs}, {"low", interval.low}, {"high", interval.high}};
+            if (row.compared != 0)
+                one[harm.key]["differingSeeds"] = hits.differing;
+            if (hits.seed) {
+                one[harm.key]["seed"] = std::to_string(*hits.seed);
+                one[harm.key]["repeat"] = risks.command(row, *hits.seed);
+            }
+        }
+        if (row.compared != 0)
+            one["comparedSeeds"] = row.compared;
+        one["explore"] = risks.explore_command(row);
+        json["configurations"].push_back(std::move(one));
+    }
+    if (TieWarning const ties = tie_warning(risks, without_markup); !ties.text.empty())
+        json["warning"] = ties.text + " " + ties.command;
+    return dump(json);
+}
+
+std::string risks_csv(Risks const& risks)
+{
+    std::string text = "configuration,runs";
+    for (Harm const& harm : harms_of(risks))
+        text += fmt::format(",{0},{0}Low,{0}High", harm.key);
+    text += "\n";
+    for (RiskRow const& row : risks.rows) {
+        text += fmt::format("{},{}", csv_cell(risks.name(row, "as it is")), row.runs);
+        for (Harm const& harm : harms_of(risks)) {
+            Interval const interval = interval_of((row.*harm.hits).runs, row.runs);
+            text += fmt::format(",{},{:.5f},{:.5f}", (row.*harm.hits).runs, interval.low,
+                                interval.high);
+        }
+        text += "\n";
+    }
+    return text;
+}
+
+}  // namespace odradek::cli

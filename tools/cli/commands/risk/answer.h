@@ -1,0 +1,78 @@
+// How often runs of a scenario lose records, have them twice or cannot be written to for long, with
+// each configuration; in the forms that people and their tools read.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/time.h"
+#include "tools/cli/commands/risk/fault_summary.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/loading/grid.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+// In how many runs something was so, and the first of them.
+struct Hits {
+    std::uint64_t runs{0};
+    std::optional<std::uint64_t> seed;
+    bool in_latest_run{false};
+    std::uint64_t differing{0};  // Seeds whose result is not that of the first configuration.
+
+    void add(bool is_so, std::uint64_t in)
+    {
+        in_latest_run = is_so;
+        runs += is_so ? 1 : 0;
+        if (is_so && !seed)
+            seed = in;
+    }
+};
+
+// One configuration.
+struct RiskRow {
+    Trial trial;
+    std::uint64_t runs{0};
+    Hits loss;                    // Acknowledged records are gone.
+    Hits duplicates;              // Records are in the log twice.
+    Hits outage;                  // A partition took no write for longer than the bound.
+    Hits skipped;                 // A share group passed records without finishing them.
+    Hits failed_sends;            // A producer reported an error to its application.
+    std::uint64_t unfinished{0};  // Runs without a record account; not among the others.
+    std::uint64_t broken{0};  // Runs that a bug of ours has ended; they are not among the others.
+
+    std::optional<std::uint64_t> latest_seed;  // Of the counted runs.
+    std::uint64_t compared{0};  // Seeds counted both here and in the first configuration.
+
+    // The first configuration must get each seed before the others do.
+    void add(RunRecord const& run, sim::Duration bound, RiskRow const& first);
+};
+
+struct Risks {
+    std::string file;
+    kafka::Scenario const* scenario{nullptr};
+    std::string settings;          // " --set ...": of every row, as a shell takes them.
+    std::string explore_settings;  // The same without the default chaos.
+    FaultSummary faults;
+    sim::Duration bound;
+    Grid grid;
+    std::vector<RiskRow> rows;
+
+    std::string name(RiskRow const& row, char const* baseline = "baseline") const;  // "acks=1"
+    std::string command(RiskRow const& row, std::uint64_t seed) const;
+    std::string explore_command(RiskRow const& row) const;
+};
+
+// Parts of risks_text() that also go to stderr.
+std::string risk_faults_text(Risks const& risks);
+std::string risk_ties_text(Risks const& risks);  // Empty if there is no tie.
+
+std::string risks_text(Risks const& risks, bool verbose, Paint const& paint);
+std::string risks_markdown(Risks const& risks);
+std::string risks_json(Risks const& risks);  // Schema "odradek/risk/1".
+std::string risks_csv(Risks const& risks);
+
+}  // namespace odradek::cli

@@ -1,0 +1,230 @@
+// `odradek risk FILE`: how likely a cluster loses records, has them twice or cannot be written to,
+// as it is and with other settings.
+#include <algorithm>
+#include <cstdio>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/commands/risk/answer.h"
+#include "tools/cli/commands/risk/doubts.h"
+#include "tools/cli/commands/risk/ties.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/loading/read_for_trial.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct RiskArguments : ScenarioArguments {
+    std::vector<std::string> tries;
+    std::string outage{"10s"};
+};
+
+bool has_sweep(ScenarioText const& text, RiskArguments const& arguments)
+{
+    kafka::ReadOptions options;
+    options.set = arguments.set;
+    options.lenient_config = arguments.lenient_config;
+    return read_text(text, options).variants.size() > 1;
+}
+
+bool has_writers(kafka::Scenario const& scenario)
+{
+    return std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
+                       [](kafka::Workload const& workload) {
+                           return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ||
+                                  std::holds_alternative<kafka::TransformWorkload>(workload.is);
+                       });
+}
+
+std::string scenario_options_text(RiskArguments const& arguments)
+{
+    std::string text = arguments.lenient_config ? " --lenient-config" : "";
+    for (std::string const& set : arguments.set)
+        text += " --set " + shell_word(set);
+    return text;
+}
+
+void warn_of_early_ties(Risks const& risks, std::uint64_t seeds, ProgressLine& progress)
+{
+    std::string const ties = risk_ties_text(risks);
+    if (ties.empty() || interrupted_flag())
+        return;
+    progress.clear();
+    fmt::print(stderr, "odradek: after {} of {} seeds (Ctrl-C prints the result so far):\n{}{}",
+               seeds_before_warning(risks.faults), seeds, risk_faults_text(risks), ties);
+}
+
+// Every configuration with the first seed, then every one with the second: whoever interrupts has
+// as many runs of each.
+void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> const& scenarios,
+              SeedRange const& seeds, RiskArguments const& arguments)
+{
+    catch_interrupts();
+    Watch watch{interrupted_flag()};
+    Progress shown;
+    ProgressLine progress(!arguments.quiet);
+    std::size_t const configurations = scenarios.size();
+    constexpr std::size_t most = 1'000'000;
+    if (seeds.count == 0 || seeds.count > most / std::max<std::size_t>(configurations, 1))
+        throw usage_error(
+            fmt::format("--seeds: the limit is {} runs per command", most),
+            fmt::format("each seed is run in {} configurations; use fewer seeds", configurations));
+    std::size_t const count = configurations * seeds.count;
+    shown.runs = count;
+    std::vector<std::unique_ptr<RunRecord>> records(count);
+    in_order(
+        count, read_jobs(arguments.jobs),
+        [&](std::size_t i) {
+            std::uint64_t const nth = i / configurations;
+            std::uint64_t const seed = seeds.chosen.empty() ? seeds.first + nth : seeds.chosen[nth];
+            records[i] = std::make_unique<RunRecord>(
+                run_one({scenarios[i % configurations], seed, {}, {}}, watch));
+        },
+        [&](std::size_t i) {
+            if (records[i]->outcome != Outcome::interrupted)
+                risks.rows[i % configurations].add(*records[i], risks.bound, risks.rows.front());
+            records[i].reset();
+            ++shown.runs_done;
+            if (!arguments.quiet && i + 1 < count &&
+                i + 1 == configurations * seeds_before_warning(risks.faults))
+                warn_of_early_ties(risks, seeds.count, progress);
+        },
+        [&] {
+            shown.events = watch.events;
+            shown.virtual_ns = watch.virtual_ns;
+            progress.show(shown);
+        },
+        interrupted_flag());
+    progress.clear();
+}
+
+std::string in_form(Risks const& risks, RiskArguments const& arguments)
+{
+    return arguments.format == "json"  ? risks_json(risks)
+           : arguments.format == "csv" ? risks_csv(risks)
+           : arguments.format == "markdown"
+               ? risks_markdown(risks)
+               : risks_text(risks, arguments.verbose, Paint{shows_color(arguments.color, stdout)});
+}
+
+// Reports excluded runs, and chooses the exit code.
+ExitCode conclude_risks(Risks const& risks)
+{
+    if (interrupted_flag())
+        return ExitCode::interrupted;
+    bool const broken = std::any_of(risks.rows.begin(), risks.rows.end(),
+                                    [](RiskRow const& row) { return row.broken != 0; });
+    std::uint64_t unfinished = 0;
+    for (RiskRow const& row : risks.rows)
+        unfinished += row.unfinished;
+    if (unfinished != 0)
+        fmt::print(stderr,
+                   "runs excluded because they reached run.maxEvents: {}; raise that limit\n",
+                   unfinished);
+    return broken ? ExitCode::internal : unfinished != 0 ? ExitCode::inconclusive : ExitCode::held;
+}
+
+}  // namespace
+
+static ExitCode risk(RiskArguments const& typed)
+{
+    if (typed.files.size() != 1)
+        throw usage_error(typed.files.empty()
+                              ? std::string{"risk needs a scenario file"}
+                              : fmt::format("unexpected argument \"{}\"", typed.files[1]),
+                          "try `odradek risk three-brokers --seeds 200`");
+    choose("--format", typed.format, {"text", "json", "csv", "markdown"});
+    RiskArguments arguments = typed;
+    Risks risks;
+    risks.bound = read_time("--outage", arguments.outage) - sim::Instant{};
+    SeedRange seeds = read_seeds(arguments.seeds.empty() ? "100" : arguments.seeds);
+    ScenarioText const text = find_scenario(arguments.files.front());  // Once: it may be stdin.
+    // A sweep of its own would put its values over those tried.
+    if (has_sweep(text, arguments))
+        arguments.set.emplace_back("/sweep={}");
+    std::optional<kafka::Scenario> file = read_for_trial(text, arguments, {}, Told::warnings_too);
+    if (!file)
+        return ExitCode::invalid;
+    if (!has_writers(*file))
+        throw usage_error(fmt::format("{}: the scenario has no producer, so no records can be lost",
+                                      sim::one_line(file->name)),
+                          "add a workload of type producer");
+    if (!seeds.has_first && seeds.chosen.empty())
+        seeds.first = file->run.seed.value_or(1);
+    risks.explore_settings = scenario_options_text(arguments);
+    std::string const default_chaos = faults_for(*file);
+    if (!default_chaos.empty()) {
+        arguments.set.push_back(default_chaos);
+        file = read_for_trial(text, arguments, {}, Told::errors);
+        if (!file)
+            return ExitCode::invalid;
+    }
+    std::vector<Knob> knobs;
+    for (std::string const& knob : arguments.tries)
+        knobs.push_back(read_knob(knob, *file));
+    risks.file = arguments.files.front();
+    risks.scenario = &*file;
+    risks.settings = scenario_options_text(arguments);
+    risks.grid = knobs.empty() ? usual_doubts(*file) : every_combination(knobs, *file);
+
+    std::vector<std::shared_ptr<kafka::Scenario const>> scenarios;
+    for (Trial const& trial : risks.grid.trials) {
+        // A usual change that this cluster cannot have is no risk of it.
+        std::optional<kafka::Scenario> changed =
+            read_for_trial(text, arguments, trial.sets,
+                           risks.grid.one_at_a_time ? Told::nothing : Told::warnings_too);
+        if (!changed && !risks.grid.one_at_a_time)
+            return ExitCode::invalid;
+        if (!changed)
+            continue;
+        scenarios.push_back(std::make_shared<kafka::Scenario const>(std::move(*changed)));
+        risks.rows.emplace_back().trial = trial;
+    }
+    risks.faults = summarize_faults(*scenarios.at(0), risks.grid);
+    risks.faults.default_chaos = !default_chaos.empty() && !risks.faults.varied;
+    run_each(risks, scenarios, seeds, arguments);
+    fmt::print("{}", in_form(risks, arguments));
+    if (arguments.format == "csv" && !arguments.quiet)  // CSV has no place for sentences.
+        fmt::print(stderr, "{}{}", risk_faults_text(risks), risk_ties_text(risks));
+    return conclude_risks(risks);
+}
+
+static void risk_options(Options& options, RiskArguments& a)
+{
+    options.value("FILE", a.files, "FILE",
+                  "Scenario to assess: a file or the name of a built-in example.");
+    options.value(
+        "--seeds", a.seeds, "N|A..B|A,B,...",
+        "Run each configuration with N seeds (default: 100), a range or a list of seeds.");
+    options.value("--outage", a.outage, "TIME",
+                  "Count an outage when a partition is unavailable for writes for longer than this "
+                  "(default: 10s).");
+    options.value("--try", a.tries, "KEY=V1,V2,...",
+                  "Try these values of a setting, as in `odradek tune`. Repeat the option to run "
+                  "every combination. By default, acks, min.insync.replicas, the replication "
+                  "factor, unclean elections and racks are varied one at a time.");
+    options.set(a);
+    options.format(a, "text|json|csv|markdown");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.lenient_config(a);
+    options.quiet(a);
+    options.flag("-v,--verbose", a.verbose, "Print a command that reproduces each finding.");
+    options.color(a);
+}
+
+Verb risk_verb() { return {risk_options, risk}; }
+
+}  // namespace odradek::cli

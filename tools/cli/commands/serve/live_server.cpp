@@ -1,0 +1,215 @@
+#include "tools/cli/commands/serve/live_server.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "tools/cli/host/build_version.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/serving/cluster/cluster_health.h"
+#include "tools/cli/serving/transport/addresses.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// One request causes many events that are microseconds apart. They share a wake-up and a write.
+constexpr sim::Duration shortest_server_sleep{1'000'000};
+// Sockets, signals and control requests get a turn this often if the simulation is behind.
+constexpr sim::Duration longest_server_slice{10'000'000};
+
+}  // namespace
+
+LiveServer::LiveServer(Sweep const& sweep, ServeArguments const& arguments,
+                       ServeSettings const& settings, TestFixture* fixture)
+    : arguments_(arguments),
+      settings_(settings),
+      fixture_(fixture),
+      log_(arguments.quiet),
+      data_(arguments, sweep, log_),
+      boot_(rehearse_boot(sweep.variants.front(), settings.setup)),
+      transport_(loop_, settings.transport, boot_.ports, log_),
+      http_(loop_.context(), http_options()),
+      run_(with_addresses(sweep), arguments, settings.max_recorded_bytes, data_, log_),
+      control_(run_, loop_, *this, fixture)
+{
+    transport_.attach(run_.cluster(), [this] { before_input(); });
+    loop_.on_wake([this] { update(); });
+    if (arguments.stop_on_stdin_close)
+        loop_.stop_when_stdin_closes();
+    if (arguments.advertise.empty() &&
+        address_kind(settings.transport.address) == AddressKind::wildcard)
+        log_.warn("addresses", "the brokers advertise " + settings.setup.advertised_host +
+                                   "; add --advertise HOST for clients on other hosts");
+    if (address_kind(settings.control_address) != AddressKind::loopback)
+        log_.warn("addresses",
+                  "the control API has no authentication, and other hosts can reach it");
+}
+
+// The boot takes no real time, so the cluster must start in the past for its clocks to be correct.
+LiveServer::Boot LiveServer::rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const
+{
+    setup.initial_state = data_.initial_state();
+    setup.start_date = current_system_date();
+    kafka::Cluster cluster(with_external_setup(*run.scenario, std::move(setup)), run.first_seed);
+    sim::Instant const ready_at = measure_boot(cluster);
+    return {external_ports(cluster), ready_at,
+            EventLoop::Clock::now() - std::chrono::nanoseconds{ready_at.ns},
+            current_system_date() - sim::Duration{ready_at.ns}};
+}
+
+Sweep LiveServer::with_addresses(Sweep sweep) const
+{
+    kafka::ExternalSetup setup = settings_.setup;
+    setup.initial_state = data_.initial_state();
+    setup.start_date = boot_.start_date;
+    for (BrokerPort const& port : transport_.ports())
+        setup.ports[port.client][port.broker] = port.port;
+    auto& scenario = sweep.variants.front().scenario;
+    scenario = with_external_setup(*scenario, std::move(setup));
+    return sweep;
+}
+
+web::ServerOptions LiveServer::http_options()
+{
+    // Any port is accepted, because a container or a tunnel may map it. DNS rebinding needs a name.
+    auto const accepts_host = [this](std::string const& name) {
+        if (name == "localhost" || address_kind(name) == AddressKind::loopback)
+            return true;
+        return address_kind(settings_.control_address) != AddressKind::loopback &&
+               (address_kind(name) == AddressKind::other ||
+                name == settings_.setup.advertised_host);
+    };
+    auto const handle = [this](web::Request const& request, web::Respond const& respond) {
+        control_.handle(request, respond);
+        wake_at(clock() + shortest_server_sleep);  // A new wait needs polling.
+    };
+    auto const error = [](unsigned status, std::string const& message) {
+        return control_error(status, message);
+    };
+    return {settings_.control_address,
+            settings_.control_port,
+            "--control-port",
+            handle,
+            error,
+            accepts_host};
+}
+
+ControlJson LiveServer::addresses() const
+{
+    std::string const& host = settings_.setup.advertised_host;
+    std::string const& first_client = transport_.ports().at(0).client_name;
+    ControlJson brokers = ControlJson::array();
+    std::map<std::string, std::string> clients;
+    for (BrokerPort const& port : transport_.ports()) {
+        std::string& bootstrap = clients[port.client_name];
+        bootstrap += (bootstrap.empty() ? "" : ",") + host_and_port(host, port.port);
+        if (port.client_name == first_client)
+            brokers.push_back({{"id", port.broker.value}, {"host", host}, {"port", port.port}});
+    }
+    return {{"schema", "odradek/serve/1"},
+            {"version", version},
+            {"kafka", to_string(run_.scenario()->run.kafka)},
+            {"bootstrapServers", clients.at(first_client)},
+            {"brokers", brokers},
+            {"clients", clients},
+            {"controlUrl",
+             "http://" + host_and_port(reachable_address(settings_.control_address), http_.port())},
+            {"seed", std::to_string(run_.seed())},
+            {"runFolder", run_.folder()}};
+}
+
+sim::Instant LiveServer::clock() const
+{
+    return {std::chrono::nanoseconds{EventLoop::Clock::now() - boot_.origin}.count()};
+}
+
+void LiveServer::wake_at(sim::Instant time)
+{
+    loop_.wake_at(boot_.origin + std::chrono::nanoseconds{time.ns});
+}
+
+bool LiveServer::catch_up()
+{
+    sim::Instant const target = clock();
+    while (!run_.cluster().advance(target))
+        if (clock() - target >= longest_server_slice)
+            return false;
+    return true;
+}
+
+void LiveServer::before_input()
+{
+    behind_ = behind_ || !catch_up();
+    wake_at(clock() + shortest_server_sleep);
+}
+
+void LiveServer::update()
+{
+    constexpr sim::Duration one_second{1'000'000'000};
+    ServedCluster& served = run_.cluster();
+    behind_ = !catch_up();
+    transport_.flush();
+    for (std::string const& line : activity_.poll(served.cluster()))
+        log_.info(line);
+    sim::Instant const now = clock();
+    control_.waits().poll(now);
+    if (served.has_ended() || (fixture_ != nullptr && fixture_->parent_has_exited()))
+        return loop_.request_stop();
+    if (behind_ && now - served.now() > one_second && !std::exchange(warned_of_lag_, true))
+        log_.warn("lag", "the simulation is more than a second behind real time, so clients may "
+                         "time out; reduce the load or the size of the cluster");
+    sim::Duration const longest_sleep =
+        control_.waits().empty() ? one_second : PendingWaits::poll_interval;
+    wake_at(behind_ ? now
+                    : std::clamp(served.cluster().next_event_time(), now + shortest_server_sleep,
+                                 now + longest_sleep));
+}
+
+// If an early step has cut the virtual boot short, the rest of it runs in real time.
+void LiveServer::boot()
+{
+    ServedCluster& served = run_.cluster();
+    while (!served.advance(boot_.ready_at)) {
+    }
+    bool const was_ready = is_ready_for_clients(served.cluster());
+    auto const is_booting = [&] {
+        return !was_ready && !loop_.stop_requested() && !is_ready_for_clients(served.cluster());
+    };
+    update();
+    loop_.run_while(is_booting, std::chrono::seconds{2});
+    if (is_booting())
+        log_.warn("startup", "the cluster is not healthy yet: " + health_problem(served.cluster()));
+    update();
+}
+
+Report LiveServer::run(std::function<void(ControlJson const&)> const& announce)
+{
+    CrashNote const note("repeat: " + run_.replay_command());
+    RunRecord record;
+    keep_failure(record, [&] {
+        boot();
+        announce(addresses());
+        while (!loop_.stop_requested())
+            loop_.run_ready(std::chrono::nanoseconds{shortest_server_sleep.ns});
+        update();
+    });
+    transport_.close();
+    http_.stop_listening();
+    control_.cancel_requests();
+    loop_.shut_down();
+    log_.flush();
+    if (fixture_ == nullptr)
+        log_.info("stopping: healing all faults and checking the final state");
+    Report report =
+        run_.finish(std::move(record), arguments_.always_trace ? ServedRun::Trace::always
+                                                               : ServedRun::Trace::if_small);
+    control_.respond_to_stop(report);
+    loop_.run_while([this] { return http_.is_writing(); }, std::chrono::seconds{5});
+    return report;
+}
+
+}  // namespace odradek::cli

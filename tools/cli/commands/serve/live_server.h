@@ -1,0 +1,65 @@
+// Runs a served cluster in real time, with its TCP ports and its control API.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "tools/cli/commands/serve/serve_settings.h"
+#include "tools/cli/host/http/http_server.h"
+#include "tools/cli/serving/cluster/activity_feed.h"
+#include "tools/cli/serving/control/control_api.h"
+
+namespace odradek::cli {
+
+class LiveServer final : private ControlApi::Host {
+public:
+    // `sweep` has one variant with one seed. Throws a UserError if a port or folder is unavailable.
+    LiveServer(Sweep const& sweep, ServeArguments const& arguments, ServeSettings const& settings,
+               TestFixture* fixture = nullptr);
+
+    // Serves until a stop, and then settles. `announce` gets the addresses when clients can
+    // connect. The report refers to this object.
+    Report run(std::function<void(ControlJson const&)> const& announce);
+
+private:
+    struct Boot {
+        std::vector<BrokerPort> ports;
+        sim::Instant ready_at;
+        EventLoop::Clock::time_point origin;  // Of virtual time.
+        sim::Instant start_date;
+    };
+
+    Boot rehearse_boot(Variant const& run, kafka::ExternalSetup setup) const;
+    Sweep with_addresses(Sweep sweep) const;
+    web::ServerOptions http_options();
+
+    sim::Instant clock() const override;
+    ControlJson addresses() const override;
+    std::size_t connection_count() const override { return transport_.connection_count(); }
+    void update() override;
+
+    void boot();
+    bool catch_up();
+    void before_input();
+    void wake_at(sim::Instant time);
+
+    ServeArguments const& arguments_;
+    ServeSettings const& settings_;
+    TestFixture* fixture_;  // Null without --fixture.
+    ServerLog log_;
+    EventLoop loop_;
+    ServedData data_;
+    Boot boot_;
+    // The ports come first: a server that cannot listen must not replace an earlier run folder.
+    TcpTransport transport_;
+    web::Server http_;
+    ServedRun run_;
+    ControlApi control_;
+    ActivityFeed activity_;
+    bool behind_{false};
+    bool warned_of_lag_{false};
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,55 @@
+// The options of `odradek serve`, as typed and after validation.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "model/base/external/setup.h"
+#include "tools/cli/runner/options/options.h"
+#include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/serving/transport/tcp_transport.h"
+
+namespace odradek::cli {
+
+inline constexpr std::uint16_t default_control_port = 9089;
+inline std::string default_control_url()
+{
+    return "http://127.0.0.1:" + std::to_string(default_control_port);
+}
+
+struct ServeArguments : RunArguments {
+    std::string port{"9092"};
+    std::string listen{"127.0.0.1"};
+    std::string advertise;
+    std::string control_port;
+    std::string control_listen{"127.0.0.1"};
+    std::string duration;
+    std::string max_connections{"4096"};
+    std::string max_frame_bytes{"100MiB"};
+    std::string max_decompressed_bytes{"128MiB"};
+    std::string max_stored_bytes{"4GiB"};
+    std::string max_recorded_bytes{"1GiB"};
+    std::string fixture;
+    std::vector<std::string> allow;
+    bool stop_on_stdin_close{false};
+    bool always_trace{false};
+};
+
+void serve_options(Options& options, ServeArguments& a);
+
+struct ServeSettings {
+    bool json{false};
+    TransportSettings transport;
+    std::string control_address;
+    std::uint16_t control_port{0};
+    kafka::ExternalSetup setup;  // Without ports and start date.
+    std::uint64_t max_recorded_bytes{0};
+    std::vector<ReportFile> reports;
+};
+
+// Throws a UserError (64) for an invalid option.
+ServeSettings read_serve_settings(ServeArguments const& arguments);
+
+}  // namespace odradek::cli

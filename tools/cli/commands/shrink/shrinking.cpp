@@ -1,0 +1,324 @@
+#include "tools/cli/commands/shrink/shrinking.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/analysis/explain/likelihood.h"
+#include "model/analysis/shrink/ddmin.h"
+#include "model/scenario/reader.h"
+#include "tools/cli/commands/shrink/words.h"
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::Scenario;
+using kafka::shrink::Simpler;
+
+// The seeds of one idea are tried until so many events are spent, or so many of them: five times as
+// many when little is left, and each run is short.
+constexpr std::uint64_t events_per_idea = 60'000;
+constexpr std::uint64_t patience_at_last = 5;
+
+// Rounds over all ways; each but the last has found something.
+constexpr int rounds_max = 6;
+
+// Some of the same steps, in their order.
+bool does_no_more(Scenario const& idea, Scenario const& than)
+{
+    auto left = than.timeline.begin();
+    return std::all_of(idea.timeline.begin(), idea.timeline.end(), [&](kafka::Step const& step) {
+        left = std::find_if(left, than.timeline.end(), [&](kafka::Step const& one) {
+            return one.action.verb == step.action.verb;
+        });
+        return left != than.timeline.end() && (++left, true);
+    });
+}
+
+// Empty unless the cause of the failure is a setting.
+std::string setting_behind(Failing const& failing)
+{
+    Breach const& breach = failing.breach;
+    if (breach.kind == Breach::Kind::bug)
+        return {};
+    Attributions const causes = causes_of(
+        {std::make_shared<Scenario const>(failing.scenario), *failing.scenario.run.seed,
+         breach.kind == Breach::Kind::law ? std::optional{breach.time} : std::nullopt},
+        {breach.name});
+    auto const* const found = find_cause(causes, breach.name, breach.partition);
+    return found != nullptr && found->cause.kind == kafka::explain::Cause::Kind::setting
+               ? found->cause.name
+               : "";
+}
+
+}  // namespace
+
+void expect_only(Scenario& scenario, Breach& breach)
+{
+    kafka::Expect& expect = scenario.expect;
+    if (breach.expected)
+        expect.allow_causes.clear();
+    if (std::exchange(breach.expected, false))
+        std::erase_if(expect.allow, [&](kafka::Allow const& allowed) {
+            return allowed.violation == breach.name;
+        });
+    expect.require.clear();
+    expect.sometimes.clear();
+    std::erase_if(expect.final_states,
+                  [&](std::string const& state) { return state != breach.name; });
+    std::erase_if(expect.metrics, [&](kafka::MetricBound const& bound) {
+        return !breach.name.starts_with(bound.metric);
+    });
+}
+
+Shrinking::Shrinking(Failing start, Plan plan)
+    : smallest_(std::move(start)), plan_(plan), progress_(!plan.quiet)
+{
+    Scenario const& scenario = smallest_.scenario;
+    cause_.breach = smallest_.breach;
+    cause_.setting = setting_behind(smallest_);
+    for (kafka::Topic const& topic : scenario.topics)
+        cause_.replicas[topic.name] = topic.replication_factor;
+    if (scenario.timeline.empty())
+        return;
+    std::atomic<bool> const goes_on{false};
+    std::uint64_t events = 0;
+    cause_.takes_steps =
+        !fail(kafka::explain::with_only(scenario, {}), *scenario.run.seed, goes_on, events);
+    ++runs_;
+}
+
+bool Shrinking::may_have_the_cause(Scenario const& idea) const
+{
+    if (cause_.takes_steps && idea.timeline.empty())
+        return false;
+    if (!cause_.breach.asked_for)
+        return true;
+    return does_no_more(idea, smallest_.scenario) &&
+           std::all_of(idea.topics.begin(), idea.topics.end(), [&](kafka::Topic const& topic) {
+               auto const was = cause_.replicas.find(topic.name);
+               return was == cause_.replicas.end() || topic.replication_factor >= was->second;
+           });
+}
+
+std::optional<Failing> Shrinking::fail(Scenario scenario, std::uint64_t seed,
+                                       std::atomic<bool> const& cancelled,
+                                       std::uint64_t& events) const
+{
+    Scenario const as_said = scenario;
+    std::int64_t const most = static_cast<std::int64_t>(smallest_.events) * 4 + 20'000;
+    scenario.run.max_events = std::min(scenario.run.max_events, most);
+    RunRequest request;
+    request.seed = seed;
+    if (cause_.breach.kind == Breach::Kind::law) {
+        // It is over when that is broken; the end is not judged.
+        request.enough = {cause_.breach.name};
+        scenario.run.settle = std::min(scenario.run.settle, sim::Duration{5'000'000'000});
+        scenario.run.max_settle_extension = {};
+    }
+    request.scenario = std::make_shared<Scenario const>(std::move(scenario));
+    Watch watch{cancelled};
+    RunRecord const record = run_one(request, watch);
+    events += record.result.events;
+    // Who has run out of events has not seen the end.
+    if (record.result.events >= static_cast<std::uint64_t>(request.scenario->run.max_events))
+        return std::nullopt;
+    for (Breach const& breach : breaches(record))
+        if (breach.is_like(cause_.breach)) {
+            Failing found{as_said, breach, record.result.events, spot_of(breach, record)};
+            found.scenario.run.seed = seed;
+            if (cause_.setting.empty() || setting_behind(found) == cause_.setting)
+                return found;
+        }
+    return std::nullopt;
+}
+
+std::optional<Failing> Shrinking::failure_of(Scenario const& idea, std::uint64_t seeds,
+                                             std::atomic<bool> const& cancelled,
+                                             std::uint64_t& runs) const
+{
+    // What is run is what will be written and read.
+    kafka::ReadOptions options;
+    options.lenient_config = true;
+    kafka::ReadResult const read = kafka::read_scenario(kafka::resolved_json(idea), "", options);
+    if (read.variants.size() != 1 || !may_have_the_cause(read.variants.front()))
+        return std::nullopt;
+    Scenario const& scenario = read.variants.front();
+    std::uint64_t const first = *idea.run.seed;
+    std::uint64_t events = 0;
+    for (std::uint64_t i = 0;
+         i < seeds * patience_ && events < events_per_idea * patience_ && !cancelled; ++i) {
+        std::uint64_t const seed = i == 0 ? first : i < first ? i : i + 1;
+        std::optional<Failing> found = fail(scenario, seed, cancelled, events);
+        ++runs;
+        if (!found)
+            continue;
+        if (!cause_.takes_steps)
+            return found;
+        ++runs;
+        if (!fail(kafka::explain::with_only(scenario, {}), seed, cancelled, events) && !cancelled)
+            return found;
+    }
+    return std::nullopt;
+}
+
+std::optional<std::size_t> Shrinking::take_first(Simpler const& ideas, std::uint64_t seeds)
+{
+    if (ideas.empty() || out_of_time_ || interrupted_flag())
+        return std::nullopt;
+    std::vector<std::optional<Failing>> found(ideas.size());
+    std::vector<std::uint64_t> runs(ideas.size());
+    std::vector<std::atomic<bool>> cancelled(ideas.size());
+    std::atomic<bool> stop{false};
+    auto const cancel_from = [&](std::size_t first) {
+        for (std::size_t i = first; i < cancelled.size(); ++i)
+            cancelled[i] = true;
+        stop = true;
+    };
+    in_order(
+        ideas.size(), plan_.jobs,
+        [&](std::size_t i) {
+            found[i] = failure_of(ideas[i], seeds, cancelled[i], runs[i]);
+            if (found[i])
+                cancel_from(i + 1);
+        },
+        [](std::size_t) {},
+        [&] {
+            show_progress();
+            if (plan_.budget_ms && watch_.milliseconds() > *plan_.budget_ms)
+                out_of_time_ = true;
+            if (out_of_time_ || interrupted_flag())
+                cancel_from(0);
+        },
+        stop);
+    for (std::size_t i = 0; i < ideas.size(); ++i) {
+        runs_ += runs[i];
+        if (found[i]) {
+            smallest_ = std::move(*found[i]);
+            return i;
+        }
+    }
+    return std::nullopt;
+}
+
+bool Shrinking::take_all(Ways const& ways)
+{
+    bool taken = false;
+    for (std::size_t from = 0;;) {
+        Simpler ideas = ways(smallest_.scenario);
+        // Those before did not fail a moment ago.
+        ideas.erase(ideas.begin(),
+                    ideas.begin() + static_cast<std::ptrdiff_t>(std::min(from, ideas.size())));
+        std::optional<std::size_t> const hit = take_first(ideas);
+        if (!hit)
+            return taken;
+        from += *hit;
+        taken = true;
+    }
+}
+
+bool Shrinking::leave_out_steps()
+{
+    Scenario const all = smallest_.scenario;
+    kafka::shrink::ddmin(all.timeline.size(), [&](std::vector<kafka::shrink::Subset> const& tries) {
+        Simpler ideas;
+        for (kafka::shrink::Subset const& some : tries) {
+            ideas.push_back(kafka::shrink::with_steps(all, some));
+            ideas.back().run.seed = smallest_.scenario.run.seed;
+        }
+        return take_first(ideas);
+    });
+    return smallest_.scenario.timeline.size() < all.timeline.size();
+}
+
+bool Shrinking::end_sooner()
+{
+    bool const in_time = smallest_.breach.kind == Breach::Kind::law;
+    return take_first(kafka::shrink::with_sooner_end(smallest_.scenario,
+                                                     in_time ? std::optional{smallest_.breach.time}
+                                                             : std::nullopt))
+        .has_value();
+}
+
+void Shrinking::find_few_steps()
+{
+    for (bool const many_partitions : {false, true})
+        for (std::size_t const count : {1, 2, 3}) {
+            if (smallest_.scenario.timeline.size() <= count)
+                return;
+            if (take_first(kafka::shrink::with_few_steps(smallest_.scenario, smallest_.spot, count,
+                                                         many_partitions),
+                           seeds_of_many))
+                return;
+        }
+}
+
+Failing const& Shrinking::run()
+{
+    using namespace kafka::shrink;
+    auto const look_at_one_partition = [&] {
+        if (smallest_.spot && partitions_of(smallest_.scenario) > 1)
+            take_first({with_one_partition(smallest_.scenario, *smallest_.spot)});
+    };
+    end_sooner();
+    look_at_one_partition();
+    find_few_steps();
+    take_first(with_last_steps(smallest_.scenario));
+    look_at_one_partition();
+    leave_out_steps();
+    look_at_one_partition();
+    for (int round = 0; round < rounds_max; ++round) {
+        bool found = take_all(with_fewer_topics);
+        found = take_all(with_fewer_servers) || found;
+        found = take_all(with_fewer_clients) || found;
+        found = take_all(with_less_waiting) || found;
+        found = leave_out_steps() || found;
+        found = take_all(with_weaker_faults) || found;
+        found = take_all(with_shorter_faults) || found;
+        found = end_sooner() || found;
+        if (!found)
+            break;
+    }
+    bool const settles = smallest_.breach.kind == Breach::Kind::law;
+    Ways const less_said = [&](Scenario const& scenario) {
+        return with_less_said(scenario, settles);
+    };
+    take_all(less_said);
+    patience_ = patience_at_last;
+    look_at_one_partition();
+    leave_out_steps();
+    bool const fewer = take_all(with_fewer_topics);
+    if (take_all(with_fewer_servers) || fewer)
+        take_all(less_said);
+    take_all(with_roles);
+    take_all(with_rounder_times);
+    take_all(with_shorter_faults);
+    take_all(with_joined_steps);
+    leave_out_steps();
+    end_sooner();
+    take_first(with_room_for_faults(smallest_.scenario));
+    Scenario with_small_seed = smallest_.scenario;
+    with_small_seed.run.seed = 1;
+    if (smallest_.scenario.run.seed != 1)
+        take_first({std::move(with_small_seed)});
+    progress_.clear();
+    return smallest_;
+}
+
+void Shrinking::show_progress()
+{
+    Scenario const& scenario = smallest_.scenario;
+    progress_.say(
+        fmt::format("{}, {}, {}; {} s", counted(scenario.timeline.size(), "step"),
+                    counted(static_cast<std::size_t>(scenario.cluster.brokers.count), "broker"),
+                    counted(partitions_of(scenario), "partition"), watch_.milliseconds() / 1000));
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,48 @@
+// Executes the runs of `odradek test`. Every run records into its run folder, because a failure may
+// not repeat. The folder is removed if the run passes.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/cli/commands/test/scenario_lock.h"
+#include "tools/cli/programs/program_choice.h"
+#include "tools/cli/runner/campaign/arguments.h"
+#include "tools/cli/runner/campaign/run_executor.h"
+#include "tools/cli/runner/folders/folder.h"
+
+namespace odradek::cli {
+
+inline constexpr char const* default_test_directory = "out";
+
+class ProgramExecutor final : public RunExecutor {
+public:
+    // `choices` has an element for each part of the campaign. Creates the output directory, so that
+    // all runs see the same files in the working directory.
+    ProgramExecutor(Campaign const& campaign, SweepArguments const& arguments,
+                    SweepOptions const& options, std::vector<ProgramChoice> choices);
+
+    RunRecord execute(std::size_t run) const override;
+    RunRecord rerun(std::size_t run) const override;
+    void discard(std::size_t run) const override;
+    std::vector<std::size_t> choose_reruns(RunsDone const& done) const override;
+    void compare(RunRecord& first, RunRecord const& second) const override;
+    void finish(RunsDone const& done) const override;
+
+private:
+    std::string folder_of(std::size_t run) const;
+    ProgramRun run_with_limit(std::size_t run, std::string const& folder) const;
+    void check_determinism(std::size_t run, RunRecord& record) const;
+    void complete_folder(std::size_t run, ProgramRun& result, RunFolder& folder) const;
+
+    Campaign const& campaign_;
+    SweepOptions const& options_;
+    std::vector<ProgramChoice> choices_;
+    std::string out_;
+    std::map<std::string, ScenarioLock> locks_;  // By directory.
+    std::set<std::size_t> always_kept_;          // Runs that keep their folder if they pass.
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,133 @@
+// `odradek test FILE -- COMMAND`: a sweep whose runs include the user's programs.
+#include <cstdio>
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/commands/run/run.h"
+#include "tools/cli/commands/sweep/sweep.h"
+#include "tools/cli/commands/test/program_executor.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/supervisor/supervisor.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/report/campaign/output.h"
+#include "tools/cli/runner/campaign/folder.h"
+#include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/runner/folders/folder_mark.h"
+#include "tools/cli/runner/runs/determinism.h"
+
+namespace odradek::cli {
+
+namespace {
+
+std::string seed_as_range(SweepArguments const& arguments)
+{
+    if (!arguments.seeds.empty())
+        throw usage_error("--seed and --seeds cannot be used together");
+    if (arguments.seed != "random")
+        return fmt::format("{0}..{0}", read_seed("--seed", arguments.seed));
+    std::uint64_t const seed = random_seed();
+    if (!arguments.quiet)
+        fmt::print(stderr, "odradek: using random seed {}\n", seed);
+    return fmt::format("{0}..{0}", seed);
+}
+
+// A run folder has its seed in run.json, not in scenario.json. Empty for any other file.
+std::string seed_of_saved_scenario(std::string const& file)
+{
+    if (!is_of_saved_run(file))
+        return {};
+    return std::to_string(
+        read_run_folder(std::filesystem::absolute(file).parent_path().string()).seed);
+}
+
+SweepArguments complete_test_arguments(SweepArguments arguments)
+{
+    arguments.with_programs = true;
+    // In `test --check-determinism x.json`, the file is not the option's value.
+    std::vector<std::string>& share = arguments.check_determinism;
+    if (arguments.files.empty() && !share.empty() && !is_share(share.back()))
+        arguments.files.push_back(std::exchange(share.back(), {}));
+    if (arguments.files.empty())
+        throw usage_error("test needs a scenario file", "use `odradek test FILE -- COMMAND`");
+    if (arguments.files.size() > 1 && arguments.programs.command.empty() &&
+        !arguments.programs.allow_programs && !arguments.files.back().ends_with(".json"))
+        throw usage_error("test needs a command",
+                          "put `--` before it, as in `odradek test FILE -- python3 billing.py`, or "
+                          "add --allow-programs to use the commands in the scenarios");
+    if (arguments.seed.empty() && arguments.seeds.empty() && arguments.files.size() == 1)
+        arguments.seed = seed_of_saved_scenario(arguments.files.front());
+    if (!arguments.seed.empty())
+        arguments.seeds = seed_as_range(arguments);
+    if (!arguments.shard.empty() && arguments.out.empty())
+        arguments.out = default_test_directory;
+    bool& real_time = arguments.programs.real_time;
+    if (!real_time && !has_virtual_time()) {
+        real_time = true;
+        fmt::print(stderr, "odradek: running in real time, because this build has no virtual time, "
+                           "which needs Linux on x86-64 and libseccomp\n");
+    }
+#if ODRADEK_VIRTUAL_TIME
+    if (!real_time && !supervisor::can_fix_addresses())
+        fmt::print(stderr, "odradek: runs may not repeat, because address randomization cannot be "
+                           "turned off here; in a container, allow the personality system call\n");
+#endif
+    if (real_time && !share.empty())
+        throw usage_error("--check-determinism needs virtual time",
+                          "omit it, because runs in real time do not repeat exactly");
+    if (real_time && arguments.jobs.empty())
+        arguments.jobs = "1";  // The programs may share a database.
+    return arguments;
+}
+
+ExitCode test_programs(SweepArguments const& given)
+{
+    read_output_options(given);
+    SweepArguments const arguments = complete_test_arguments(given);
+    SweepOptions const options = read_sweep_options(arguments);
+    std::unique_ptr<Campaign> const campaign = read_or_refuse(arguments);
+    if (campaign == nullptr)
+        return ExitCode::invalid;
+    std::vector<ProgramChoice> choices;
+    try {
+        for (Campaign::Part const& part : campaign->parts())
+            choices.push_back(
+                choose_programs(arguments.programs, *campaign->variant_of(part).scenario, {}));
+    } catch (UserError const&) {
+        if (!arguments.out.empty())
+            note_refusal(arguments.out, campaign->command());
+        throw;
+    }
+    return run_campaign(*campaign, arguments, options,
+                        ProgramExecutor{*campaign, arguments, options, std::move(choices)});
+}
+
+void test_options(Options& options, SweepArguments& a)
+{
+    options.value("FILE", a.files, "FILE...",
+                  "Scenarios to run: files, folders, or built-in examples by name or folder.");
+    options.value("--seed", a.seed, "N|random", "Run only this seed.");
+    add_run_selection(options, a);
+    add_program_options(options, a.programs, a);
+    options.value(
+        "--out", a.out, "DIR",
+        "Save the recordings and logs of failed and inconclusive runs, or of a single run, in "
+        "DIR/<name>/<variant>/<seed>/ (default: out). If given, also save all results in DIR.");
+    add_sweep_control(options, a);
+    options.value("--jobs", a.jobs, "N",
+                  "Run N seeds in parallel (default: one per core, or 1 with --real-time).");
+    options.lenient_config(a);
+    add_result(options, a);
+    options.optional_value("--check-determinism", a.check_determinism, "[SHARE]",
+                           "Run the programs twice for each seed and compare the digests. Give a "
+                           "fraction such as 5% to check only some seeds.");
+}
+
+}  // namespace
+
+Verb test_verb() { return {test_options, test_programs}; }
+
+}  // namespace odradek::cli

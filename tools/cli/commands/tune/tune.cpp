@@ -1,0 +1,169 @@
+// `odradek tune FILE`: the scenario with other settings, and what each of them does to throughput,
+// latency and machines.
+#include <algorithm>
+#include <cstdio>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/commands/tune/table.h"
+#include "tools/cli/commands/verbs.h"
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/loading/read_for_trial.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct TuneArguments : ScenarioArguments {
+    std::vector<std::string> tries;
+};
+
+using kafka::Scenario;
+using ScenarioRef = std::shared_ptr<Scenario const>;
+
+class Trials {
+public:
+    Trials(TuneArguments const& arguments, Tuning& tuning, std::vector<ScenarioRef> scenarios)
+        : tuning_(tuning),
+          scenarios_(std::move(scenarios)),
+          jobs_(read_jobs(arguments.jobs)),
+          watch_{interrupted_flag()},
+          progress_(!arguments.quiet)
+    {
+        shown_.runs = scenarios_.size();
+    }
+
+    // How many were done.
+    void perform()
+    {
+        catch_interrupts();
+        std::vector<RunRecord> records(scenarios_.size());
+        in_order(
+            scenarios_.size(), jobs_,
+            [&](std::size_t i) {
+                records[i] = run_one({scenarios_[i], tuning_.seed, {}, {}}, watch_);
+            },
+            [&](std::size_t i) {
+                tuning_.rows.push_back(row_of(tuning_.grid.trials[i], *scenarios_[i], records[i]));
+                records[i] = {};
+                ++shown_.runs_done;
+            },
+            [&] {
+                shown_.events = watch_.events;
+                shown_.virtual_ns = watch_.virtual_ns;
+                progress_.show(shown_);
+            },
+            interrupted_flag());
+        progress_.clear();
+    }
+
+private:
+    Tuning& tuning_;
+    std::vector<ScenarioRef> scenarios_;
+    unsigned jobs_;
+    Watch watch_;
+    Progress shown_;
+    ProgressLine progress_;
+};
+
+// A setting that the file does not allow is left out of the usual ones, and refused if it was asked
+// for.
+std::optional<std::vector<ScenarioRef>> scenarios_of(ScenarioText const& text,
+                                                     TuneArguments const& arguments, Grid& grid)
+{
+    std::vector<ScenarioRef> scenarios;
+    std::vector<Trial> possible;
+    for (Trial& trial : grid.trials) {
+        std::optional<Scenario> scenario = read_for_trial(
+            text, arguments, trial.sets, grid.one_at_a_time ? Told::nothing : Told::errors);
+        if (!scenario && !grid.one_at_a_time)
+            return {};
+        if (!scenario)
+            continue;
+        scenarios.push_back(std::make_shared<Scenario const>(std::move(*scenario)));
+        possible.push_back(std::move(trial));
+    }
+    grid.trials = std::move(possible);
+    return scenarios;
+}
+
+}  // namespace
+
+static ExitCode tune(TuneArguments const& typed)
+{
+    if (typed.files.size() != 1)
+        throw usage_error(typed.files.empty()
+                              ? std::string{"tune needs a scenario file"}
+                              : fmt::format("unexpected argument \"{}\"", typed.files[1]),
+                          "try `odradek tune producer-perf-test --try acks=1,all`");
+    choose("--format", typed.format, {"text", "json", "csv"});
+    TuneArguments arguments = typed;
+    arguments.set.emplace_back("/sweep={}");  // It would put its own values over those tried.
+    ScenarioText const text = find_scenario(arguments.files.front());  // Once: it may be stdin.
+    std::optional<Scenario> const file = read_for_trial(text, arguments, {}, Told::warnings_too);
+    if (!file)
+        return ExitCode::invalid;
+    for (std::string& set : machines_for_all(*file))
+        arguments.set.push_back(std::move(set));
+    std::vector<Knob> knobs;
+    for (std::string const& knob : arguments.tries)
+        knobs.push_back(read_knob(knob, *file));
+
+    Tuning tuning;
+    tuning.file = arguments.files.front();
+    tuning.scenario = &*file;
+    tuning.seed =
+        arguments.seed.empty() ? file->run.seed.value_or(1) : read_seed("--seed", arguments.seed);
+    for (std::string const& set : arguments.set)
+        tuning.settings += " --set " + shell_word(set);
+    tuning.grid = knobs.empty() ? usual_changes(*file) : every_combination(knobs, *file);
+    std::optional<std::vector<ScenarioRef>> scenarios = scenarios_of(text, arguments, tuning.grid);
+    if (!scenarios)
+        return ExitCode::invalid;
+    Trials(arguments, tuning, std::move(*scenarios)).perform();
+    fmt::print("{}", arguments.format == "json" ? tuning_json(tuning)
+                     : arguments.format == "csv"
+                         ? tuning_csv(tuning)
+                         : tuning_text(tuning, arguments.verbose,
+                                       Paint{shows_color(arguments.color, stdout)}));
+    if (interrupted_flag())
+        return ExitCode::interrupted;
+    bool const broken = std::any_of(tuning.rows.begin(), tuning.rows.end(),
+                                    [](TunedRow const& row) { return !row.error.empty(); });
+    return broken ? ExitCode::internal : ExitCode::held;
+}
+
+static void tune_options(Options& options, TuneArguments& a)
+{
+    options.value("FILE", a.files, "FILE",
+                  "Scenario to tune: a file or the name of a built-in example.");
+    options.value("--try", a.tries, "KEY=V1,V2,...",
+                  "Try these values of a setting. Repeat the option to run every combination. KEY "
+                  "is a Kafka configuration key, a JSON pointer, or one of partitions, "
+                  "replicationFactor, rate, producers, brokers, racks, cores, memory, heap and gc. "
+                  "By default, common settings are varied one at a time.");
+    options.value(
+        "--seed", a.seed, "N",
+        "Use this seed, in decimal or hexadecimal with 0x (default: the scenario's seed, or 1).");
+    options.set(a);
+    options.format(a, "text|json|csv");
+    options.value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.lenient_config(a);
+    options.quiet(a);
+    options.flag("-v,--verbose", a.verbose,
+                 "Show the utilization of each host and the command that repeats each row.");
+    options.color(a);
+}
+
+Verb tune_verb() { return {tune_options, tune}; }
+
+}  // namespace odradek::cli

@@ -1,0 +1,70 @@
+// A system call at which a thread has stopped, and the ways in which a handler can complete it.
+#pragma once
+
+#include <cerrno>
+#include <cstdint>
+#include <ctime>
+#include <optional>
+#include <variant>
+
+#include <sys/syscall.h>
+#include <sys/time.h>
+
+#include "tools/cli/host/supervisor/machine.h"
+
+namespace odradek::supervisor {
+
+// The thread continues as it is. A call that has not been executed then goes to the kernel, which
+// saves the second stop.
+struct Continue {};
+// A number is the call's result, or a negated errno.
+using Outcome = std::variant<long, Wait, Continue>;
+
+class Call {
+public:
+    Call(Machine& owner, Thread& caller);
+
+    long number() const { return static_cast<long>(thread.call.orig_rax); }
+    std::uint64_t argument(int index) const;
+    int integer(int index) const { return static_cast<int>(argument(index)); }
+    Time now() const { return machine.clock.now(); }
+
+    // These two affect execute() and attempt(); the program keeps its own arguments.
+    void replace(int index, std::uint64_t value);
+    void replace_with_bytes(int index, std::string_view bytes);
+    bool is_modified() const { return is_modified_; }
+
+    // Only one of the next three may be used, once.
+    long execute();                 // For a call that does not block.
+    std::optional<long> attempt();  // Empty if it would block.
+    int execute_to_event();         // Returns a PTRACE_EVENT_*, or 0 if the call has returned.
+    int continue_to_event();
+    long result() const { return static_cast<long>(tracee.registers().rax); }
+    // A pending signal may have aborted the call. The kernel then restarts it.
+    Outcome result_or_restart() const;
+
+    // These keep the first deadline when a suspended call is repeated.
+    Time deadline_after(Time timeout) const;
+    Time deadline_at(Time reading, int clock_id) const;
+    Time timespec_argument(int index) const;  // `never` for a null pointer.
+    // Suspends the call, or returns its timeout result if the deadline has passed.
+    Outcome wait(Wait reason) const;
+
+    Machine& machine;
+    Thread& thread;
+    Process& process;
+    Program& program;
+    Tracee const tracee;
+
+private:
+    Registers modified_;
+    bool is_modified_{false};
+    std::size_t scratch_used_{0};
+};
+
+Time to_time(timespec value);
+Time to_time(timeval value);
+timespec to_timespec(Time time);
+timeval to_timeval(Time time);
+
+}  // namespace odradek::supervisor

@@ -1,0 +1,101 @@
+// execve: connects the new process image to the virtual clock and the seeded randomness.
+#include <filesystem>
+#include <fstream>
+
+#include <elf.h>
+#include <fmt/format.h>
+#include <sys/ptrace.h>
+#include <sys/shm.h>
+
+#include "tools/cli/host/supervisor/calls/call_table.h"
+
+namespace odradek::supervisor {
+
+namespace {
+
+// Makes the process call shmat() from its entry point.
+Address attach_clock(Call& call)
+{
+    constexpr std::uint64_t syscall_instruction = 0x050f;
+    Registers registers = call.thread.call;
+    auto const code = call.tracee.read<std::uint64_t>(registers.rip);
+    std::uint64_t const mask = call.tracee.signal_mask();
+    call.tracee.write_code(registers.rip, syscall_instruction);
+    call.tracee.set_signal_mask(~0ULL);
+    registers.rax = SYS_shmat;
+    registers.rdi = static_cast<Address>(call.machine.clock.segment());
+    registers.rsi = 0;
+    registers.rdx = SHM_EXEC;
+    call.tracee.set_registers(registers);
+    call.continue_to_event();  // Its entry.
+    call.continue_to_event();
+    call.tracee.write_code(registers.rip, code);
+    call.tracee.set_signal_mask(mask);
+    long const address = call.result();
+    if (address < 0) {
+        errno = static_cast<int>(-address);
+        throw host_error("mapping the virtual clock into the program");
+    }
+    return static_cast<Address>(address);
+}
+
+// The stack holds argc, the arguments, the environment and the auxiliary vector.
+void edit_auxiliary_vector(Call& call)
+{
+    constexpr Address word = sizeof(Address);
+    constexpr std::size_t random_bytes = 16;
+    Address position = call.thread.call.rsp;
+    position += word * (call.tracee.read<Address>(position) + 2);
+    while (call.tracee.read<Address>(position) != 0)
+        position += word;
+    for (position += word;; position += sizeof(Elf64_auxv_t)) {
+        auto const entry = call.tracee.read<Elf64_auxv_t>(position);
+        if (entry.a_type == AT_NULL)
+            return;
+        if (entry.a_type == AT_SYSINFO_EHDR)
+            call.tracee.write(position + word, call.process.shared_memory);
+        if (entry.a_type == AT_RANDOM)
+            call.program.fill_random(call.tracee, entry.a_un.a_val, random_bytes);
+    }
+}
+
+bool names_32_bit_executable(Call const& call)
+{
+    auto const path = std::filesystem::path(fmt::format("/proc/{}/cwd", call.tracee.id())) /
+                      real_path(call, call.tracee.read_path(call.argument(0)));
+    std::string magic(EI_CLASS + 1, '\0');
+    if (std::error_code ignored; is_regular_file(path, ignored))
+        std::ifstream(path).read(magic.data(), std::ssize(magic));
+    return magic.starts_with(ELFMAG) && magic[EI_CLASS] == ELFCLASS32;
+}
+
+Outcome on_exec(Call& call)
+{
+    constexpr unsigned long code_segment_64_bit = 0x33;
+    if (call.process.threads.size() > 1)
+        throw unsupported("uses the system call execve in a process with several threads");
+    // As on a kernel without 32-bit support. RocksDB runs ldd, which tries the 32-bit loader first.
+    if (call.number() == SYS_execve && names_32_bit_executable(call))
+        return -ENOEXEC;
+    if (call.process.shared_memory != 0)
+        translate_path(call, call.number() == SYS_execve ? 0 : 1);
+    if (call.execute_to_event() != PTRACE_EVENT_EXEC)
+        return call.result_or_restart();
+    call.continue_to_event();
+    call.thread.call = call.tracee.registers();
+    if (call.thread.call.cs != code_segment_64_bit)
+        throw unsupported("runs a 32-bit executable");
+    call.process.shared_memory = attach_clock(call);
+    edit_auxiliary_vector(call);
+    call.process.signal_actions = {};
+    call.thread.exit_futex = 0;
+    call.machine.forget_files(call.process);
+    call.machine.release_vfork_parent(call.process);
+    return 0;
+}
+
+}  // namespace
+
+void add_exec_calls(CallTable& table) { table.add("execve execveat", on_exec); }
+
+}  // namespace odradek::supervisor

@@ -1,0 +1,168 @@
+#include "tools/cli/host/supervisor/clock.h"
+
+#include <algorithm>
+#include <ctime>
+#include <new>
+
+#include <elf.h>
+#include <sys/shm.h>
+
+#include "tools/cli/host/supervisor/host/tracee.h"
+
+// The code is copied to offset 1024 of the shared memory; VirtualClock::Page is at offset 4096.
+// When the slice is over, or for unusual arguments, it makes the real system call.
+asm(R"(
+    .pushsection .rodata
+    .globl odradek_vdso_nanoseconds, odradek_vdso_microseconds, odradek_vdso_end
+odradek_vdso_nanoseconds:           # (clock ID, timespec*)
+0:  mov $228, %eax
+    cmp $12, %edi
+    jae 3f
+    mov %edi, %edx
+    mov %rsi, %r8
+    mov $1, %r9d
+    jmp 2f
+odradek_vdso_microseconds:          # (timeval*, timezone*)
+    mov $96, %eax
+    test %rsi, %rsi
+    jnz 3f
+    xor %edx, %edx
+    mov %rdi, %r8
+    mov $1000, %r9d
+2:  test %r8, %r8                   # rdx: the clock; r8: the result; r9: its unit
+    jz 3f
+    lea 0b + 3072(%rip), %rcx
+    decq 16(%rcx)
+    js 3f
+    mov 8(%rcx), %rax
+    add (%rcx), %rax
+    mov %rax, (%rcx)
+    add 24(%rcx, %rdx, 8), %rax
+    xor %edx, %edx
+    mov $1000000000, %ecx
+    div %rcx
+    mov %rax, (%r8)
+    mov %edx, %eax
+    xor %edx, %edx
+    div %r9d
+    mov %rax, 8(%r8)
+    xor %eax, %eax
+    ret
+3:  syscall
+    ret
+odradek_vdso_end:
+    .popsection
+)");
+extern "C" char const odradek_vdso_nanoseconds[], odradek_vdso_microseconds[], odradek_vdso_end[];
+
+namespace odradek::supervisor {
+
+namespace {
+
+constexpr std::size_t vdso_code_offset = 1024;
+constexpr std::size_t vdso_bytes = 4096;
+
+// The smallest shared library in which C libraries and the Go runtime find the two functions.
+struct VdsoHeaders {
+    Elf64_Ehdr file;
+    Elf64_Phdr segments[2];
+    Elf64_Dyn dynamic[10];
+    Elf64_Sym symbols[3];
+    Elf32_Word hash[6] = {1, 3, 1, 0, 2, 0};  // One bucket, with a chain through both symbols.
+    char names[4][32] = {"\0linux-vdso.so.1", "__vdso_clock_gettime", "__vdso_gettimeofday",
+                         "LINUX_2.6"};
+    Elf64_Verdef version{.vd_version = VER_DEF_CURRENT,
+                         .vd_ndx = 2,
+                         .vd_cnt = 1,
+                         .vd_hash = 0x3ae75f6,  // Of its name.
+                         .vd_aux = sizeof(Elf64_Verdef)};
+    Elf64_Verdaux version_name{.vda_name = 3 * sizeof names[0]};
+    Elf64_Versym symbol_versions[3] = {0, 2, 2};
+};
+static_assert(sizeof(VdsoHeaders) <= vdso_code_offset);
+
+Elf64_Sym vdso_symbol(Elf64_Word name_index, char const* code)
+{
+    return {.st_name = name_index * Elf64_Word{sizeof VdsoHeaders::names[0]},
+            .st_info = ELF64_ST_INFO(STB_GLOBAL, STT_FUNC),
+            .st_shndx = 1,
+            .st_value = vdso_code_offset + static_cast<Address>(code - odradek_vdso_nanoseconds)};
+}
+
+void write_vdso(char* memory)
+{
+    constexpr std::size_t dynamic = offsetof(VdsoHeaders, dynamic);
+    constexpr std::size_t dynamic_bytes = sizeof VdsoHeaders::dynamic;
+    new (memory) VdsoHeaders{
+        .file = {.e_ident = {ELFMAG0, 'E', 'L', 'F', ELFCLASS64, ELFDATA2LSB, EV_CURRENT},
+                 .e_type = ET_DYN,
+                 .e_machine = EM_X86_64,
+                 .e_version = EV_CURRENT,
+                 .e_phoff = offsetof(VdsoHeaders, segments),
+                 .e_ehsize = sizeof(Elf64_Ehdr),
+                 .e_phentsize = sizeof(Elf64_Phdr),
+                 .e_phnum = 2},
+        .segments = {{PT_LOAD, PF_R | PF_X, 0, 0, 0, vdso_bytes, vdso_bytes, vdso_bytes},
+                     {PT_DYNAMIC, PF_R, dynamic, dynamic, dynamic, dynamic_bytes, dynamic_bytes,
+                      8}},
+        .dynamic = {{DT_SONAME, {1}},
+                    {DT_HASH, {offsetof(VdsoHeaders, hash)}},
+                    {DT_SYMTAB, {offsetof(VdsoHeaders, symbols)}},
+                    {DT_SYMENT, {sizeof(Elf64_Sym)}},
+                    {DT_VERDEF, {offsetof(VdsoHeaders, version)}},
+                    {DT_VERDEFNUM, {1}},
+                    {DT_VERSYM, {offsetof(VdsoHeaders, symbol_versions)}},
+                    {DT_STRTAB, {offsetof(VdsoHeaders, names)}},
+                    {DT_STRSZ, {sizeof VdsoHeaders::names}}},
+        .symbols = {{},
+                    vdso_symbol(1, odradek_vdso_nanoseconds),
+                    vdso_symbol(2, odradek_vdso_microseconds)}};
+    std::copy(odradek_vdso_nanoseconds, odradek_vdso_end, memory + vdso_code_offset);
+}
+
+}  // namespace
+
+// A System V segment needs no file or descriptor in the program. Linux lets processes attach it
+// after its removal, and frees it with the last of them.
+VirtualClock::VirtualClock(std::chrono::nanoseconds start_date)
+    : segment_(::shmget(IPC_PRIVATE, scratch_offset + scratch_bytes, 0700))
+{
+    if (segment_ < 0)
+        throw host_error("shmget");
+    memory_ = static_cast<char*>(::shmat(segment_, nullptr, 0));
+    ::shmctl(segment_, IPC_RMID, nullptr);
+    if (reinterpret_cast<std::intptr_t>(memory_) == -1)
+        throw host_error("shmat");
+    write_vdso(memory_);
+    page_ = new (memory_ + vdso_bytes) Page{};
+    constexpr Time uptime = std::chrono::hours{24};  // Programs take a time near 0 for "never".
+    for (int const id : {CLOCK_MONOTONIC, CLOCK_MONOTONIC_RAW, CLOCK_MONOTONIC_COARSE,
+                         CLOCK_BOOTTIME, CLOCK_BOOTTIME_ALARM})
+        page_->origins_ns[id] = uptime.count();
+    for (int const id : {CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM, CLOCK_TAI})
+        page_->origins_ns[id] = start_date.count();
+}
+
+VirtualClock::~VirtualClock() { ::shmdt(memory_); }
+
+void VirtualClock::advance_to(Time time) { page_->now_ns = std::max(now(), time).count(); }
+
+std::chrono::nanoseconds VirtualClock::origin(int clock_id) const
+{
+    return Time{clock_id >= 0 && clock_id < clock_count ? page_->origins_ns[clock_id] : 0};
+}
+
+void VirtualClock::begin_slice(Time tick, std::int64_t ticks)
+{
+    page_->tick_ns = tick.count();
+    page_->ticks_left = ticks;
+}
+
+void VirtualClock::charge_call()
+{
+    constexpr std::int64_t ticks_per_call = 4;
+    page_->now_ns += ticks_per_call * page_->tick_ns;
+    page_->ticks_left -= ticks_per_call;
+}
+
+}  // namespace odradek::supervisor

@@ -1,0 +1,60 @@
+#include "tools/cli/host/supervisor/host/call_filter.h"
+
+#include <cerrno>
+#include <cstdlib>
+#include <memory>
+#include <sstream>
+
+#include <seccomp.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "sim/storage/posix_directory.h"
+#include "tools/cli/host/supervisor/host/tracee.h"
+
+namespace odradek::supervisor {
+
+std::string call_name(long number)
+{
+    std::unique_ptr<char, void (*)(void*)> const name(
+        ::seccomp_syscall_resolve_num_arch(SCMP_ARCH_X86_64, static_cast<int>(number)), std::free);
+    return name ? name.get() : "number " + std::to_string(number);
+}
+
+std::vector<int> call_numbers(std::string_view names)
+{
+    std::vector<int> numbers;
+    std::istringstream words{std::string{names}};
+    for (std::string name; words >> name;) {
+        numbers.push_back(::seccomp_syscall_resolve_name(name.c_str()));
+        if (numbers.back() < 0)
+            throw Error(Error::Kind::unavailable, "libseccomp does not know " + name);
+    }
+    return numbers;
+}
+
+// seccomp_load() allocates, which the child of a process with threads must not do.
+std::vector<sock_filter> compile_call_filter(std::vector<int> const& untraced)
+{
+    auto const check = [](int result) {
+        errno = -result;
+        if (result < 0)
+            throw host_error("compiling the seccomp filter");
+    };
+    std::unique_ptr<void, void (*)(void*)> const rules(::seccomp_init(SCMP_ACT_TRACE(0)),
+                                                       ::seccomp_release);
+    check(::seccomp_attr_set(rules.get(), SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_ERRNO(ENOSYS)));
+    constexpr int binary_search = 2;
+    check(::seccomp_attr_set(rules.get(), SCMP_FLTATR_CTL_OPTIMIZE, binary_search));
+    for (int const number : untraced)
+        check(::seccomp_rule_add(rules.get(), SCMP_ACT_ALLOW, number, 0));
+    sim::Descriptor const file(::memfd_create("filter", MFD_CLOEXEC));
+    check(::seccomp_export_bpf(rules.get(), file.number()));
+    std::vector<sock_filter> code(BPF_MAXINSNS);
+    ssize_t const size = ::pread(file.number(), code.data(), code.size() * sizeof code[0], 0);
+    check(size < 0 ? -errno : 0);
+    code.resize(static_cast<std::size_t>(size) / sizeof code[0]);
+    return code;
+}
+
+}  // namespace odradek::supervisor

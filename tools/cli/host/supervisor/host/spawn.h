@@ -1,0 +1,16 @@
+// Creates the first process of a program.
+#pragma once
+
+#include <vector>
+
+#include <linux/filter.h>
+
+#include "tools/cli/host/supervisor/host/tracee.h"
+
+namespace odradek::supervisor {
+
+// The process is traced, and stopped at its call of execve(). Throws an Error.
+Tracee spawn_traced(Launch const& launch, std::vector<sock_filter> const& filter, int output,
+                    int errors);
+
+}  // namespace odradek::supervisor

@@ -1,0 +1,37 @@
+// The virtual machine that the programs share: its clock, channels and process table.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "tools/cli/host/supervisor/channels.h"
+#include "tools/cli/host/supervisor/clock.h"
+#include "tools/cli/host/supervisor/host/watchdog.h"
+#include "tools/cli/host/supervisor/program.h"
+
+namespace odradek::supervisor {
+
+struct Machine {
+    explicit Machine(Settings machine_settings);
+    ~Machine();
+
+    Program* find_program(ProgramId id);
+    Thread& add_thread(Process& process, Tracee tracee);
+    void release_vfork_parent(Process& child);
+    void forget_files(Process& process);  // It may have closed any of them.
+    // These three only mark the ended objects, so references stay valid until remove_ended().
+    void reap_process(Process& process);  // It is exiting.
+    void kill_process(Process& process);
+    void kill_program(Program& program);
+    void remove_ended();
+
+    Settings const settings;
+    VirtualClock clock;
+    Watchdog watchdog;
+    std::vector<Event> events;
+    std::map<ProgramId, Program> programs;
+    Channels channels;
+    pid_t last_virtual_id{supervisor_virtual_id};
+};
+
+}  // namespace odradek::supervisor

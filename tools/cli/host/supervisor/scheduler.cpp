@@ -1,0 +1,126 @@
+#include "tools/cli/host/supervisor/scheduler.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <sys/ptrace.h>
+#include <sys/wait.h>
+
+#include "tools/cli/host/supervisor/calls/call_table.h"
+
+namespace odradek::supervisor {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Time context_switch = 5us;
+constexpr std::int64_t ticks_per_slice = 200;
+constexpr Time longest_slice = 2ms;
+constexpr Time max_busy_time = 25s;
+constexpr int idle_weight = 4;  // Busy time accumulates above 80 % utilization.
+
+// If the machine is rarely idle, a thread is probably polling, and time must pass faster for the
+// run to end. The growth is slow, so that a burst of real work does not cause timeouts.
+Time tick_after(Time busy) { return 1us + 1us * (busy / 250ms); }
+
+}  // namespace
+
+void Scheduler::collect_runnable(Process& process)
+{
+    Time const now = machine_.clock.now();
+    if (process.alarm <= now) {
+        process.alarm = process.alarm_interval > 0s ? now + process.alarm_interval : never;
+        process.send_signal(SIGALRM);
+    }
+    for (Thread& thread : process.threads) {
+        if (thread.state == Thread::State::waiting && thread.wait->deadline <= now) {
+            if (thread.wait->timeout_result)
+                thread.finish(*thread.wait->timeout_result);
+            else
+                thread.wake();
+        }
+        if (thread.state == Thread::State::runnable)
+            runnable_.push_back(&thread);
+    }
+}
+
+bool Scheduler::run_slice()
+{
+    runnable_.clear();
+    for (auto& [id, program] : machine_.programs)
+        if (!program.is_paused)
+            for (Process& process : program.processes)
+                collect_runnable(process);
+    if (runnable_.empty())
+        return false;
+    Time const start = machine_.clock.now();
+    busy_ = std::max(busy_ - idle_weight * std::min(start - last_slice_end_, busy_), Time{});
+    Thread& thread = *runnable_[random_.below(runnable_.size())];
+    try {
+        run(thread);
+    } catch (Error& error) {
+        error.program = thread.process.program.id;
+        throw;
+    }
+    last_slice_end_ = machine_.clock.now();
+    busy_ = std::min(busy_ + (last_slice_end_ - start), max_busy_time);
+    machine_.channels.exchange();
+    machine_.remove_ended();
+    return true;
+}
+
+// Returns false if the thread has ended.
+bool Scheduler::run_to_next_stop(Thread& thread)
+{
+    thread.resume();
+    int const status = machine_.watchdog.wait(thread.tracee.id());
+    if (!WIFSTOPPED(status))
+        throw killed_from_outside();
+    thread.has_unhandled_call = stop_event(status) == PTRACE_EVENT_SECCOMP;
+    if (stop_event(status) == PTRACE_EVENT_EXIT)
+        machine_.reap_process(thread.process);
+    else if (stop_event(status) == 0)
+        handle_signal(machine_, thread, WSTOPSIG(status));
+    return thread.state != Thread::State::ended;
+}
+
+// A thread is preempted before a call is handled, because a handler may wake other threads for a
+// call that the kernel has yet to execute.
+void Scheduler::run(Thread& thread)
+{
+    // Calls on plain files cost no ticks, so that the size of a file in /proc cannot change a run.
+    // These two limit a loop that makes only such calls.
+    constexpr int max_stops = 20'000;
+    constexpr Time time_of_max_stops = 100ms;
+    VirtualClock& clock = machine_.clock;
+    clock.advance_to(clock.now() + context_switch);
+    Time const tick = tick_after(busy_);
+    clock.begin_slice(tick, std::min(longest_slice / tick, ticks_per_slice));
+    int stops = 0;
+    for (; stops < max_stops && !clock.is_slice_over(); ++stops) {
+        if (std::exchange(thread.has_unhandled_call, false))
+            handle_call(machine_, thread);
+        if (thread.state != Thread::State::runnable || !run_to_next_stop(thread))
+            return;
+    }
+    if (stops == max_stops)
+        clock.advance_to(clock.now() + time_of_max_stops);
+}
+
+Time Scheduler::next_wakeup() const
+{
+    Time next = never;
+    for (auto& [id, program] : machine_.programs)
+        if (!program.is_paused)
+            program.for_each_thread([&](Thread const& thread) {
+                next = std::min(next, thread.process.alarm);
+                if (thread.state == Thread::State::runnable)
+                    next = Time{};
+                else if (thread.state == Thread::State::waiting)
+                    next = std::min(next, thread.wait->deadline);
+            });
+    return std::max(next, machine_.clock.now());
+}
+
+}  // namespace odradek::supervisor

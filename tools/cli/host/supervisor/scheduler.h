@@ -1,0 +1,29 @@
+// Chooses the next thread from the seed, and runs it for one slice.
+#pragma once
+
+#include <vector>
+
+#include "tools/cli/host/supervisor/machine.h"
+
+namespace odradek::supervisor {
+
+class Scheduler {
+public:
+    explicit Scheduler(Machine& machine) : machine_(machine), random_(machine.settings.seed) {}
+
+    bool run_slice();
+    Time next_wakeup() const;
+
+private:
+    void collect_runnable(Process& process);
+    bool run_to_next_stop(Thread& thread);
+    void run(Thread& thread);
+
+    Machine& machine_;
+    sim::Words random_;
+    Time busy_{};
+    Time last_slice_end_{};
+    std::vector<Thread*> runnable_;
+};
+
+}  // namespace odradek::supervisor

@@ -1,0 +1,89 @@
+#include "tools/cli/host/supervisor/supervisor.h"
+
+#include <cstring>
+#include <utility>
+
+#include "sim/ensure.h"
+#include "tools/cli/host/supervisor/calls/call_table.h"
+#include "tools/cli/host/supervisor/host/cpu_claim.h"
+#include "tools/cli/host/supervisor/host/spawn.h"
+#include "tools/cli/host/supervisor/scheduler.h"
+
+namespace odradek::supervisor {
+
+struct Supervisor::State {
+    explicit State(Settings settings) : machine(std::move(settings)) {}
+
+    Machine machine;
+    CpuClaim cpu;
+    Scheduler scheduler{machine};
+    std::map<ProgramId, std::uint64_t> starts;
+};
+
+Supervisor::Supervisor(Settings settings) : state_(std::make_unique<State>(std::move(settings))) {}
+Supervisor::~Supervisor() = default;
+
+void Supervisor::start(ProgramId id, Launch const& launch)
+try {
+    Machine& machine = state_->machine;
+    ENSURE(!machine.programs.contains(id), "a program ID is reused only after the program's end");
+    sim::Words const random(
+        sim::Words::at(sim::Words::at(~machine.settings.seed, id), state_->starts[id]++));
+    Program& program = machine.programs.emplace(id, Program{id, random}).first->second;
+    auto const output = machine.channels.open_output(program, Event::Kind::standard_output);
+    auto const errors = machine.channels.open_output(program, Event::Kind::standard_error);
+    Tracee const tracee =
+        spawn_traced(launch, traced_call_filter(), output.number(), errors.number());
+    Thread& thread = machine.add_thread(program.processes.emplace_back(Process{program}), tracee);
+    handle_call(machine, thread);
+    if (auto const result = static_cast<int>(thread.next_registers->rax); result < 0)
+        throw Error(Error::Kind::cannot_start, launch.executable + ": " + std::strerror(-result));
+} catch (Error& error) {
+    error.program = id;
+    throw;
+}
+
+void Supervisor::signal(ProgramId id, int number)
+{
+    if (Program* const program = state_->machine.find_program(id))
+        program->processes.front().send_signal(number);
+}
+
+void Supervisor::kill(ProgramId id)
+{
+    if (Program* const program = state_->machine.find_program(id))
+        state_->machine.kill_program(*program);
+    state_->machine.remove_ended();
+}
+
+void Supervisor::pause(ProgramId id)
+{
+    if (Program* const program = state_->machine.find_program(id))
+        program->is_paused = true;
+}
+
+void Supervisor::resume(ProgramId id)
+{
+    if (Program* const program = state_->machine.find_program(id))
+        program->is_paused = false;
+}
+
+void Supervisor::send(ConnectionId id, std::string_view bytes)
+{
+    state_->machine.channels.send(id, bytes);
+}
+
+void Supervisor::close(ConnectionId id) { state_->machine.channels.close(id); }
+
+void Supervisor::set_receiving(ConnectionId id, bool is_receiving)
+{
+    state_->machine.channels.set_receiving(id, is_receiving);
+}
+
+bool Supervisor::run_slice() { return state_->scheduler.run_slice(); }
+std::vector<Event> Supervisor::take_events() { return std::exchange(state_->machine.events, {}); }
+Time Supervisor::now() const { return state_->machine.clock.now(); }
+Time Supervisor::next_wakeup() const { return state_->scheduler.next_wakeup(); }
+void Supervisor::advance_to(Time time) { state_->machine.clock.advance_to(time); }
+
+}  // namespace odradek::supervisor

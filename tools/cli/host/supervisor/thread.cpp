@@ -1,0 +1,45 @@
+#include "tools/cli/host/supervisor/thread.h"
+
+#include <utility>
+
+namespace odradek::supervisor {
+
+void Thread::finish(long result)
+{
+    next_registers = call;
+    next_registers->orig_rax = ~0ULL;  // The kernel neither executes nor restarts the call.
+    next_registers->rax = static_cast<std::uint64_t>(result);
+    wait.reset();
+    wake();
+}
+
+void Thread::suspend(Wait reason)
+{
+    finish(static_cast<long>(call.orig_rax));
+    next_registers->rip -= syscall_instruction_bytes;
+    wait = std::move(reason);
+    state = must_repeat_call ? State::runnable : State::waiting;
+}
+
+void Thread::wake()
+{
+    if (state == State::waiting)
+        state = State::runnable;
+}
+
+void Thread::wake_for_signal()
+{
+    must_repeat_call = true;
+    wake();
+}
+
+void Thread::resume()
+{
+    must_repeat_call = false;
+    if (next_registers)
+        tracee.set_registers(*next_registers);
+    next_registers.reset();
+    tracee.resume(std::exchange(next_signal, 0));
+}
+
+}  // namespace odradek::supervisor

@@ -1,0 +1,162 @@
+#include "tools/cli/host/temporary_shelf.h"
+
+#include <algorithm>
+#include <atomic>
+#include <cerrno>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <system_error>
+#include <utility>
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "tools/cli/host/user_error.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr std::size_t shelf_memory = std::size_t{4} << 20;
+// Nothing in a file is written twice; it is closed when no run needs any of it.
+constexpr std::uint64_t shelf_file_bytes = std::uint64_t{256} << 20;
+constexpr std::size_t not_worth_a_read = 256;
+constexpr std::size_t written_at_once = std::size_t{64} << 10;
+
+std::atomic<std::size_t> on_shelf_in_memory{0};
+
+class CountedBytes final : public sim::ShelvedBytes {
+public:
+    explicit CountedBytes(std::string bytes) : bytes_(std::move(bytes))
+    {
+        on_shelf_in_memory += bytes_.size();
+    }
+    CountedBytes(CountedBytes const&) = delete;
+    CountedBytes& operator=(CountedBytes const&) = delete;
+    ~CountedBytes() override { on_shelf_in_memory -= bytes_.size(); }
+    std::string bytes() const override { return bytes_; }
+
+private:
+    std::string bytes_;
+};
+
+class ShelfFile {
+public:
+    ShelfFile()
+    {
+        std::error_code error;
+        std::filesystem::path const folder = std::filesystem::temp_directory_path(error);
+        if (error)
+            return;
+        path_ = (folder / "odradek-shelf-XXXXXX").string();
+        descriptor_ = ::mkstemp(path_.data());
+        if (descriptor_ < 0)
+            return;
+        ::unlink(path_.c_str());
+        ::fcntl(descriptor_, F_SETFD, FD_CLOEXEC);
+        // Who writes beyond `ulimit -f` is killed.
+        if (rlimit limit{}; ::getrlimit(RLIMIT_FSIZE, &limit) == 0)
+            room_ = std::min<std::uint64_t>(room_, limit.rlim_cur);
+    }
+    ShelfFile(ShelfFile const&) = delete;
+    ShelfFile& operator=(ShelfFile const&) = delete;
+    ~ShelfFile()
+    {
+        if (descriptor_ >= 0)
+            ::close(descriptor_);
+    }
+
+    // Where they begin. They are written together with those that follow; what cannot be written
+    // stays in memory, and no more is taken until it can.
+    std::optional<std::uint64_t> append(std::string const& bytes)
+    {
+        std::scoped_lock const lock(turn_);
+        std::uint64_t const from = written_ + unwritten_.size();
+        if (descriptor_ < 0 || from + bytes.size() > room_ ||
+            (unwritten_.size() >= written_at_once && !write()))
+            return std::nullopt;
+        unwritten_ += bytes;
+        return from;
+    }
+    bool is_full() const
+    {
+        std::scoped_lock const lock(turn_);
+        return written_ >= shelf_file_bytes;
+    }
+    std::string read(std::uint32_t from, std::uint32_t count) const
+    {
+        if (std::scoped_lock const lock(turn_); from >= written_)
+            return unwritten_.substr(from - written_, count);
+        std::string bytes(count, '\0');
+        ssize_t got = 0;
+        do
+            got = ::pread(descriptor_, bytes.data(), count, from);
+        while (got < 0 && errno == EINTR);
+        if (got != static_cast<ssize_t>(count))
+            throw io_error(path_, "this temporary file cannot be read back");
+        return bytes;
+    }
+
+private:
+    bool write()
+    {
+        if (::pwrite(descriptor_, unwritten_.data(), unwritten_.size(),
+                     static_cast<off_t>(written_)) != static_cast<ssize_t>(unwritten_.size()))
+            return false;
+        written_ += unwritten_.size();
+        unwritten_.clear();
+        return true;
+    }
+
+    mutable std::mutex turn_;  // Of the runs that share it.
+    std::string path_;         // That it had.
+    int descriptor_{-1};
+    std::uint64_t written_{0};
+    std::string unwritten_;
+    std::uint64_t room_{UINT32_MAX};
+};
+
+class BytesInFile final : public sim::ShelvedBytes {
+public:
+    BytesInFile(std::shared_ptr<ShelfFile const> file, std::uint64_t from, std::size_t count)
+        : from_(static_cast<std::uint32_t>(from)),
+          count_(static_cast<std::uint32_t>(count)),
+          file_(std::move(file))
+    {
+    }
+    std::string bytes() const override { return file_->read(from_, count_); }
+
+private:
+    std::uint32_t from_;
+    std::uint32_t count_;
+    std::shared_ptr<ShelfFile const> file_;
+};
+
+}  // namespace
+
+sim::Ref<sim::ShelvedBytes> put_on_temporary_shelf(std::string const& bytes)
+{
+    if (bytes.size() < not_worth_a_read)
+        return {};
+    if (on_shelf_in_memory + bytes.size() <= shelf_memory)
+        return sim::share<CountedBytes>(bytes);
+    static std::mutex turn;
+    static std::weak_ptr<ShelfFile> newest;
+    std::scoped_lock const lock(turn);
+    std::shared_ptr<ShelfFile> file = newest.lock();
+    if (!file || file->is_full()) {
+        file = std::make_shared<ShelfFile>();
+        newest = file;
+    }
+    std::optional<std::uint64_t> const from = file->append(bytes);
+    if (!from)
+        return {};
+    return sim::share<BytesInFile>(std::move(file), *from, bytes.size());
+}
+
+}  // namespace odradek::cli

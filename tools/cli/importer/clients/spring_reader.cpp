@@ -1,0 +1,307 @@
+// Builds the producer and the consumer that Spring Boot configures from spring.kafka.*.
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "tools/cli/importer/clients/spring_environment.h"
+#include "tools/cli/importer/clients/spring_keys.h"
+#include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/secrets.h"
+
+namespace odradek::importer {
+
+namespace clients {
+namespace {
+
+class SpringApplication {
+public:
+    SpringApplication(std::vector<SpringDocument> const& documents, ReadOptions const& options,
+                      Facts& facts)
+        : environment_{documents, options, facts},
+          facts_{facts},
+          origin_{documents.front().origin.file, 0}
+    {
+        for (SpringDocument const& document : documents)
+            origin_.file =
+                std::max(origin_.file, document.origin.file);  // The file without a profile.
+    }
+
+    void read()
+    {
+        Roles const stated = stated_roles();
+        refuse_unsupported(stated);
+        for (Role const role : {Role::producer, Role::consumer}) {
+            if (stated.any() && !stated.has(role))
+                continue;
+            ClientFacts client{origin_, role, application_name()};
+            if (!stated.any())
+                add_assumption(client, "the application both produces and consumes");
+            if (!environment_.assumption().empty())
+                add_assumption(client, environment_.assumption());
+            bind_settings(client);
+            if (role == Role::producer)
+                read_template(client, stated);
+            else
+                read_listener(client);
+            facts_.clients.push_back(std::move(client));
+        }
+        for (auto const& [key, setting] : environment_.properties())
+            if (environment_.is_referenced(key) && !taken_.contains(key))
+                add_note(facts_, setting, Note::Kind::used,
+                         "resolves a name, placeholder or profile");
+            else if (!taken_.contains(key))
+                account_for_spring_property(setting, facts_);
+    }
+
+private:
+    static constexpr char const* kafka_prefix = "spring.kafka.";
+
+    // Returns the properties with this prefix, and removes it from their keys.
+    [[nodiscard]] Settings below(std::string const& prefix) const
+    {
+        Settings found;
+        auto const& all = environment_.properties();
+        for (auto at = all.lower_bound(prefix); at != all.end() && at->first.starts_with(prefix);
+             ++at)
+            found.emplace_back(at->second).key.erase(0, prefix.size());
+        return found;
+    }
+
+    [[nodiscard]] Roles stated_roles() const
+    {
+        Roles roles;
+        for (Setting const& setting : below(kafka_prefix))
+            roles.infer_from({is_listed(setting.key, "producer.* template.*"),
+                              is_listed(setting.key, "consumer.* listener.*")});
+        for (Setting const& setting : below("spring.kafka.properties."))
+            roles.infer_from(java_roles(setting.key));
+        return roles;
+    }
+
+    void refuse_unsupported(Roles stated)
+    {
+        char const* const remedy =
+            "import the settings of its producer and consumer as plain client properties";
+        // The binder has its own defaults, and overrides spring.kafka for each binding.
+        if (Settings const stream = below("spring.cloud.stream."); !stream.empty())
+            refuse(stream.front().origin, "cannot import the configuration of Spring Cloud Stream",
+                   remedy);
+        if (Settings const streams = below("spring.kafka.streams."); !streams.empty()) {
+            if (!stated.any())
+                refuse(streams.front().origin, "cannot import the configuration of Kafka Streams",
+                       remedy);
+            facts_.notes.push_back({streams.front().origin, Note::Kind::difference, "",
+                                    "the application's Kafka Streams clients are not imported"});
+        }
+        if (!below(kafka_prefix).empty())
+            return;
+        if (environment_.inactive_profiles().empty())
+            refuse(origin_, "the application has no spring.kafka settings", remedy);
+        refuse(origin_, "no active profile has spring.kafka settings",
+               fmt::format("pass --profile with one of: {}",
+                           fmt::join(environment_.inactive_profiles(), ", ")));
+    }
+
+    std::string application_name()
+    {
+        Expansion const name = expand_variables("${spring.application.name}",
+                                                VariableSyntax::spring, environment_.lookup());
+        return name.unresolved.empty() && printable_key(name.text) == name.text
+                   ? name.text
+                   : file_stem(origin_.file);
+    }
+
+    // `setting` has its placeholders unexpanded.
+    void report_changing_value(Setting const& setting)
+    {
+        if (setting.value.find("#{") != std::string::npos)
+            add_note(facts_, setting, Note::Kind::difference,
+                     "the expression is not evaluated, so the scenario has a constant value");
+        if (!environment_.is_random(setting.value))
+            return;
+        std::string reason = "the value is random at each start, but constant in the scenario";
+        if (is_listed(setting.key, "group.id spring.kafka.consumer.groupid"))
+            reason += "; each real start creates a new group without committed offsets";
+        else if (is_listed(setting.key,
+                           "transactional.id spring.kafka.producer.transactionidprefix"))
+            reason += "; a real restart neither fences the old producer nor aborts its transaction";
+        else if (setting.key == "group.instance.id")
+            reason +=
+                "; after a real restart, the old member keeps its partitions until it expires";
+        add_note(facts_, setting, Note::Kind::difference, reason);
+    }
+
+    // Returns a property below spring.kafka with its placeholders expanded, unless it is empty.
+    std::optional<Setting> take(std::string const& name)
+    {
+        auto const found = environment_.properties().find(kafka_prefix + name);
+        if (found == environment_.properties().end())
+            return std::nullopt;
+        taken_.insert(found->first);
+        Setting setting = found->second;
+        report_changing_value(setting);
+        resolve_required(setting, VariableSyntax::spring, environment_.lookup());
+        if (!setting.value.empty())
+            return setting;
+        add_note(facts_, setting, Note::Kind::ignored, "its value is empty");
+        return std::nullopt;
+    }
+
+    void override_setting(ClientFacts& client, Setting setting)
+    {
+        if (Setting* const weaker = find_last(client.settings, setting.key)) {
+            add_note(facts_, *weaker, Note::Kind::ignored, "overridden by " + subject_of(setting));
+            *weaker = std::move(setting);
+        } else {
+            client.settings.push_back(std::move(setting));
+        }
+    }
+
+    void bind_property(ClientFacts& client, std::string const& name)
+    {
+        SpringKey const* const key = find_spring_key(name);
+        if (auto setting = key == nullptr ? std::nullopt : take(name)) {
+            setting->key = key->java_key;
+            setting->value = convert_spring_value(*setting, key->type);
+            override_setting(client, std::move(*setting));
+        }
+    }
+
+    void bind_map(ClientFacts& client, std::string const& section)
+    {
+        std::string const prefix = kafka_prefix + section + "properties.";
+        for (Setting& setting : below(prefix)) {
+            bool const is_first_use = taken_.insert(prefix + setting.key).second;
+            Roles const roles = java_roles(setting.key);
+            if (roles.has(client.role) && affects_scenario(setting.key))
+                report_changing_value(setting);
+            if (!roles.has(client.role)) {
+                if (is_first_use && !(section.empty() && roles.any()))
+                    ignore_unread_key(facts_, setting);
+            } else if (section.empty() && setting.key == "isolation.level") {
+                add_note(facts_, setting, Note::Kind::difference,
+                         "not applied: Spring Boot overrides it with "
+                         "spring.kafka.consumer.isolation-level, even with its default");
+            } else if (resolve_java_setting(setting, VariableSyntax::spring, environment_.lookup(),
+                                            facts_)) {
+                override_setting(client, std::move(setting));
+            }
+        }
+    }
+
+    // From the weakest source to the strongest.
+    void bind_settings(ClientFacts& client)
+    {
+        std::string const section = client.role == Role::producer ? "producer." : "consumer.";
+        std::string const strongest =
+            client.role == Role::producer ? "producer.transactionidprefix" : "listener.clientid";
+        bind_property(client, "clientid");
+        bind_map(client, "");
+        for (Setting const& setting : below(kafka_prefix + section))
+            if (section + setting.key != strongest)
+                bind_property(client, section + setting.key);
+        bind_map(client, section);
+        bind_property(client, strongest);
+    }
+
+    void read_template(ClientFacts& client, Roles stated)
+    {
+        if (auto const topic = take("template.defaulttopic")) {
+            client.topics.push_back(
+                {topic->value, topic->origin, topic->precedence, topic->reason});
+            add_note(facts_, *topic, Note::Kind::used, "names the producer's topic");
+        }
+        if (Setting* const id = find_last(client.settings, "transactional.id")) {
+            id->value += "0";  // The producer factory numbers its producers.
+            if (stated.consumer)
+                add_note(facts_, *id, Note::Kind::difference,
+                         "the consumer commits its offsets outside the producer's transactions; a "
+                         "\"transform\" workload simulates exactly-once processing");
+        }
+    }
+
+    void read_listener(ClientFacts& client)
+    {
+        if (auto count = take("listener.concurrency")) {
+            count->key = "count";
+            count->value =
+                std::to_string(parse_int32(count->value, count->origin, subject_of(*count), 1));
+            client.fields.push_back(std::move(*count));
+        }
+        Setting timeout =
+            take("listener.polltimeout").value_or(implied(client, "", "5s", "Spring's default"));
+        timeout.key = "pollTimeout";
+        timeout.value = fmt::format(
+            R"("{}ms")", parse_int32(convert_spring_value(timeout, SpringKey::Type::duration),
+                                     timeout.origin, subject_of(timeout), 1));
+        client.fields.push_back(std::move(timeout));
+        read_ack_mode(client);
+    }
+
+    void read_ack_mode(ClientFacts& client)
+    {
+        auto const given = take("listener.ackmode");
+        Setting mode = given.value_or(
+            implied(client, "", "batch", "Spring commits after each batch by default"));
+        std::string const word = canonical_spring_key(mode.value);
+        if (!is_listed(word, "batch record time count counttime manual manualimmediate"))
+            refuse(mode.origin, subject_of(mode) + " has an invalid value",
+                   "use batch, record, time, count, count_time, manual or manual_immediate");
+        Setting const* const automatic = find_last(client.settings, "enable.auto.commit");
+        if (automatic != nullptr && canonical_spring_key(automatic->value) == "true") {
+            if (word.starts_with("manual"))
+                refuse(mode.origin,
+                       "a manual ack-mode contradicts the auto-commit at " +
+                           place_of(automatic->origin),
+                       "remove one of them; Spring does not start such a listener");
+            if (given)
+                add_note(facts_, mode, Note::Kind::ignored, "auto-commit is enabled");
+            return;
+        }
+        if (automatic == nullptr)
+            client.settings.push_back(
+                implied(client, "enable.auto.commit", "false", "Spring's default"));
+        if (word != "batch")
+            add_note(
+                facts_, mode, Note::Kind::difference,
+                "simulated as the ack-mode batch, which commits after the records of each poll");
+        mode.key = "commit";
+        mode.value = R"("sync")";
+        client.fields.push_back(std::move(mode));
+    }
+
+    SpringEnvironment environment_;
+    Facts& facts_;
+    Origin origin_;
+    std::set<std::string> taken_;  // Canonical keys that are accounted for.
+};
+
+}  // namespace
+}  // namespace clients
+
+bool is_spring_key(std::string_view key)
+{
+    // Plain client properties use these keys for Spring's serializers.
+    return clients::is_listed(key, "spring spring.*") &&
+           !clients::is_listed(key, "spring.json.* spring.deserializer.*");
+}
+
+bool has_spring_file_name(std::string_view path)
+{
+    return clients::is_listed(clients::file_stem(path),
+                              "application application-* bootstrap bootstrap-*");
+}
+
+void read_spring(std::vector<SpringDocument> const& documents, ReadOptions const& options,
+                 Facts& facts)
+{
+    std::map<std::string, std::vector<SpringDocument>> applications;
+    for (SpringDocument const& document : documents)
+        applications[clients::SpringFileName{document.origin.file, options}.application].push_back(
+            document);
+    for (auto const& application : applications)
+        clients::SpringApplication{application.second, options, facts}.read();
+}
+
+}  // namespace odradek::importer

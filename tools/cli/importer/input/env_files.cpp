@@ -1,0 +1,130 @@
+#include "tools/cli/importer/input/env_files.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "model/base/config/values.h"
+#include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/pattern.h"
+#include "tools/cli/importer/input/properties.h"
+#include "tools/cli/importer/input/secrets.h"
+#include "tools/cli/importer/input/variables.h"
+
+namespace odradek::importer {
+
+namespace {
+
+// Spring finds ${kafka.group-id} in KAFKA_GROUP_ID, so names are compared in one spelling.
+std::string dotted_variable_name(std::string_view name)
+{
+    std::string dotted = kafka::lower(name);
+    std::ranges::replace_if(
+        dotted, [](char c) { return c == '_' || c == '-'; }, '.');
+    return dotted;
+}
+
+// Finds the names in references, and those that Compose passes through without a value.
+void add_referenced_names(std::span<InputFile const> files, std::set<std::string>& names)
+{
+    static Pattern const reference(
+        R"((?m)(?:\$[{(]?|\{\{-? |<%= @?)((\w+)[\w.-]*)(?::(?:[^\s{}$]*:)?([\w.-]+)\})?)"
+        R"(|^[\x20-]+([A-Z]\w+):?$)");
+    for (InputFile const& file : files)
+        for (std::string_view rest = file.text; auto const found = reference.consume(rest);)
+            for (std::string_view const name : std::span(*found).subspan(1))
+                names.insert(dotted_variable_name(name));
+}
+
+// The last definition of each variable, expanded. One that cannot be expanded stays undefined.
+std::map<std::string, Setting> define_variables(Settings const& settings, Variables known)
+{
+    Variables const overrides = known;
+    std::map<std::string, Setting> defined;
+    std::size_t total_bytes = 0;
+    for (Setting setting : settings) {
+        if (overrides.contains(setting.key))
+            continue;
+        Expansion const expansion =
+            expand_variables(setting.value, VariableSyntax::compose, lookup_in(known));
+        total_bytes += expansion.text.size();
+        if (total_bytes > (std::size_t{16} << 20U))
+            refuse(setting.origin, "the variables expand to more than 16 MiB",
+                   "remove the unused ones");
+        known.erase(setting.key);
+        defined.erase(setting.key);
+        if (expansion.unresolved.empty()) {
+            known[setting.key] = setting.value = expansion.text;
+            defined[setting.key] = setting;
+        }
+    }
+    return defined;
+}
+
+Note note_on_variable(Setting const& setting, bool referenced, bool effective)
+{
+    static Pattern const kafka_setting(
+        R"((?:spring\.)?kafka\.(?:cfg\.|producer\.|consumer\.)?(.*))");
+    std::string const subject = printable_key(setting.key);
+    if (referenced && effective)
+        return {setting.origin, Note::Kind::used, subject, "defines a variable"};
+    if (referenced)
+        return {setting.origin, Note::Kind::ignored, subject,
+                "overridden, or depends on an unresolved variable"};
+    std::string const dotted = dotted_variable_name(setting.key);
+    auto const key = kafka_setting.match(dotted);
+    bool const may_matter = (key && affects_scenario((*key)[1])) ||
+                            dotted == "spring.application.json" ||
+                            setting.value.find("spring.kafka.") != std::string::npos;
+    return {setting.origin, may_matter ? Note::Kind::difference : Note::Kind::ignored,
+            dotted.find('.') == std::string::npos ? std::string{hidden_key} : subject,
+            "no input refers to this variable"};
+}
+
+}  // namespace
+
+void read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
+                    ReadOptions& options, Facts& facts)
+{
+    if (env_files.empty())
+        return;
+    if (others.empty())
+        refuse({env_files.front().name}, "a .env file only supplies variables to other files",
+               "add the Compose, Spring or properties file that uses it with --from");
+    std::set<std::string> referenced;
+    add_referenced_names(env_files, referenced);
+    add_referenced_names(others, referenced);
+    std::map<std::string, Setting> all;
+    for (InputFile const& file : env_files) {
+        std::string const name = file.name.substr(file.name.rfind('/') + 1);
+        Settings const settings = parse_env_file(file.text, {file.name, 1});
+        if (!options.env_files.emplace(name, settings).second)
+            refuse({file.name}, "another .env file has the same name", "rename one of them");
+        // The Compose reader accounts for the settings in a service's env_file.
+        bool const of_service = std::ranges::any_of(others, [&](InputFile const& other) {
+            return other.text.find(name, other.text.find("env_file")) != std::string::npos;
+        });
+        auto const defined = define_variables(settings, options.variables);
+        for (Setting const& setting : settings) {
+            auto const last = defined.find(setting.key);
+            bool const effective = last != defined.end() && last->second.origin == setting.origin;
+            bool const is_referenced = referenced.contains(dotted_variable_name(setting.key));
+            if (!of_service)
+                facts.notes.push_back(note_on_variable(setting, is_referenced, effective));
+            if (!effective || !is_referenced)
+                continue;
+            Setting const& first = all.insert(*last).first->second;
+            if (first.value != last->second.value)
+                refuse(setting.origin,
+                       fmt::format("{} has a different value at {}", printable_key(setting.key),
+                                   place_of(first.origin)),
+                       "choose one with --var");
+        }
+    }
+    for (auto const& [name, setting] : all)
+        options.variables.emplace(name, setting.value);
+}
+
+}  // namespace odradek::importer

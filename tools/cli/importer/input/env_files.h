@@ -1,0 +1,16 @@
+// Takes variables from the .env files among the inputs.
+#pragma once
+
+#include <span>
+
+#include "tools/cli/importer/facts.h"
+#include "tools/cli/importer/input/input_file.h"
+
+namespace odradek::importer {
+
+// Fills options.env_files, and adds the variables that --var does not set. `others` are the
+// remaining inputs.
+void read_env_files(std::span<InputFile const> env_files, std::span<InputFile const> others,
+                    ReadOptions& options, Facts& facts);
+
+}  // namespace odradek::importer

@@ -1,0 +1,23 @@
+// Recognizes formats by their syntax, including the common ones that cannot be imported.
+#pragma once
+
+#include <string_view>
+
+#include "tools/cli/importer/facts.h"
+#include "tools/cli/importer/input/input_file.h"
+
+namespace odradek::importer {
+
+bool has_yaml_file_name(std::string_view path);  // Includes JSON.
+bool has_yaml_syntax(std::string_view text);     // Flat `key: value` lines are properties.
+bool is_env_file(InputFile const& file);
+
+// Each refuses the input by the name of its format, and returns if it does not recognize one.
+void refuse_own_formats(InputFile const& file);
+void refuse_foreign_text(std::string_view text, Origin const& start);
+void refuse_foreign_properties(Settings const& settings);
+
+// Refuses an input, with the list of supported formats as the remedy.
+[[noreturn]] void refuse_format(Origin const& origin, std::string_view problem);
+
+}  // namespace odradek::importer

@@ -1,0 +1,19 @@
+// Parses Java properties and .env files into settings with line numbers.
+#pragma once
+
+#include <string_view>
+
+#include "tools/cli/importer/facts.h"
+
+namespace odradek::importer {
+
+// `start` is the origin of the first line. Values are trimmed, and variables are not expanded.
+// A line that may be a stray part of a secret gets the key `hidden_key` and an empty value.
+// If it is also a valid property, it keeps both and gets the spelling `hidden_key`.
+Settings parse_properties(std::string_view text, Origin const& start);
+
+// NAME=VALUE lines, with optional `export`, quotes and comments. Variables are not expanded.
+// A dollar sign in single quotes becomes "$$".
+Settings parse_env_file(std::string_view text, Origin const& start);
+
+}  // namespace odradek::importer

@@ -1,0 +1,69 @@
+#include "tools/cli/importer/input/read_inputs.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "tools/cli/importer/clients/client_reader.h"
+#include "tools/cli/importer/input/env_files.h"
+#include "tools/cli/importer/input/formats.h"
+#include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/secrets.h"
+#include "tools/cli/importer/text/properties_reader.h"
+#include "tools/cli/importer/text/transcript.h"
+#include "tools/cli/importer/yaml/yaml_reader.h"
+
+namespace odradek::importer {
+
+Facts read_inputs(std::vector<std::string> const& paths, ReadOptions const& given)
+{
+    ReadOptions options = given;
+    Facts facts;
+    std::vector<InputFile> env_files;
+    std::vector<InputFile> others;
+    std::set<std::string> seen;
+    for (std::string const& path : paths)
+        if (seen.insert(path).second) {
+            InputFile file = load_input(path);
+            (is_env_file(file) ? env_files : others).push_back(std::move(file));
+        }
+    read_env_files(env_files, others, options, facts);
+
+    std::vector<InputFile> yaml;
+    std::vector<SpringDocument> spring;
+    for (InputFile& file : others) {
+        if (trim(file.text).empty())
+            refuse_format({file.name}, "the file is empty");
+        refuse_own_formats(file);
+        bool const named_yaml = has_yaml_file_name(file.name);
+        if (!named_yaml && is_transcript(file)) {
+            for (PropertiesText const& printed : read_transcript(file, facts))
+                read_properties_text(printed, options, facts, spring);
+        } else if (named_yaml || has_yaml_syntax(file.text)) {
+            yaml.push_back(std::move(file));
+        } else {
+            read_properties_text({{file.name, 1}, std::move(file.text)}, options, facts, spring);
+        }
+    }
+    if (std::ranges::any_of(facts.nodes, [](NodeFacts const& node) {
+            return std::ranges::count(node.settings, "zookeeper.connect", &Setting::key) > 0;
+        }))
+        std::erase_if(facts.zookeeper_counts,
+                      [](auto const& count) { return count.precedence == Precedence::assumed; });
+    if (!yaml.empty())
+        for (SpringDocument& document : read_yaml(yaml, options, facts))
+            spring.push_back(std::move(document));
+    if (!spring.empty()) {
+        options.spring_json = read_spring_json(options.variables, facts);
+        read_spring(spring, options, facts);
+    }
+    for (auto const& [name, value] : given.variables)
+        if (!options.variables.used->contains(name))
+            facts.notes.push_back({{"--var"},
+                                   Note::Kind::difference,
+                                   printable_key(name),
+                                   "not applied: no imported setting uses this variable"});
+    return facts;
+}
+
+}  // namespace odradek::importer

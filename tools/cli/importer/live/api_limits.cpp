@@ -1,0 +1,88 @@
+#include "tools/cli/importer/live/api_limits.h"
+
+#include <algorithm>
+
+namespace odradek::importer {
+
+namespace {
+
+bool has_controller_role(Settings const& settings)
+{
+    return std::any_of(settings.begin(), settings.end(), [](Setting const& setting) {
+        return setting.key == "process.roles" &&
+               setting.value.find("controller") != std::string::npos;
+    });
+}
+
+void report_unread_quorum(Facts const& live, DescribedConfig const& broker, Facts const& files,
+                          CoverageGaps& gaps)
+{
+    auto const describes_controller = [](Facts const& facts) {
+        return std::any_of(facts.nodes.begin(), facts.nodes.end(),
+                           [](NodeFacts const& one) { return has_controller_role(one.settings); });
+    };
+    if (files.features.empty())
+        gaps.add("feature levels such as metadata.version are not read; add the output of "
+                 "`kafka-features describe` with --from");
+    if (files.voters.empty() && broker.value("controller.quorum.voters").empty())
+        gaps.add("the voters of the KRaft quorum are not read; add the output of "
+                 "`kafka-metadata-quorum describe --status` with --from");
+    if (!describes_controller(live) && !describes_controller(files))
+        gaps.add("the settings of dedicated controllers are not read; add a controller's "
+                 "properties file with --from");
+}
+
+void report_unread_members(Facts const& live, Facts const& files, CoverageGaps& gaps)
+{
+    std::set<std::string_view> supplied;
+    for (GroupFacts const& group : files.groups)
+        if (group.members)
+            supplied.insert(group.name);
+    for (GroupFacts const& group : live.groups)
+        if (!group.members && !supplied.contains(group.name))
+            gaps.add("the members of KIP-848 groups and of undescribed groups are not read; add "
+                     "the output of `kafka-consumer-groups --describe --all-groups` with --from",
+                     group.name);
+}
+
+}  // namespace
+
+void complete_reassignments(Facts& live, Facts const& files, CoverageGaps& gaps)
+{
+    std::map<std::pair<std::string_view, std::int32_t>, PartitionFacts const*> described;
+    for (TopicFacts const& topic : files.topics)
+        for (PartitionFacts const& partition : topic.partitions)
+            if (partition.isr)
+                described[{topic.name, partition.index}] = &partition;
+    for (TopicFacts& topic : live.topics)
+        for (PartitionFacts& partition : topic.partitions) {
+            auto const found = described.find({topic.name, partition.index});
+            if (found != described.end() && found->second->replicas == partition.replicas) {
+                partition.adding = found->second->adding;
+                partition.removing = found->second->removing;
+            } else if (partition.isr && partition.isr->size() < partition.replicas.size()) {
+                gaps.add("reassignments are not read, so topics with replicas out of sync may list "
+                         "both old and new replicas; add the output of `kafka-topics --describe` "
+                         "with --from",
+                         topic.name);
+            }
+        }
+}
+
+void report_api_limits(Facts const& live, DescribedConfig const& broker, Facts const& files,
+                       CoverageGaps& gaps)
+{
+    if (!broker.defined_keys.contains("authorizer.class.name") ||
+        !broker.value("authorizer.class.name").empty())
+        gaps.add("topics and groups may be missing: Kafka silently hides those that this user is "
+                 "not authorized to describe");
+    if (files.quotas.empty())
+        gaps.add("client quotas are not read; if there are any, add the output of "
+                 "`kafka-configs --describe --entity-type users` (or clients) with --from");
+    if (!broker.value("process.roles").empty() || (!broker.defined_keys.contains("process.roles") &&
+                                                   broker.value("zookeeper.connect").empty()))
+        report_unread_quorum(live, broker, files, gaps);
+    report_unread_members(live, files, gaps);
+}
+
+}  // namespace odradek::importer

@@ -1,0 +1,12 @@
+// Reads the consumer groups of a running cluster: their topics, member counts and assignors.
+#pragma once
+
+#include "tools/cli/importer/live/admin_client.h"
+#include "tools/cli/importer/live/coverage_gaps.h"
+
+namespace odradek::importer {
+
+// The result is sorted by name, and lacks the groups' dynamic configurations.
+std::vector<GroupFacts> read_live_groups(AdminClient const& client, CoverageGaps& gaps);
+
+}  // namespace odradek::importer

@@ -1,0 +1,104 @@
+#include "tools/cli/importer/live/record_rates.h"
+
+#include <algorithm>
+#include <span>
+#include <thread>
+
+namespace odradek::importer {
+
+namespace {
+
+struct OffsetSample {
+    std::int64_t offset;
+    std::chrono::steady_clock::time_point time;
+};
+
+struct SampledPartition {
+    TopicFacts const* topic;
+    std::int32_t index;
+    std::vector<OffsetSample> samples{};
+};
+
+// Sends one ListOffsets request. An error in any partition fails the whole call.
+rd_kafka_resp_err_t sample_offset_batch(AdminClient const& client,
+                                        std::span<SampledPartition> batch)
+{
+    RdOwned<rd_kafka_topic_partition_list_t> const list{
+        rd_kafka_topic_partition_list_new(static_cast<int>(batch.size())),
+        rd_kafka_topic_partition_list_destroy};
+    for (SampledPartition const& one : batch)
+        rd_kafka_topic_partition_list_add(list.get(), one.topic->name.c_str(), one.index)->offset =
+            RD_KAFKA_OFFSET_END;
+    auto const error = rd_kafka_offsets_for_times(client.handle(), list.get(), client.timeout_ms());
+    auto const now = std::chrono::steady_clock::now();
+    for (std::size_t i = 0; i < batch.size() && error == RD_KAFKA_RESP_ERR_NO_ERROR; ++i)
+        if (list->elems[i].err == RD_KAFKA_RESP_ERR_NO_ERROR && list->elems[i].offset >= 0)
+            batch[i].samples.push_back({list->elems[i].offset, now});
+    return error;
+}
+
+// Drops the partitions of a leader that does not respond, so that it costs only one timeout.
+void sample_leader_offsets(AdminClient const& client, std::vector<SampledPartition>& partitions)
+{
+    constexpr std::size_t batch_size = 500;  // librdkafka's work is quadratic in this size.
+    for (std::size_t first = 0; first < partitions.size(); first += batch_size) {
+        std::size_t const count = std::min(batch_size, partitions.size() - first);
+        if (sample_offset_batch(client, std::span(partitions).subspan(first, count)) <
+            RD_KAFKA_RESP_ERR__END)
+            partitions.resize(first);
+    }
+}
+
+// Nothing if a sample is missing, or if the log was truncated or replaced between the samples.
+std::optional<std::int64_t> hourly_offset_growth(std::vector<OffsetSample> const& samples)
+{
+    constexpr std::int64_t max_records_per_ms = 100'000;  // Implausible, and prevents overflow.
+    if (samples.size() != 2)
+        return {};
+    std::int64_t const records = samples[1].offset - samples[0].offset;
+    std::int64_t const ms = (samples[1].time - samples[0].time) / std::chrono::milliseconds(1);
+    if (records < 0 || records / ms > max_records_per_ms)
+        return {};
+    return records / ms * 3'600'000 + records % ms * 3'600'000 / ms;
+}
+
+}  // namespace
+
+void estimate_record_rates(AdminClient const& client, std::set<std::int32_t> const& brokers,
+                           std::chrono::milliseconds interval, std::vector<TopicFacts>& topics,
+                           CoverageGaps& gaps)
+{
+    std::map<std::int32_t, std::vector<SampledPartition>> by_leader;
+    for (TopicFacts const& topic : topics)
+        for (PartitionFacts const& partition : topic.partitions)
+            if (std::int32_t const leader = partition.leader.value_or(-1); brokers.contains(leader))
+                by_leader[leader].push_back({&topic, partition.index});
+    for (auto& [leader, partitions] : by_leader)
+        sample_leader_offsets(client, partitions);
+    if (!by_leader.empty())
+        std::this_thread::sleep_for(interval);
+
+    std::map<std::string_view, std::pair<std::int64_t, std::int64_t>> totals;  // Sum and count.
+    for (auto& [leader, partitions] : by_leader) {
+        sample_leader_offsets(client, partitions);
+        for (SampledPartition const& partition : partitions)
+            if (auto const rate = hourly_offset_growth(partition.samples)) {
+                auto& [sum, count] = totals[partition.topic->name];
+                sum += *rate;
+                ++count;
+            }
+    }
+    for (TopicFacts& topic : topics) {
+        auto const [sum, count] = totals[topic.name];
+        std::int64_t const missing = std::ssize(topic.partitions) - count;
+        if (count > 0)
+            topic.records_per_hour = {sum + sum / count * missing, topic.origin,
+                                      Precedence::observed};
+        if (missing > 0)
+            gaps.add(count > 0 ? "the rates of these topics are extrapolated from some partitions"
+                               : "the rates of these topics could not be measured",
+                     topic.name);
+    }
+}
+
+}  // namespace odradek::importer

@@ -1,0 +1,20 @@
+// Decides whether a setting can be simulated, and explains why not.
+#pragma once
+
+#include <string_view>
+
+#include "tools/cli/importer/merge/settings.h"
+
+namespace odradek::importer {
+
+// Also finds a controller's key for a broker, and the reverse. Null if Kafka has no such key.
+kafka::ConfigKey const* known_key(std::string_view key, kafka::Scope scope);
+
+// True if the key has an effect on a dedicated controller.
+bool acts_on_controller(std::string_view key);
+
+// True if the scenario needs the setting; otherwise accounts for it. Refuses an invalid value.
+bool screen_setting(Setting const& setting, kafka::Scope scope, Target const& target,
+                    Ledger& ledger);
+
+}  // namespace odradek::importer

@@ -1,0 +1,58 @@
+// The stages of plan_cluster(), in order. Each reads the parts of the plan that earlier ones wrote.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "tools/cli/importer/merge/inventory.h"
+#include "tools/cli/importer/merge/plan.h"
+#include "tools/cli/importer/merge/topic_records.h"
+
+namespace odradek::importer {
+
+struct Merge {
+    Facts const& facts;
+    ClusterOptions const& options;
+    Ledger& ledger;
+    Inventory inventory;
+    std::map<std::string, TopicRecord> topics;
+    ClusterPlan plan{};
+    // The topic keys and values that running brokers pass on to topics.
+    std::set<std::pair<std::string, std::string>> inheritable{};
+    // No input states the brokers' min.insync.replicas, and no described topic inherits it.
+    bool may_assume_min_isr{false};
+
+    // kafka-topics lists the responding broker's settings as if they were the topic's.
+    bool is_inherited(Setting const& of_topic) const
+    {
+        return of_topic.precedence <= Precedence::observed &&
+               of_topic.precedence != Precedence::declared &&
+               inheritable.contains({of_topic.key, of_topic.value});
+    }
+
+    // Reports that a command-line option replaces a statement of the inputs.
+    void report_override(std::string const& option, Origin const& origin, std::string subject)
+    {
+        ledger.difference(origin, std::move(subject), "overridden by " + option);
+    }
+};
+
+void plan_version(Merge& merge);          // The Kafka version and the metadata mode.
+void plan_internal_topics(Merge& merge);  // Expresses them as broker settings.
+void plan_topology(Merge& merge);         // Brokers, their IDs and racks, and the quorum.
+void plan_features(Merge& merge);
+void plan_server_configs(Merge& merge);
+void plan_default_min_isr(Merge& merge);
+void check_internal_topics(Merge& merge);  // Compares them with the brokers' settings.
+void plan_topics(Merge& merge);
+void plan_optional_features(Merge& merge);  // Tiered storage and share groups.
+
+// Sets the brokers' default to go with an assumed or typed min.insync.replicas of the topics.
+void extend_min_isr_to_offsets(std::int32_t of_topics, ClusterPlan& plan);
+
+// False if the brokers are too few for the key's value. A known value is never lowered.
+bool fit_to_brokers(std::string const& key, ClusterPlan& plan);
+
+}  // namespace odradek::importer

@@ -1,0 +1,11 @@
+// Builds the scenario of a plan: the cluster, its topics and clients, and a few typical faults.
+#pragma once
+
+#include "tools/cli/importer/merge/plan.h"
+#include "tools/cli/importer/output/element.h"
+
+namespace odradek::importer {
+
+Element make_scenario(Facts const& facts, ClusterPlan const& plan, Ledger& ledger);
+
+}  // namespace odradek::importer

@@ -1,0 +1,38 @@
+// A producer or consumer of a new scenario, with a configuration that the simulator accepts.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tools/cli/importer/merge/plan.h"
+
+namespace odradek::importer {
+
+struct PlannedClient {
+    std::string name{};  // Not yet valid or unique.
+    Origin origin{};
+    std::string assumed{};  // About the whole workload.
+    Config config{};
+    Config fields{};  // The values are JSON.
+};
+
+using TopicIndex = std::map<std::string, PlannedTopic const*, std::less<>>;
+
+// The imported clients of one role, in an order that does not depend on the order of the files.
+std::vector<ClientFacts> clients_in_role(Facts const& facts, ClientFacts::Role role);
+
+// Resolves and accounts for the settings and fields. The settings must not include group.id.
+PlannedClient plan_client(ClientFacts const& client, ClusterPlan const& plan, Ledger& ledger);
+
+// Sets a key unless it is already set.
+void set_if_absent(Config& config, std::string const& key, std::string value,
+                   std::string reason = {});
+
+// Empty if the key is not set.
+std::string client_value(Config const& config, std::string_view key);
+
+// Part `index` of `total`, divided as evenly as possible. It is at least 1.
+std::int64_t even_share(std::int64_t total, std::size_t parts, std::size_t index);
+
+}  // namespace odradek::importer

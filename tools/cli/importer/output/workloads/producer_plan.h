@@ -1,0 +1,29 @@
+// Decides which topics are written, by which producers, and at which rates.
+#pragma once
+
+#include "tools/cli/importer/output/workloads/consumer_plan.h"
+
+namespace odradek::importer {
+
+struct PlannedProducer : PlannedClient {
+    Fact<std::string> topic{};
+    Fact<std::int64_t> records_per_hour{};
+};
+
+// The number of topics that get a producer although their rate is unknown.
+inline constexpr std::size_t max_placeholder_topics = 20;
+
+// The result is never empty.
+std::vector<PlannedProducer> plan_producers(Facts const& facts, ClusterPlan const& plan,
+                                            TopicIndex const& topics,
+                                            std::vector<PlannedConsumer> const& consumers,
+                                            Ledger& ledger);
+
+// Divides all rates by the same number if a run would otherwise take too long.
+void limit_traffic(std::vector<PlannedProducer>& producers,
+                   std::vector<PlannedConsumer> const& consumers, Ledger& ledger);
+
+// An exact rate in the notation of scenarios.
+std::string hourly_rate_text(std::int64_t records_per_hour);
+
+}  // namespace odradek::importer

@@ -1,0 +1,25 @@
+// Decides where each kind of line in a transcript ends, in case it was wrapped.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+
+#include "tools/cli/importer/text/record_format.h"
+#include "tools/cli/importer/text/wrapped_lines.h"
+
+namespace odradek::importer {
+
+// Both return nothing if no run of lines from `first` matches the grammar.
+std::optional<JoinedLines> join_record(WrappedLines const& lines, std::size_t first,
+                                       RecordFormat const& format);
+std::optional<JoinedLines> join_row(WrappedLines const& lines, std::size_t first,
+                                    Pattern const& grammar);
+
+// Free text has no grammar. It continues after a full line, unless the next line has a meaning of
+// its own, such as a row of `table` (which can be null).
+bool continues_text(WrappedLines const& lines, JoinedLines const& joined, TableLayout const* table);
+
+// Refuses a line that could equally be the first of the command's output.
+bool continues_command(WrappedLines const& lines, JoinedLines const& command, Origin const& origin);
+
+}  // namespace odradek::importer

@@ -1,0 +1,27 @@
+// Decides by its keys whether a properties file configures a server, ZooKeeper or a client, and
+// reads the first two.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/cli/importer/clients/client_reader.h"
+#include "tools/cli/importer/facts.h"
+#include "tools/cli/importer/input/input_file.h"
+
+namespace odradek::importer {
+
+// A whole file, or a part of a transcript.
+struct PropertiesText {
+    Origin start;
+    std::string text;
+};
+
+// Spring documents are only appended to `spring`, because they must be read together.
+void read_properties_text(PropertiesText const& input, ReadOptions const& options, Facts& facts,
+                          std::vector<SpringDocument>& spring);
+
+// True if a broker or controller reads the key, and no topic or client has one of that name.
+bool is_server_only_key(std::string_view key);
+
+}  // namespace odradek::importer

@@ -1,0 +1,31 @@
+// Recognizes the lines of a transcript that are not records: prompts, log lines and messages.
+#pragma once
+
+#include <string_view>
+
+#include "tools/cli/importer/facts.h"
+#include "tools/cli/importer/input/pattern.h"
+
+namespace odradek::importer {
+
+struct SkippedLineKind {
+    Pattern start;
+    Note::Kind kind;
+    std::string_view reason;
+};
+
+bool is_command_line(std::string_view line);
+
+// Null if the line is of no known kind.
+SkippedLineKind const* find_skipped_kind(std::string_view line);
+
+// True if an unrecognized line contains a label, setting or number list of some record.
+bool looks_like_record_part(std::string_view line);
+
+// The key of "key=value" or "dotted.key: value", or an empty text.
+std::string property_key_of(std::string_view line);
+
+// A line of --list. Captures the name and the mark of a deleted topic.
+std::optional<Captures> match_listed_name(std::string_view line);
+
+}  // namespace odradek::importer

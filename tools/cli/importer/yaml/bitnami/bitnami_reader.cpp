@@ -1,0 +1,406 @@
+#include "tools/cli/importer/yaml/bitnami/bitnami_reader.h"
+
+#include <algorithm>
+#include <set>
+
+#include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/properties.h"
+#include "tools/cli/importer/yaml/bitnami/bitnami_topics.h"
+#include "tools/cli/importer/yaml/deployment.h"
+#include "tools/cli/importer/yaml/kafka_image.h"
+#include "tools/cli/importer/yaml/topic_script.h"
+#include "tools/cli/importer/yaml/zones.h"
+
+namespace odradek::importer {
+namespace {
+
+// A Kafka setting that had its own value until chart 23.
+struct ChartSetting {
+    char const* name;
+    char const* key;
+    char const* preset{nullptr};  // The chart's default, if it differs from Kafka's.
+};
+
+constexpr ChartSetting chart_settings[] = {
+    {"authorizerClassName", "authorizer.class.name"},
+    {"autoCreateTopicsEnable", "auto.create.topics.enable"},
+    {"defaultReplicationFactor", "default.replication.factor"},
+    {"deleteTopicEnable", "delete.topic.enable", "false"},
+    {"logFlushIntervalMessages", "log.flush.interval.messages", "10000"},
+    {"logFlushIntervalMs", "log.flush.interval.ms", "1000"},
+    {"logRetentionBytes", "log.retention.bytes", "1073741824"},
+    {"logRetentionCheckIntervalMs", "log.retention.check.interval.ms"},
+    {"logRetentionHours", "log.retention.hours"},
+    {"logSegmentBytes", "log.segment.bytes"},
+    {"logsDirs", "log.dirs"},
+    {"maxMessageBytes", "message.max.bytes", "1000012"},
+    {"numIoThreads", "num.io.threads"},
+    {"numNetworkThreads", "num.network.threads"},
+    {"numPartitions", "num.partitions"},
+    {"numRecoveryThreadsPerDataDir", "num.recovery.threads.per.data.dir"},
+    {"offsetsTopicReplicationFactor", "offsets.topic.replication.factor", "1"},
+    {"socketReceiveBufferBytes", "socket.receive.buffer.bytes"},
+    {"socketRequestMaxBytes", "socket.request.max.bytes"},
+    {"socketSendBufferBytes", "socket.send.buffer.bytes"},
+    {"transactionStateLogMinIsr", "transaction.state.log.min.isr", "1"},
+    {"transactionStateLogReplicationFactor", "transaction.state.log.replication.factor", "1"},
+    {"zookeeperConnectionTimeoutMs", "zookeeper.connection.timeout.ms", "6000"},
+};
+
+constexpr char const* chart_default = "the default of Bitnami's chart";
+
+// Chart 24 split the nodes into `controller` and `broker`. Chart 32 removed ZooKeeper.
+enum class ChartGeneration : std::uint8_t { until_23, until_31, since_32 };
+
+bool has_chart_value(YamlNode const& values, std::initializer_list<std::string_view> paths)
+{
+    return std::ranges::any_of(paths, [&](auto path) { return values.at(path).origin.line != 0; });
+}
+
+bool has_chart_setting(YamlNode const& values)
+{
+    return std::ranges::any_of(chart_settings,
+                               [&](auto& row) { return has_chart_value(values, {row.name}); });
+}
+
+// The values of a subchart are under `kafka:`. In the Kafka chart itself, that key has no effect.
+YamlNode const& kafka_chart_values(YamlNode const& root)
+{
+    bool const own =
+        identify_image(root.at("image.repository").text).family == ImageFamily::bitnami ||
+        has_chart_value(root, {"kraft.enabled", "listeners.client.protocol"});
+    return own ? root : root["kafka"].otherwise(root);
+}
+
+ChartGeneration chart_generation(YamlNode const& values, std::optional<kafka::KafkaVersion> version)
+{
+    auto const anywhere = [&](std::initializer_list<std::string_view> paths) {
+        return has_chart_value(values, paths) || has_chart_value(values["controller"], paths) ||
+               has_chart_value(values["broker"], paths);
+    };
+    if (anywhere({"overrideConfiguration", "kraftVersion", "brokerRackAwareness",
+                  "defaultInitContainers"}) ||
+        (version && version->major >= 4))
+        return ChartGeneration::since_32;
+    if (!has_chart_value(values, {"controller", "broker", "listeners.client", "sasl", "extraConfig",
+                                  "extraConfigYaml"}) &&
+        (version ? *version <= kafka::KafkaVersion{3, 5}
+                 : has_chart_setting(values) ||
+                       has_chart_value(values, {"replicaCount", "auth", "persistence"})))
+        return ChartGeneration::until_23;
+    return version || anywhere({"extraConfig", "extraConfigYaml", "kraft", "zookeeper",
+                                "externalZookeeper"})
+               ? ChartGeneration::until_31
+               : ChartGeneration::since_32;
+}
+
+bool has_rack_awareness(YamlNode const& values, FieldReader const& read)
+{
+    return read.flag(values.at("brokerRackAwareness.enabled"), false) ||
+           !read.text(values["brokerRackAssignment"]).empty();
+}
+
+class BitnamiChart {
+public:
+    BitnamiChart(YamlNode const& values, FieldReader const& read)
+        : values_{values},
+          read_{read},
+          version_{leading_version(read.text(values.at("image.tag")))},
+          generation_{chart_generation(values, version_)},
+          zones_{has_rack_awareness(values, read) ? standard_zone_label : "", values.origin, read}
+    {
+    }
+
+    void read_cluster()
+    {
+        read_version();
+        read_metadata_mode();
+        if (generation_ == ChartGeneration::until_23) {
+            std::string const roles = read_.text(values_.at("kraft.processRoles"));
+            add_group(values_, roles.empty() ? "broker,controller" : roles, 1, 0);
+        } else {
+            bool const dedicated = read_.flag(values_.at("controller.controllerOnly"), false);
+            zones_.add_controller_zones(values_["controller"]);
+            add_group(values_["broker"], "broker", 0, 100);
+            add_group(values_["controller"], dedicated ? "controller" : "broker,controller", 3, 0);
+            for (auto const* key : {"replicaCount", "persistence", "terminationGracePeriodSeconds"})
+                read_.difference(values_[key], "not imported: since chart 24, it belongs under "
+                                               "controller or broker");
+            for (ChartSetting const& row : chart_settings)
+                read_.difference(values_[row.name], "not imported: chart 24 removed this value");
+        }
+        read_.difference(values_["interBrokerProtocolVersion"], "it is not simulated");
+        if (brokers_ == 0 || (zookeeper_.empty() && controllers_ == 0))
+            refuse(values_.origin,
+                   "the values deploy no " + std::string{brokers_ ? "KRaft controller" : "broker"},
+                   "check replicaCount and controllerOnly");
+        for (char const* path :
+             {"kraft.controllerQuorumVoters", "controller.quorumBootstrapServers"})
+            read_.difference(values_.at(path),
+                             "the quorum is assumed to consist of this release's controllers");
+    }
+
+private:
+    void read_version() const
+    {
+        static constexpr std::pair<char const*, char const*> charts[] = {
+            {"23 or older", "3.5"}, {"24 to 31", "3.9"}, {"32", "4.0"}};
+        auto const [range, newest] = charts[static_cast<std::size_t>(generation_)];
+        std::string const chart = std::string{"Bitnami's Kafka chart "} + range;
+        read_.difference(values_.origin, "",
+                         "values do not name their chart; their keys suggest " + chart);
+        if (version_)
+            read_.facts.kafka_versions.push_back(
+                {to_string(*version_), values_.at("image.tag").origin});
+        else
+            read_.facts.kafka_versions.push_back(
+                {newest, values_.origin, Precedence::assumed, "the newest version in " + chart});
+    }
+
+    void read_metadata_mode()
+    {
+        YamlNode const& zookeeper = values_["zookeeper"];
+        YamlNode const& external = values_.at("externalZookeeper.servers");
+        if (generation_ == ChartGeneration::since_32)
+            return read_.difference(external.otherwise(zookeeper),
+                                    "not imported: chart 32 removed ZooKeeper");
+        bool const old = generation_ == ChartGeneration::until_23;
+        bool const kraft =
+            read_.flag(values_.at("kraft.enabled"), !old || version_ == kafka::KafkaVersion{3, 5});
+        if (!read_.flag(zookeeper["enabled"], old && !kraft && !external)) {
+            if (external)
+                read_.setting(external, "zookeeper.connect", zookeeper_);
+            else if (!kraft && values_.at("kraft.enabled"))
+                refuse(values_["kraft"].origin, "both KRaft and ZooKeeper are disabled",
+                       "enable one of them");
+            return;
+        }
+        if (old && kraft && values_.at("kraft.enabled"))
+            refuse(zookeeper.origin, "both KRaft and ZooKeeper are enabled", "disable one of them");
+        zookeeper_ = {
+            {fact(std::string{"zookeeper:2181"}, zookeeper["enabled"]), "zookeeper.connect"}};
+        if (!zookeeper["enabled"])
+            zookeeper_.front().reason =
+                "Bitnami's chart used ZooKeeper by default until version 21";
+        zones_.place_zookeeper(zookeeper);
+        YamlNode const& replicas = zookeeper["replicaCount"];
+        read_.facts.zookeeper_counts.push_back(
+            fact(read_.number(replicas, 1, max_deployed_nodes), replicas));
+        if (!read_.flag(zookeeper.at("persistence.enabled"), true))
+            report_ephemeral_storage(zookeeper["persistence"].origin, read_.facts);
+        for (char const* key : {"tickTime", "initLimit", "syncLimit", "maxSessionTimeout"})
+            read_.setting(zookeeper[key], key, read_.facts.zookeeper_settings);
+    }
+
+    // A value that follows from `source`, or from the chart's default if that is absent.
+    template <typename Value>
+    Fact<Value> fact(Value value, YamlNode const& source) const
+    {
+        if (source)
+            return {value, source.origin};
+        return {value, values_.origin, Precedence::platform_default, chart_default};
+    }
+
+    // Appends a map, or a block of text with properties.
+    void append(YamlNode const& config, Settings& settings) const
+    {
+        if (config.kind != YamlNode::Kind::scalar)
+            return read_.config(config, settings);
+        if (contains_one_of(config.text, {"{{-", "{{ if", "{{ range", "{{ include"}))
+            refuse(config.origin, config.path + " contains Helm template logic",
+                   "replace it with the rendered settings");
+        read_.use(config);
+        Origin const start{config.origin.file,
+                           config.origin.line + (contains_one_of(config.text, {"\n"}) ? 1 : 0)};
+        for (Setting& setting : parse_properties(config.scalar(), start))
+            if (resolve_setting(setting, read_.syntax, read_.lookup, read_.facts))
+                settings.push_back(std::move(setting));
+    }
+
+    // Until chart 23, the image generates server.properties from environment variables.
+    void append_environment(Settings& settings) const
+    {
+        if (!zookeeper_.empty())
+            settings.push_back(platform_setting("group.initial.rebalance.delay.ms", "0",
+                                                values_.origin, chart_default));
+        for (ChartSetting const& row : chart_settings) {
+            if (YamlNode value = values_[row.name]) {
+                values_[row.name].reported = true;
+                // An underscore keeps Helm from printing a large number in scientific notation.
+                if (value.text.find_first_not_of("-_0123456789") == std::string::npos)
+                    std::erase(value.text, '_');
+                read_.setting(value, row.key, settings);
+            } else if (row.preset) {
+                settings.push_back(
+                    platform_setting(row.key, row.preset, values_.origin, chart_default));
+            }
+        }
+        YamlNode environment{YamlNode::Kind::map};
+        for (YamlNode const& item : values_["extraEnvVars"].items()) {
+            std::string const& name = required_field(item, "name").scalar();
+            if (item["value"]) {
+                environment.children.push_back(item["value"]);
+                environment.children.back().key = name;
+                item.reported = true;
+            } else if (name.starts_with("KAFKA_CFG_")) {
+                read_.difference(item["valueFrom"],
+                                 "the value of this setting is not in the input");
+            }
+        }
+        std::ranges::move(image_settings(ImageFamily::bitnami, environment, read_),
+                          std::back_inserter(settings));
+        for (YamlNode const& variable : environment.children)
+            read_.ignore_rest(variable);
+        for (char const* name : {"extraEnvVarsCM", "extraEnvVarsSecret"})
+            read_.difference(values_[name], "its variables are not in the input");
+    }
+
+    void append_configuration(YamlNode const& group, Settings& settings) const
+    {
+        YamlNode const& config = group["config"].otherwise(values_["config"]);
+        YamlNode const& external =
+            group["existingConfigmap"].otherwise(values_["existingConfigmap"]);
+        read_.difference(external,
+                         "the ConfigMap replaces all settings, but it is not in the input");
+        if (!external)
+            append(config, settings);
+        if (generation_ == ChartGeneration::until_23 && !external && !config)
+            return append_environment(settings);
+        for (std::string_view const name :
+             {"extraConfig", "extraConfigYaml", "overrideConfiguration"}) {
+            for (YamlNode const* extra : {&values_[name], &group[name]}) {
+                if (generation_ == ChartGeneration::since_32 && name.starts_with("extra"))
+                    read_.difference(
+                        *extra, "not imported: chart 32 replaced it with overrideConfiguration");
+                else if (external || (config && name.starts_with("extra")))
+                    read_.ignore(*extra, "config or existingConfigmap replaces it");
+                else
+                    append(*extra, settings);
+            }
+        }
+        for (YamlNode const* scope : {&values_, &group}) {
+            append((*scope)["secretConfig"], settings);
+            read_.difference((*scope)["existingSecretConfig"], "its settings are not in the input");
+            for (YamlNode const& item : (*scope)["extraEnvVars"].children)
+                if (item["name"].text.starts_with("KAFKA_CFG_"))
+                    read_.difference((*scope)["extraEnvVars"],
+                                     "not imported: the image ignores KAFKA_CFG_ variables "
+                                     "when the chart mounts server.properties");
+        }
+    }
+
+    std::optional<Fact<std::int64_t>> disk_size(YamlNode const& persistence) const
+    {
+        if (!read_.flag(persistence["enabled"], true)) {
+            report_ephemeral_storage(persistence.origin, read_.facts);
+            return std::nullopt;
+        }
+        if (persistence["existingClaim"])
+            return std::nullopt;
+        return persistence["size"] ? read_.bytes(persistence["size"])
+                                   : fact(std::int64_t{8} << 30, persistence["size"]);
+    }
+
+    void add_group(YamlNode const& group, std::string const& roles, int default_size,
+                   int default_id)
+    {
+        group.entries();  // Refuses anything but a map.
+        YamlNode const& replicas = group["replicaCount"];
+        int const size = read_.number(replicas, default_size, max_deployed_nodes);
+        if (size == 0)
+            return;
+        Origin const& origin = group.otherwise(values_).origin;
+        bool const kraft = zookeeper_.empty();
+        if (!kraft && roles != "broker" && generation_ != ChartGeneration::until_23)
+            refuse(origin, "the values deploy both ZooKeeper and KRaft controllers",
+                   "set controller.replicaCount to 0, or disable ZooKeeper");
+        int const first = read_.number(group["minId"].otherwise(group["minBrokerId"]), default_id,
+                                       max_first_node_id);
+        NodeFacts model{.origin = origin,
+                        .settings = zookeeper_,
+                        .disk_bytes = disk_size(group["persistence"])};
+        if (kraft)
+            model.settings.push_back({fact(roles, replicas), "process.roles"});
+        append_configuration(group, model.settings);
+        drop_overridden(model.settings, read_.facts);
+        for (char const* name : {"command", "args"})
+            if (contains_one_of(command_text(group[name], read_),
+                                {"--override", ".properties", "KAFKA_"}))
+                read_.difference(group[name],
+                                 "the settings of this start command are not imported");
+        add_kubelet(group["terminationGracePeriodSeconds"], origin, read_);
+        if (YamlNode const& scaling = group.at("autoscaling.hpa.enabled"); scaling.text == "true")
+            read_.difference(scaling, "autoscaling is not simulated");
+        for (int id = first; id < first + size; ++id) {
+            NodeFacts node = model;
+            node.settings.push_back(
+                {fact(std::to_string(id), replicas), kraft ? "node.id" : "broker.id"});
+            if (!ids_.insert(id).second)
+                refuse(origin, "the IDs of controllers and brokers overlap", "change minId");
+            zones_.place(node, id, roles, group);
+            brokers_ += roles == "controller" ? 0 : 1;
+            controllers_ += roles == "broker" ? 0 : 1;
+            add_deployed_node(std::move(node), read_.facts);
+        }
+    }
+
+    YamlNode const& values_;
+    FieldReader const& read_;
+    std::optional<kafka::KafkaVersion> version_;
+    ChartGeneration generation_;
+    ZonePlacement zones_;
+    Settings zookeeper_;  // Has zookeeper.connect, unless the cluster uses KRaft.
+    std::set<int> ids_;
+    std::size_t brokers_{0};
+    std::size_t controllers_{0};
+};
+
+}  // namespace
+
+bool is_bitnami_values(YamlNode const& document)
+{
+    YamlNode const& values = kafka_chart_values(document);
+    YamlNode const& repository = values.at("image.repository");
+    ImageFamily const family = identify_image(repository.text).family;
+    if (family != ImageFamily::unknown)
+        return family == ImageFamily::bitnami;
+    if ((repository && !repository.text.ends_with("kafka")) || !values["image"].text.empty() ||
+        has_chart_value(values, {"replicas", "brokers", "configurationOverrides", "nodePools",
+                                 "controller.image", "controller.service"}))
+        return false;
+    return has_chart_setting(values) ||
+           has_chart_value(values, {"controller.replicaCount", "controller.controllerOnly",
+                                    "broker.replicaCount", "kraft.enabled", "listeners.client",
+                                    "provisioning.topics", "externalZookeeper", "extraConfig",
+                                    "extraConfigYaml", "overrideConfiguration",
+                                    "metrics.jmx.kafkaJmxPort"}) ||
+           (values["replicaCount"] &&
+            (document["kafka"] || values["zookeeper"] || values["externalAccess"]));
+}
+
+void read_bitnami_values(std::vector<YamlNode> documents, FieldReader const& read)
+{
+    YamlNode root;
+    YamlNode overrides;
+    std::set<bool> top_level;
+    for (YamlNode& document : documents) {
+        top_level.insert(&kafka_chart_values(document) == &document);
+        if (top_level.size() > 1)
+            refuse(document.origin, "only some of the values files have a `kafka:` section",
+                   "pass the values of one release");
+        YamlNode& layer = ("/" + document.origin.file).ends_with("/values.yaml") ? root : overrides;
+        overlay_yaml(layer, std::move(document), OverlayRule::must_agree, read.facts);
+    }
+    if (overrides)
+        overlay_yaml(root, std::move(overrides), OverlayRule::upper_wins, read.facts);
+    YamlNode const& values = kafka_chart_values(root);
+    read.difference(values["kafka"], "not imported: the Kafka chart has no such value");
+    if (!read.flag(values["enabled"], true))
+        refuse(values["enabled"].origin, "the Kafka chart is disabled",
+               "pass the values that enable it");
+    BitnamiChart{values, read}.read_cluster();
+    read_chart_provisioning(values["provisioning"], read);
+    read.ignore_rest(root);
+}
+
+}  // namespace odradek::importer

@@ -1,0 +1,14 @@
+// Reads the values of Bitnami's Kafka chart, alone or as a subchart under `kafka:`.
+#pragma once
+
+#include "tools/cli/importer/yaml/field_reader.h"
+
+namespace odradek::importer {
+
+// Values do not name their chart, so this looks for keys that are typical of Bitnami's.
+bool is_bitnami_values(YamlNode const& document);
+
+// Combines the documents. Other files override one that is named values.yaml.
+void read_bitnami_values(std::vector<YamlNode> documents, FieldReader const& read);
+
+}  // namespace odradek::importer

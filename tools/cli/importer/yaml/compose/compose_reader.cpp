@@ -1,0 +1,305 @@
+#include "tools/cli/importer/yaml/compose/compose_reader.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/yaml/compose/compose_project.h"
+#include "tools/cli/importer/yaml/compose/compose_server.h"
+#include "tools/cli/importer/yaml/deployment.h"
+#include "tools/cli/importer/yaml/topic_script.h"
+
+namespace odradek::importer {
+namespace {
+
+int service_replicas(YamlNode const& service, FieldReader const& read)
+{
+    return read.number(service.at("deploy.replicas").otherwise(service["scale"]), 1,
+                       max_deployed_nodes);
+}
+
+// Confluent's image uses the first prefix; Apache's and Bitnami's use the second.
+YamlNode const& zookeeper_variable(YamlNode const& service, std::string const& name)
+{
+    bool const confluent = contains_one_of(service["image"].text, {"cp-zookeeper"});
+    return service["environment"][(confluent ? "ZOOKEEPER_" : "ZOO_") + name];
+}
+
+// The hosts of the voting members. It is empty for a standalone server.
+std::vector<std::string> ensemble_hosts(YamlNode const& service, FieldReader const& read)
+{
+    YamlNode const& list = zookeeper_variable(service, "SERVERS");
+    std::string const text = read.peek(list).text;
+    std::vector<std::string> hosts;
+    for (std::string entry :
+         split_at_any(contains_one_of(text, {":"}) ? text : read.text(list), ",; \n")) {
+        entry.erase(0, entry.find('=') + 1);
+        if (contains_one_of(entry, {":observer"}))
+            read.difference(list, "ZooKeeper observers are not simulated");
+        else if (std::ranges::count(entry, ':') >= 2)
+            hosts.push_back(entry.substr(0, entry.find(':')));
+    }
+    read.use(list);
+    return hosts;
+}
+
+void report_server_mounts(YamlNode const& service, FieldReader const& read)
+{
+    auto const* const in_memory = "a restart erases logs on tmpfs; simulated disks keep their data";
+    read.difference(service["tmpfs"], in_memory);
+    for (YamlNode const& mount : service["volumes"].children)
+        if (mount["type"].text == "tmpfs")
+            read.difference(mount, in_memory);
+        else if (contains_one_of(mount["target"].otherwise(mount).text, {"initdb.d"}))
+            read.difference(mount, "the initialization scripts are not read");
+}
+
+class ComposeCluster {
+public:
+    explicit ComposeCluster(FieldReader const& read) : read_{read} {}
+
+    void read_services(YamlNode const& services)
+    {
+        for (YamlNode const& service : services.entries())
+            add_service(service);
+        if (servers_.empty())
+            refuse_without_servers(services);
+        // The supervisor of the first server applies to all, so brokers come first.
+        std::ranges::sort(servers_, {}, [](ComposeServer const& server) {
+            return std::pair{last_value_of(server.settings, "process.roles") == "controller",
+                             server.service};
+        });
+        require_one_cluster();
+        for (ComposeServer const& server : servers_)
+            std::erase_if(read_.facts.nodes, [&](auto& node) {
+                return server.mounted_inputs.contains(node.origin.file);
+            });
+        for (ComposeServer const& server : servers_)
+            add_nodes(server);
+        read_version();
+        read_zookeeper();
+    }
+
+private:
+    void add_service(YamlNode const& service)
+    {
+        YamlNode const& environment = service["environment"];
+        std::string const image = read_.peek(service["image"]).text;
+        bool const server = runs_kafka_server(service, read_);
+        if (server && service_replicas(service, read_) == 0)
+            return read_.ignore(service, "it has no replicas");
+        bool creates_topics = false;
+        for (char const* field : {"entrypoint", "command", "healthcheck.test"})
+            creates_topics |= read_topic_script(service.at(field), read_);
+        for (YamlNode const& hook : service["post_start"].children)
+            creates_topics |= read_topic_script(hook["command"], read_);
+        if (server) {
+            servers_.push_back(read_compose_server(service, read_));
+            if (servers_.back().image.family == ImageFamily::wurstmeister)
+                read_topic_variable(environment, read_);
+            read_.difference(environment["KAFKA_CREATE_TOPICS"],
+                             "not imported: only wurstmeister's image creates these topics");
+            report_server_mounts(service, read_);
+        } else if (contains_one_of(command_text(service["command"], read_),
+                                   {"zookeeper-server-start"}) ||
+                   contains_one_of(image, {"zookeeper"}) ||
+                   zookeeper_variable(service, "SERVERS")) {
+            zookeepers_[service.key] = &service;
+            for (char const* field : {"hostname", "container_name"})
+                zookeepers_.emplace(read_.peek(service[field]).text, &service);
+        } else if (has_server_environment(service)) {
+            read_.difference(service, "it has a server's settings, but its image or command "
+                                      "suggests a tool, so it is not imported as a server");
+        } else if (!creates_topics) {
+            if (identify_image(image).family != ImageFamily::unknown ||
+                contains_one_of(image + ":", {"/kafka:"}) ||
+                (contains_one_of(service.key, {"kafka", "topic"}) &&
+                 contains_one_of(service.key, {"init", "setup", "creat"})))
+                read_.difference(service, "it is not recognized as a server, and any topics that "
+                                          "it creates are not imported");
+            read_.ignore(service, "not a Kafka or ZooKeeper server");
+        }
+    }
+
+    [[noreturn]] static void refuse_without_servers(YamlNode const& services)
+    {
+        for (YamlNode const& service : services.children)
+            for (std::string const name :
+                 {"redpanda", "debezium/kafka", "fast-data-dev", "spotify/kafka"})
+                if (contains_one_of(service["image"].text + ":", {name + ":"}))
+                    refuse(service.origin, "the " + name + " image is not supported",
+                           "import the running cluster with --bootstrap-server");
+        refuse(services.origin,
+               "the Compose file has no active service that is recognized as a Kafka server",
+               "select its profile with --profile, set the variables of its image with --var, or "
+               "add the files that it refers to");
+    }
+
+    // The addresses of the server's controllers or ZooKeeper ensemble, including the chroot.
+    std::set<std::string> metadata_endpoints(ComposeServer const& server)
+    {
+        std::set<std::string> endpoints;
+        for (char const* key : {"controller.quorum.voters", "controller.quorum.bootstrap.servers"})
+            for (std::string const& voter : split_at_any(last_value_of(server.settings, key), ", "))
+                endpoints.insert(contains_one_of(voter, {"localhost", "127.0.0.1"})
+                                     ? voter
+                                     : voter.substr(voter.find('@') + 1));
+        std::string const connect = last_value_of(server.settings, "zookeeper.connect");
+        std::size_t const slash = std::min(connect.find('/'), connect.size());
+        for (std::string const& address : split_at_any(connect.substr(0, slash), ", ")) {
+            auto const found = zookeepers_.find(address.substr(0, address.find(':')));
+            if (found == zookeepers_.end()) {
+                endpoints.insert(address + connect.substr(slash));
+                continue;
+            }
+            ensemble_[found->second->key] = found->second;
+            endpoints.insert(found->second->key + connect.substr(slash));
+            for (std::string const& host : ensemble_hosts(*found->second, read_))
+                if (auto const peer = zookeepers_.find(host); peer != zookeepers_.end())
+                    endpoints.insert(peer->second->key + connect.substr(slash));
+        }
+        return endpoints;
+    }
+
+    void require_one_cluster()
+    {
+        std::set<std::string> known;
+        std::set<std::string> cluster_ids;
+        for (ComposeServer const& server : servers_) {
+            YamlNode const& environment = (*server.service)["environment"];
+            YamlNode const& id = server.image.family != ImageFamily::bitnami
+                                     ? environment["CLUSTER_ID"]
+                                     : environment["KAFKA_KRAFT_CLUSTER_ID"].otherwise(
+                                           environment["KAFKA_CLUSTER_ID"]);
+            if (id && !last_value_of(server.settings, "process.roles").empty()) {
+                cluster_ids.insert(read_.peek(id).text);
+                read_.use(id);
+            }
+            auto endpoints = metadata_endpoints(server);
+            bool const connected = known.empty() || endpoints.empty() ||
+                                   std::ranges::any_of(endpoints, [&](auto& endpoint) {
+                                       return known.contains(endpoint);
+                                   });
+            if (!connected || cluster_ids.size() > 1)
+                refuse(server.service->origin,
+                       server.service->path + " and " + servers_.front().service->path + " (" +
+                           place_of(servers_.front().service->origin) +
+                           ") belong to different clusters: their cluster IDs, controllers or "
+                           "ZooKeeper addresses differ",
+                       "import one cluster at a time, for example from `docker compose config "
+                       "SERVICE...`");
+            known.merge(endpoints);
+        }
+    }
+
+    void add_nodes(ComposeServer const& server)
+    {
+        YamlNode const& service = *server.service;
+        if (YamlNode const& mode = service.at("deploy.mode"); mode.text == "global")
+            read_.difference(mode, "one replica runs on each Swarm node; one node is assumed");
+        add_supervisor(read_restart_policy(service, read_), read_.facts);
+        for (int left = service_replicas(service, read_); left > 0; --left) {
+            NodeFacts node{.origin = service.origin, .settings = server.settings};
+            std::string id = last_value_of(node.settings, "node.id");
+            if (id.empty())
+                id = last_value_of(node.settings, "broker.id");
+            if (id.empty() || id == "-1") {
+                if (!last_value_of(node.settings, "process.roles").empty())
+                    refuse(service.origin, service.path + " has no node.id",
+                           "set it, or add its env_file with --from");
+                id = std::to_string(++last_generated_id_);
+                node.settings.push_back({{id, service.origin, Precedence::assumed,
+                                          "ZooKeeper generates broker IDs from 1001"},
+                                         "broker.id"});
+            }
+            if (!ids_.emplace(id, service.origin).second)
+                refuse(service.origin,
+                       service.path + " has the same node ID as a server at " + place_of(ids_[id]),
+                       "give each server its own ID, and import one cluster at a time");
+            add_deployed_node(std::move(node), read_.facts);
+        }
+    }
+
+    void read_version() const
+    {
+        std::map<kafka::KafkaVersion, Origin> versions;
+        for (ComposeServer const& server : servers_)
+            if (server.image.version)
+                versions.emplace(*server.image.version, (*server.service)["image"].origin);
+        if (!versions.empty())
+            read_.facts.kafka_versions.push_back(
+                {to_string(versions.begin()->first), versions.begin()->second});
+        if (versions.size() > 1)
+            read_.difference(versions.rbegin()->second, "image",
+                             "the servers run different versions; the oldest is imported for all");
+    }
+
+    void read_zookeeper() const
+    {
+        if (ensemble_.empty()) {
+            for (auto const& [name, service] : zookeepers_)
+                read_.difference(*service,
+                                 "not imported: no broker names this service in zookeeper.connect");
+            return;
+        }
+        YamlNode const& first = *ensemble_.begin()->second;
+        std::size_t const members = ensemble_hosts(first, read_).size();
+        if (members == 0 && ensemble_.size() > 1)
+            read_.difference(
+                first["image"],
+                "the ZooKeeper services list no peers, but are simulated as one ensemble");
+        read_.use(first["image"]);
+        read_.facts.zookeeper_counts.push_back(
+            {static_cast<std::int32_t>(members == 0 ? ensemble_.size() : members), first.origin});
+        for (auto const& [name, service] : ensemble_) {
+            for (auto const& [variable, key] : {std::pair{"TICK_TIME", "tickTime"},
+                                                {"INIT_LIMIT", "initLimit"},
+                                                {"SYNC_LIMIT", "syncLimit"},
+                                                {"MIN_SESSION_TIMEOUT", "minSessionTimeout"},
+                                                {"MAX_SESSION_TIMEOUT", "maxSessionTimeout"}})
+                read_.setting(zookeeper_variable(*service, variable), key,
+                              read_.facts.zookeeper_settings);
+            read_.difference(zookeeper_variable(*service, "CFG_EXTRA"),
+                             "these settings are not imported");
+            for (YamlNode const& file : (*service)["env_file"].children)
+                read_.difference(file, unread_file_message(file["path"].otherwise(file).text));
+            for (YamlNode const& mount : (*service)["volumes"].children)
+                if (contains_one_of(mount["target"].otherwise(mount).text, {"zoo.cfg"}))
+                    read_.difference(mount, unread_file_message("zoo.cfg"));
+        }
+    }
+
+    FieldReader const& read_;
+    std::vector<ComposeServer> servers_;
+    std::map<std::string, YamlNode const*> zookeepers_;  // By each of their host names.
+    std::map<std::string, YamlNode const*> ensemble_;    // Those that a broker connects to.
+    std::map<std::string, Origin> ids_;
+    int last_generated_id_{1000};
+};
+
+}  // namespace
+
+bool is_compose_file(YamlNode const& document)
+{
+    auto const is_service = [](YamlNode const& node) {
+        return !node["image"].text.empty() || node["build"];
+    };
+    return document["services"].kind == YamlNode::Kind::map ||
+           (contains_one_of(document.origin.file, {"compose"}) &&
+            document.kind == YamlNode::Kind::map &&
+            (document["include"] || std::ranges::all_of(document.children, is_service)));
+}
+
+void read_compose(std::vector<YamlNode> documents, ReadOptions const& options, Facts& facts)
+{
+    FieldReader const read{facts, VariableSyntax::compose, lookup_in(options.variables)};
+    YamlNode const project = load_compose_project(std::move(documents), options, read);
+    ComposeCluster{read}.read_services(project["services"]);
+    for (YamlNode const& section : project.children)
+        if (section.key.starts_with("x-"))
+            read.ignore(section, "an extension field takes effect only through its aliases");
+    read.ignore_rest(project);
+}
+
+}  // namespace odradek::importer

@@ -1,0 +1,28 @@
+// Recognizes the Compose services that run a Kafka server, and derives their configuration.
+#pragma once
+
+#include <set>
+
+#include "tools/cli/importer/yaml/kafka_image.h"
+
+namespace odradek::importer {
+
+struct ComposeServer {
+    YamlNode const* service{nullptr};
+    KafkaImage image{};
+    Settings settings{};
+    std::set<std::string> mounted_inputs{};  // They apply only to the servers that read them.
+};
+
+// True if the variables assign roles, or connect a listening broker to ZooKeeper.
+bool has_server_environment(YamlNode const& service);
+
+// False for tools and clients, even if they use a Kafka image or KAFKA_ variables.
+bool runs_kafka_server(YamlNode const& service, FieldReader const& read);
+
+// Properties files must have been read already, because the service can mount one.
+ComposeServer read_compose_server(YamlNode const& service, FieldReader const& read);
+
+SupervisorFacts read_restart_policy(YamlNode const& service, FieldReader const& read);
+
+}  // namespace odradek::importer

@@ -1,0 +1,96 @@
+#include "tools/cli/importer/yaml/deployment.h"
+
+#include <algorithm>
+#include <map>
+
+#include "tools/cli/importer/input/input_error.h"
+#include "tools/cli/importer/input/secrets.h"
+
+namespace odradek::importer {
+
+Setting platform_setting(std::string key, std::string value, Origin const& origin,
+                         std::string reason)
+{
+    return {{std::move(value), origin, Precedence::platform_default, std::move(reason)},
+            std::move(key)};
+}
+
+std::string last_value_of(Settings const& settings, std::string_view key)
+{
+    auto const found = std::ranges::find(settings.rbegin(), settings.rend(), key, &Setting::key);
+    return found == settings.rend() ? "" : found->value;
+}
+
+void drop_overridden(Settings& settings, Facts& facts)
+{
+    std::map<std::string_view, Setting const*> last;
+    for (Setting const& setting : settings)
+        last[setting.key] = &setting;
+    Settings kept;
+    for (Setting const& setting : settings) {
+        if (last[setting.key] == &setting)
+            kept.push_back(setting);
+        else if (setting.precedence == Precedence::declared)
+            facts.notes.push_back(
+                {setting.origin, Note::Kind::ignored,
+                 printable_key(setting.spelling.empty() ? setting.key : setting.spelling),
+                 "overridden at " + place_of(last[setting.key]->origin)});
+    }
+    settings = std::move(kept);
+}
+
+void add_deployed_node(NodeFacts node, Facts& facts)
+{
+    std::size_t bytes = 0;
+    for (Setting const& setting : node.settings)
+        bytes += sizeof setting + setting.key.size() + setting.value.size();
+    if (std::ssize(facts.nodes) >= max_deployed_nodes ||
+        bytes * facts.nodes.size() > std::size_t{64} << 20)
+        refuse(node.origin, "the cluster has more than 1,000 nodes or 64 MiB of settings",
+               "reduce the number of replicas");
+    node.kind = NodeFacts::Kind::deployed;
+    drop_overridden(node.settings, facts);
+    facts.nodes.push_back(std::move(node));
+}
+
+SupervisorFacts default_supervisor(std::string const& platform, Origin const& origin,
+                                   std::array<sim::Duration, 4> const& times)
+{
+    auto const preset = [&](sim::Duration value) {
+        return Fact<sim::Duration>{value, origin, Precedence::platform_default,
+                                   "the default of " + platform};
+    };
+    return {preset(times[0]), preset(times[1]), preset(times[2]), preset(times[3])};
+}
+
+void add_supervisor(SupervisorFacts const& supervisor, Facts& facts)
+{
+    if (facts.supervisors.empty())
+        facts.supervisors.push_back(supervisor);
+    SupervisorFacts const& first = facts.supervisors.front();
+    if (first.restarts != supervisor.restarts ||
+        first.termination_grace_period.value != supervisor.termination_grace_period.value)
+        facts.notes.push_back({supervisor.termination_grace_period.origin, Note::Kind::difference,
+                               "",
+                               "all simulated servers get the restart policy and grace period of " +
+                                   place_of(first.termination_grace_period.origin)});
+}
+
+void add_kubelet(YamlNode const& grace_seconds, Origin const& origin, FieldReader const& read)
+{
+    using namespace sim::literals;
+    auto kubelet = default_supervisor("Kubernetes", origin, {10_s, 5_min, 10_min, 30_s});
+    if (grace_seconds)
+        kubelet.termination_grace_period = {read.number(grace_seconds, 30) * 1_s,
+                                            grace_seconds.origin};
+    add_supervisor(kubelet, read.facts);
+}
+
+void report_ephemeral_storage(Origin const& origin, Facts& facts)
+{
+    facts.notes.push_back({origin, Note::Kind::difference, "",
+                           "a pod loses ephemeral storage when it is replaced, as in a rolling "
+                           "restart; simulated disks keep their data"});
+}
+
+}  // namespace odradek::importer

@@ -1,0 +1,53 @@
+// Reads typed values from YAML nodes, expands their variables and accounts for each of them.
+#pragma once
+
+#include <initializer_list>
+#include <limits>
+#include <optional>
+
+#include "tools/cli/importer/input/variables.h"
+#include "tools/cli/importer/yaml/yaml_node.h"
+
+namespace odradek::importer {
+
+struct FieldReader {
+    Facts& facts;
+    VariableSyntax syntax;
+    VariableLookup lookup;
+
+    // Expands a scalar without reporting it. Unresolved variables remain as written.
+    Expansion peek(YamlNode const& node) const;
+
+    // These report the node as used, and refuse an unresolved variable.
+    std::string text(YamlNode const& node) const;
+    bool flag(YamlNode const& node, bool fallback) const;
+    std::int32_t number(YamlNode const& node, std::int32_t fallback,
+                        std::int32_t max = std::numeric_limits<std::int32_t>::max()) const;
+    // A positive number; nothing if it is absent or -1, which selects the broker's default.
+    std::optional<Fact<std::int32_t>> count(YamlNode const& node) const;
+    Fact<std::int64_t> bytes(YamlNode const& node) const;  // A Kubernetes quantity: "100Gi".
+
+    // Appends the node as the Kafka setting `key`. A list is joined with commas.
+    void setting(YamlNode const& node, std::string key, Settings& settings) const;
+    // Appends the entries of a map whose keys are Kafka's.
+    void config(YamlNode const& map, Settings& settings) const;
+
+    // These do nothing if the node is absent or already reported.
+    void use(YamlNode const& node) const;
+    void ignore(YamlNode const& node, std::string reason) const;
+    void difference(YamlNode const& node, std::string reason) const;  // Nor if it is empty.
+    // Reports a difference without accounting for a node.
+    void difference(Origin const& origin, std::string subject, std::string reason) const;
+    // Reports all leaves that no reader took.
+    void ignore_rest(YamlNode const& node) const;
+};
+
+// Returns the value of `key`, or refuses the map if it has none.
+YamlNode const& required_field(YamlNode const& map, std::string_view key);
+
+bool equals_one_of(std::string_view text, std::initializer_list<std::string_view> candidates);
+bool contains_one_of(std::string_view text, std::initializer_list<std::string_view> parts);
+// The nonempty parts between any of the separators.
+std::vector<std::string> split_at_any(std::string_view text, std::string_view separators);
+
+}  // namespace odradek::importer

@@ -1,0 +1,148 @@
+#include "tools/cli/importer/yaml/topic_script.h"
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+#include "model/base/config/values.h"
+#include "tools/cli/importer/input/input_error.h"
+
+namespace odradek::importer {
+namespace {
+
+// Returns nothing unless all arguments that define the topic are understood and literal.
+std::optional<TopicFacts> topic_of_arguments(std::span<std::string const> words,
+                                             Origin const& origin)
+{
+    TopicFacts topic{origin};
+    for (std::size_t i = 0; i < words.size() && !contains_one_of(words[i], {">"}); ++i) {
+        if (equals_one_of(words[i], {"--create", "--if-not-exists"}))
+            continue;
+        std::string const option = words[i].substr(0, words[i].find('='));
+        if (option == words[i] && i + 1 == words.size())
+            return std::nullopt;
+        std::string const value =
+            option == words[i] ? words[++i] : words[i].substr(option.size() + 1);
+        if (equals_one_of(option, {"--bootstrap-server", "--zookeeper", "--command-config"}))
+            continue;
+        if (value.find_first_of("$`{%()") != std::string::npos)
+            return std::nullopt;
+        std::size_t const equals = value.find('=');
+        if (option == "--topic" && topic.name.empty())
+            topic.name = value;
+        else if (option == "--partitions")
+            topic.partition_count = {parse_int32(value, origin, option, 1), origin};
+        else if (option == "--replication-factor")
+            topic.replication_factor = {parse_int32(value, origin, option, 1), origin};
+        else if (option == "--config" && equals != std::string::npos)
+            topic.settings.push_back({{value.substr(equals + 1), origin}, value.substr(0, equals)});
+        else
+            return std::nullopt;
+    }
+    return topic.name.empty() ? std::nullopt : std::optional{topic};
+}
+
+}  // namespace
+
+std::string command_text(YamlNode const& command, FieldReader const& read)
+{
+    std::string text = read.peek(command).text;
+    for (YamlNode const& argument : command.children)
+        text += read.peek(argument).text + " ";
+    return text;
+}
+
+std::vector<std::vector<std::string>> split_script(std::string_view script)
+{
+    std::string plain;
+    for (std::string_view line : kafka::split(script, '\n')) {
+        line = trim(line.substr(0, line.find(" #")));
+        if (!line.starts_with('#'))
+            plain += line;
+        plain += plain.ends_with('\\') ? ' ' : '\n';
+    }
+    std::erase_if(plain, [](char c) { return c == '"' || c == '\'' || c == '\\'; });
+    std::vector<std::vector<std::string>> commands;
+    for (std::string const& command : split_at_any(plain, "\n;&|")) {
+        auto const words = split_at_any(command, " \t");
+        if (words.empty())
+            continue;
+        // Compose splits a command without a shell at line breaks too.
+        if (commands.empty() || !words.front().starts_with("--"))
+            commands.emplace_back();
+        commands.back().insert(commands.back().end(), words.begin(), words.end());
+    }
+    return commands;
+}
+
+bool read_topic_script(YamlNode const& command, FieldReader const& read)
+{
+    std::string const script = command_text(command, read);
+    if (!contains_one_of(script, {"kafka", "KAFKA", "topic"}))
+        return false;
+    std::set<std::string> created;
+    bool incomplete = false;
+    std::string variables;
+    for (auto const& words : split_script(script)) {
+        auto const changes = [](std::string const& word) {
+            return equals_one_of(word, {"--create", "--alter", "--delete", "--execute"}) ||
+                   (contains_one_of(kafka::lower(word), {"topic"}) &&
+                    !contains_one_of(word, {"kafka-topics"}) &&
+                    (word.ends_with(".sh") || word.ends_with(".py")));
+        };
+        if (std::none_of(words.begin(), std::ranges::find(words, "echo"), changes))
+            continue;
+        auto const tool = std::ranges::find_if(words, [](std::string const& word) {
+            return word.ends_with("kafka-topics") || word.ends_with("kafka-topics.sh");
+        });
+        auto const topic = tool == words.end()
+                               ? std::nullopt
+                               : topic_of_arguments({tool + 1, words.end()}, command.origin);
+        // Other arguments can be passwords.
+        for (auto word = tool; !topic && variables.empty() && word != words.end(); ++word)
+            if (word != tool &&
+                equals_one_of(word->starts_with("--") ? word->substr(0, word->find('=')) : word[-1],
+                              {"--topic", "--partitions", "--replication-factor"}))
+                for (std::string const& name :
+                     expand_variables(*word, VariableSyntax::compose, read.lookup).unresolved)
+                    variables = " (the variable " + name + " is not set)";
+        if (!topic)
+            incomplete = true;
+        else if (created.insert(topic->name).second)
+            read.facts.topics.push_back(*topic);
+    }
+    if (!incomplete && created.empty())
+        return false;
+    command.require_agreement();
+    if (incomplete)
+        read.difference(command,
+                        "it changes topics or settings, but only literal `kafka-topics --create` "
+                        "commands are imported; add the output of `kafka-topics --describe`" +
+                            variables);
+    read.use(command);
+    return true;
+}
+
+void read_topic_variable(YamlNode const& environment, FieldReader const& read)
+{
+    YamlNode const& list = environment["KAFKA_CREATE_TOPICS"];
+    YamlNode const& separator = environment["KAFKA_CREATE_TOPICS_SEPARATOR"];
+    read.use(separator);
+    for (std::string const& entry :
+         split_at_any(read.text(list), separator ? read.peek(separator).text : ",")) {
+        auto const parts = kafka::split(trim(entry), ':');
+        if (parts.size() < 3 || parts.size() > 4)
+            refuse(list.origin, "KAFKA_CREATE_TOPICS has an invalid entry",
+                   "write NAME:PARTITIONS:REPLICAS[:POLICY]");
+        TopicFacts topic{list.origin, std::string{parts[0]}};
+        topic.partition_count = {parse_int32(parts[1], list.origin, "the number of partitions", 1),
+                                 list.origin};
+        topic.replication_factor = {parse_int32(parts[2], list.origin, "the number of replicas", 1),
+                                    list.origin};
+        if (parts.size() == 4 && !parts[3].empty())
+            topic.settings.push_back({{std::string{parts[3]}, list.origin}, "cleanup.policy"});
+        read.facts.topics.push_back(std::move(topic));
+    }
+}
+
+}  // namespace odradek::importer

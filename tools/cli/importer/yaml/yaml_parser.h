@@ -1,0 +1,14 @@
+// Parses YAML and JSON with limits on size, nesting and aliases. The only user of yaml-cpp.
+#pragma once
+
+#include <vector>
+
+#include "tools/cli/importer/input/input_file.h"
+#include "tools/cli/importer/yaml/yaml_node.h"
+
+namespace odradek::importer {
+
+// Returns the nonempty documents. If a key repeats, the last value wins and the others get a note.
+std::vector<YamlNode> parse_yaml(InputFile const& file, Facts& facts);
+
+}  // namespace odradek::importer

@@ -1,0 +1,78 @@
+#include "tools/cli/importer/yaml/zones.h"
+
+#include <algorithm>
+#include <set>
+
+namespace odradek::importer {
+namespace {
+
+constexpr char const* spread_over_allowed_zones =
+    "the pods are spread evenly over the zones in which they may run";
+
+}  // namespace
+
+std::vector<std::string> ZonePlacement::required_zones(YamlNode const& pod) const
+{
+    std::set<std::string> zones;
+    auto const add = [&](std::string const& label, bool is_inclusion, YamlNode const& values) {
+        if (label_.empty() || label != label_ || !is_inclusion) {
+            if (label == label_ || label.ends_with("zone"))
+                read_.difference(values, "not imported: racks follow only the required values of "
+                                         "the node label that rack awareness uses");
+        } else if (values.kind == YamlNode::Kind::scalar) {
+            zones = {read_.text(values)};
+        } else {
+            for (YamlNode const& zone : values.items())
+                zones.insert(read_.text(zone));
+        }
+    };
+    YamlNode const& affinity =
+        pod.at("affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution");
+    for (YamlNode const& term : affinity["nodeSelectorTerms"].items())
+        for (YamlNode const& match : term["matchExpressions"].items())
+            add(match["key"].text, match["operator"].text == "In", match["values"]);
+    if (YamlNode const& preset = pod["nodeAffinityPreset"]; !pod["affinity"])
+        add(preset["key"].text, preset["type"].text == "hard", preset["values"]);
+    for (YamlNode const& selector : pod["nodeSelector"].children)
+        add(selector.key, true, selector);
+    return {zones.begin(), zones.end()};
+}
+
+void ZonePlacement::add_controller_zones(YamlNode const& pod)
+{
+    for (std::string const& zone : required_zones(pod))
+        if (std::ranges::count(quorum_zones_, zone) == 0)
+            quorum_zones_.push_back(zone);
+}
+
+void ZonePlacement::place_zookeeper(YamlNode const& pod)
+{
+    quorum_zones_ = required_zones(pod);
+    read_.facts.zookeeper_racks = {quorum_zones_, origin_, Precedence::assumed,
+                                   spread_over_allowed_zones};
+}
+
+void ZonePlacement::place(NodeFacts& node, std::int32_t id, std::string_view roles,
+                          YamlNode const& pod)
+{
+    std::vector<std::string> zones = required_zones(pod);
+    bool const is_broker = roles != "controller";
+    if (label_.empty() || (zones.empty() && !is_broker))
+        return;
+    char const* const reason =
+        zones.empty() ? "rack awareness is enabled, but the input does not name the zones"
+                      : spread_over_allowed_zones;
+    if (zones.empty() && label_ == "kubernetes.io/hostname") {
+        zones = {"host-" + std::to_string(id)};
+    } else if (zones.empty()) {
+        zones = quorum_zones_;
+        for (char const* placeholder : {"zone-a", "zone-b", "zone-c"})
+            if (zones.size() < 3 && std::ranges::count(zones, placeholder) == 0)
+                zones.emplace_back(placeholder);
+    }
+    std::size_t const index = is_broker ? brokers_++ : controllers_++;
+    node.settings.push_back(
+        {{zones[index % zones.size()], origin_, Precedence::assumed, reason}, "broker.rack"});
+}
+
+}  // namespace odradek::importer

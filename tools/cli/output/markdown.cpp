@@ -1,0 +1,37 @@
+#include "tools/cli/output/markdown.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::cli {
+
+std::string longer_than_any_in(std::string_view text, std::size_t least)
+{
+    std::size_t longest = 0;
+    std::size_t run = 0;
+    for (char const c : text) {
+        run = c == '`' ? run + 1 : 0;
+        longest = std::max(longest, run);
+    }
+    return std::string(std::max(least, longest + 1), '`');
+}
+
+std::string in_markdown(std::string const& name)
+{
+    constexpr std::string_view plain =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 .,=-/_+%";
+    if (name.find_first_not_of(plain) == std::string::npos)
+        return name;
+    std::string const ticks = longer_than_any_in(name, 1);
+    return fmt::format("{} {} {}", ticks, name, ticks);  // The spaces are not shown.
+}
+
+std::string markdown_cell(std::string words)
+{
+    for (std::size_t at = 0; (at = words.find('|', at)) != std::string::npos; at += 2)
+        words.insert(at, "\\");
+    return words;
+}
+
+}  // namespace odradek::cli

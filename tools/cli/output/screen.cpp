@@ -1,0 +1,78 @@
+#include "tools/cli/output/screen.h"
+
+#include <algorithm>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/paragraph.h"
+
+namespace odradek::cli {
+
+namespace {
+
+std::size_t screen_height(std::string const& text)
+{
+    return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+}
+
+std::string section_text(ScreenSection const& section)
+{
+    std::string text;
+    std::string labels;
+    std::size_t omitted = 0;
+    for (ScreenEntry const& entry : section.entries) {
+        if (!entry.omitted) {
+            text += entry.text;
+            continue;
+        }
+        ++omitted;
+        if (!entry.label.empty() &&
+            (labels + ",").find(" " + entry.label + ",") == std::string::npos)
+            labels += (labels.empty() ? ": " : ", ") + entry.label;
+    }
+    if (omitted != 0)
+        text += screen_lines(2, counted(omitted, "more " + section.noun) + " not shown" + labels);
+    return text.empty() ? text : text + "\n";
+}
+
+}  // namespace
+
+std::string fit_on_screen(std::vector<ScreenSection> sections, std::size_t height)
+{
+    // These can never fit. Omitting them first bounds the number of passes below.
+    for (ScreenSection& section : sections)
+        for (std::size_t i = height; i < section.entries.size(); ++i)
+            section.entries[i].omitted = !section.entries[i].essential;
+    while (true) {
+        std::string text;
+        ScreenEntry* next = nullptr;
+        std::size_t longest = 0;
+        for (ScreenSection& section : sections) {
+            std::string const lines = section_text(section);
+            text += lines;
+            std::size_t const length = screen_height(lines);
+            for (ScreenEntry& entry : section.entries)
+                if (!entry.essential && !entry.omitted && length >= longest) {
+                    next = &entry;
+                    longest = length;
+                }
+        }
+        if (next == nullptr || screen_height(text) <= height)
+            return text;
+        next->omitted = true;
+    }
+}
+
+std::string screen_lines(std::size_t indent, std::string const& text, std::size_t max_lines)
+{
+    std::string lines(indent, ' ');
+    flow(lines, indent + 2, indent + 2, sim::one_line(text));
+    if (screen_height(lines) <= max_lines)
+        return lines;
+    std::size_t end = 0;
+    for (std::size_t i = 0; i < max_lines; ++i)
+        end = lines.find('\n', end) + 1;
+    return lines.substr(0, lines.rfind(' ', end - 4)) + " ...\n";
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,388 @@
+#include "tools/cli/output/table.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "model/base/config/values.h"
+#include "sim/trace/one_line.h"
+#include "tools/cli/output/csv_line.h"
+#include "tools/cli/output/markdown.h"
+#include "tools/cli/output/paragraph.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+using Is = TableColumn::Is;
+using Better = TableColumn::Better;
+
+std::int64_t const* number_of(TableCell const& cell) { return std::get_if<std::int64_t>(&cell); }
+
+// In what the values of a column are shown.
+struct Scale {
+    std::string unit{};
+    std::int64_t one{1};
+    int decimals{0};
+
+    std::string show(std::int64_t value) const
+    {
+        double const shown = static_cast<double>(value) / static_cast<double>(one);
+        std::string const text = fmt::format("{:.{}f}", shown, decimals);
+        bool const is_zero = text.find_first_not_of("-0.") == std::string::npos;
+        return value > 0 && is_zero ? "<" + text.substr(0, text.size() - 1) + "1" : text;
+    }
+};
+
+// The unit of the largest value, and as many decimals as the smallest needs.
+Scale scale_of(Table const& table, std::size_t column)
+{
+    Is const is = table.columns[column].is;
+    if (is != Is::time && is != Is::bytes)
+        return {};
+    std::int64_t most = 0;
+    std::int64_t least = std::numeric_limits<std::int64_t>::max();
+    for (TableRow const& row : table.rows)
+        if (std::int64_t const* value = number_of(row.cells[column]); value != nullptr) {
+            most = std::max(most, *value);
+            if (*value > 0)
+                least = std::min(least, *value);
+        }
+    if (is == Is::bytes)
+        return most >= 1 << 30   ? Scale{"GiB", 1 << 30, 1}
+               : most >= 1 << 20 ? Scale{"MiB", 1 << 20, 1}
+                                 : Scale{"KiB", 1 << 10, 1};
+    constexpr std::int64_t s = 1'000'000'000;
+    constexpr std::int64_t ms = 1'000'000;
+    std::int64_t const one = most >= s || most == 0 ? s : ms;
+    int const decimals = most == 0            ? 0
+                         : least >= one * 100 ? 0
+                         : least >= one       ? 1
+                         : least >= one / 10  ? 2
+                                              : 3;
+    return {one == s ? "s" : "ms", one, decimals};
+}
+
+std::string cell_text(TableCell const& cell, Scale const& scale)
+{
+    if (auto const* text = std::get_if<std::string>(&cell))
+        return sim::one_line(*text);
+    std::int64_t const* const value = number_of(cell);
+    return value != nullptr ? scale.show(*value) : "-";
+}
+
+enum class Mark : std::uint8_t { none, best, worst };
+
+// Where most rows have the same, or all are within a twentieth, none of them stands out.
+Mark mark_of(Table const& table, std::size_t row, std::size_t column)
+{
+    Better const better = table.columns[column].better;
+    std::int64_t const* const mine = number_of(table.rows[row].cells[column]);
+    if (better == Better::neither || mine == nullptr)
+        return Mark::none;
+    std::size_t rows = 0;
+    std::size_t equal = 0;
+    std::int64_t least = *mine;
+    std::int64_t most = *mine;
+    for (TableRow const& other : table.rows) {
+        std::int64_t const* const value = number_of(other.cells[column]);
+        if (other.group != table.rows[row].group || value == nullptr)
+            continue;
+        ++rows;
+        equal += *value == *mine ? 1 : 0;
+        least = std::min(least, *value);
+        most = std::max(most, *value);
+    }
+    if (equal * 2 > rows || most - least <= most / 20 || (*mine != least && *mine != most))
+        return Mark::none;
+    return (*mine == least) == (better == Better::less) ? Mark::best : Mark::worst;
+}
+
+// What is the same in every row says nothing for a decision.
+bool is_constant(Table const& table, std::size_t column)
+{
+    return table.compares_rows && table.rows.size() > 1 && table.columns[column].is != Is::text &&
+           std::all_of(table.rows.begin(), table.rows.end(), [&](TableRow const& row) {
+               return row.cells[column] == table.rows.front().cells[column];
+           });
+}
+
+// Nor does what none of them has.
+bool is_empty(Table const& table, std::size_t column)
+{
+    return std::all_of(table.rows.begin(), table.rows.end(), [&](TableRow const& row) {
+        return std::holds_alternative<std::monostate>(row.cells[column]);
+    });
+}
+
+// ---- Text
+
+// Characters, not bytes.
+std::size_t characters_in(std::string_view text)
+{
+    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) {
+        return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
+    }));
+}
+
+std::string padding(std::size_t width, std::string_view text)
+{
+    std::size_t const length = characters_in(text);
+    return std::string(width > length ? width - length : 0, ' ');
+}
+
+// In lines of at most `width`, broken where a word or a part of a name ends, if it can be.
+std::vector<std::string> in_lines_of(std::string_view text, std::size_t width)
+{
+    std::vector<std::string> lines;
+    while (characters_in(text) > width) {
+        std::size_t end = 0;   // Of the line, in bytes.
+        std::size_t good = 0;  // Where it had better end.
+        for (std::size_t length = 0; length < width; ++length) {
+            ++end;
+            while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U)
+                ++end;
+            if (std::string_view{" ,.="}.find(text[end - 1]) != std::string_view::npos)
+                good = end;
+        }
+        if (good != 0)
+            end = good;
+        std::string_view const line = text.substr(0, end);
+        lines.emplace_back(line.substr(0, line.find_last_not_of(' ') + 1));
+        text.remove_prefix(end);
+    }
+    lines.emplace_back(text);
+    return lines;
+}
+
+// A column as it is printed: its title over several lines, and a text for each row.
+struct Printed {
+    bool to_the_left{false};
+    std::size_t width{0};
+    std::vector<std::vector<std::string>> cells;  // The title's, then by row.
+};
+
+constexpr std::size_t widest_text = 34;
+
+// Marks stand in a column of their own, behind numbers.
+std::vector<std::string> title_of_numbers(std::string_view name, std::string const& unit)
+{
+    std::vector<std::string> title;
+    for (std::string_view const word : kafka::split(name, ' '))
+        title.push_back(fmt::format("{} ", word));
+    if (!unit.empty())
+        title.push_back(unit + " ");
+    return title;
+}
+
+Printed printed(Table const& table, std::size_t column, std::size_t widest)
+{
+    TableColumn const& is = table.columns[column];
+    Scale const scale = scale_of(table, column);
+    Printed result;
+    result.to_the_left = is.is == Is::text;
+    std::size_t longest = 0;
+    for (std::string_view const word : kafka::split(is.name, ' '))
+        longest = std::max(longest, characters_in(word));
+    for (TableRow const& row : table.rows)
+        longest = std::max(longest, characters_in(cell_text(row.cells[column], scale)));
+    result.cells.push_back(result.to_the_left ? in_lines_of(is.name, std::min(longest, widest))
+                                              : title_of_numbers(is.name, scale.unit));
+    for (std::size_t row = 0; row < table.rows.size(); ++row) {
+        std::string text = cell_text(table.rows[row].cells[column], scale);
+        if (result.to_the_left) {
+            result.cells.push_back(in_lines_of(text, widest));
+            continue;
+        }
+        Mark const mark = mark_of(table, row, column);
+        result.cells.push_back({text + (mark == Mark::best    ? "+"
+                                        : mark == Mark::worst ? "-"
+                                                              : " ")});
+    }
+    for (std::vector<std::string> const& lines : result.cells)
+        for (std::string const& line : lines)
+            result.width = std::max(result.width, characters_in(line));
+    result.width += result.to_the_left ? 1 : 0;
+    return result;
+}
+
+// Titles stand above their column's last line, texts begin at their first.
+void print_row(std::string& text, std::vector<Printed const*> const& columns, std::size_t row)
+{
+    std::size_t height = 0;
+    for (Printed const* column : columns)
+        height = std::max(height, column->cells[row].size());
+    for (std::size_t line = 0; line < height; ++line) {
+        std::string whole = " ";
+        for (Printed const* column : columns) {
+            std::vector<std::string> const& lines = column->cells[row];
+            std::size_t const skipped = row == 0 ? height - lines.size() : 0;
+            bool const has = line >= skipped && line - skipped < lines.size();
+            std::string const cell = has ? lines[line - skipped] : std::string{};
+            std::string const pad = padding(column->width, cell);
+            whole += " " + (column->to_the_left ? cell + pad : pad + cell);
+        }
+        text += whole.substr(0, whole.find_last_not_of(' ') + 1) + "\n";
+    }
+}
+
+}  // namespace
+
+std::string table_text(Table const& table)
+{
+    if (table.rows.empty())
+        return {};
+    std::string text = table.title.empty() ? std::string{} : paragraph("  ", 2, table.title);
+    std::vector<Printed> columns(1);
+    std::string same;
+    std::size_t others = 3;
+    for (std::size_t i = 1; i < table.columns.size(); ++i) {
+        if (is_empty(table, i))
+            continue;
+        if (!is_constant(table, i)) {
+            columns.push_back(printed(table, i, widest_text));
+            others += columns.back().width + 1;
+            continue;
+        }
+        Scale const scale = scale_of(table, i);
+        same += fmt::format("{}{} {}{}{}", same.empty() ? "" : ", ", table.columns[i].name,
+                            cell_text(table.rows.front().cells[i], scale),
+                            scale.unit.empty() ? "" : " ", scale.unit);
+    }
+    // Names take less room where all of it fits then.
+    constexpr std::size_t narrowest_text = 18;
+    columns.front() =
+        printed(table, 0,
+                others + narrowest_text <= page_width ? std::min(widest_text, page_width - others)
+                                                      : widest_text);
+    bool const has_marks = std::any_of(columns.begin(), columns.end(), [](Printed const& column) {
+        return !column.to_the_left &&
+               std::any_of(column.cells.begin() + 1, column.cells.end(),
+                           [](auto const& cell) { return cell.front().back() != ' '; });
+    });
+    // The first column begins each block.
+    for (std::size_t next = 1; next == 1 || next < columns.size();) {
+        std::vector<Printed const*> block{&columns.front()};
+        std::size_t width = 2 + columns.front().width;
+        for (; next < columns.size() &&
+               (block.size() == 1 || width + 1 + columns[next].width <= page_width + 1);
+             ++next) {
+            width += 1 + columns[next].width;
+            block.push_back(&columns[next]);
+        }
+        for (std::size_t row = 0; row <= table.rows.size(); ++row)
+            print_row(text, block, row);
+        if (next >= columns.size())
+            break;
+        text += "\n";
+    }
+    if (!same.empty())
+        text += paragraph("  same in all rows:", 4, same);
+    if (has_marks)
+        text += "  + marks the best value in a column, - the worst\n";
+    return text + "\n";
+}
+
+std::string table_markdown(Table const& table)
+{
+    if (table.rows.empty())
+        return {};
+    std::string titles = "|";
+    std::string rules = "|";
+    std::vector<Scale> scales;
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+        scales.push_back(scale_of(table, i));
+        titles += fmt::format(" {}{} |", table.columns[i].name,
+                              scales[i].unit.empty() ? "" : ", " + scales[i].unit);
+        rules += table.columns[i].is == Is::text ? "---|" : "---:|";
+    }
+    std::string text = titles + "\n" + rules + "\n";
+    for (std::size_t row = 0; row < table.rows.size(); ++row) {
+        text += "|";
+        for (std::size_t i = 0; i < table.columns.size(); ++i) {
+            std::string cell = cell_text(table.rows[row].cells[i], scales[i]);
+            if (table.columns[i].is == Is::text)
+                cell = markdown_cell(in_markdown(cell));
+            Mark const mark = mark_of(table, row, i);
+            text += mark == Mark::best    ? fmt::format(" **{}** |", cell)
+                    : mark == Mark::worst ? fmt::format(" {} (worst) |", cell)
+                                          : fmt::format(" {} |", cell);
+        }
+        text += "\n";
+    }
+    return text;
+}
+
+std::string table_csv(Table const& table)
+{
+    std::string text;
+    for (TableColumn const& column : table.columns)
+        text += fmt::format("{}{}{}", text.empty() ? "" : ",", column.key,
+                            column.is == Is::time ? "Us" : "");
+    text += "\n";
+    for (TableRow const& row : table.rows) {
+        for (std::size_t i = 0; i < table.columns.size(); ++i) {
+            text += i == 0 ? "" : ",";
+            if (auto const* words = std::get_if<std::string>(&row.cells[i]))
+                text += csv_cell(*words);
+            else if (std::int64_t const* value = number_of(row.cells[i]))
+                text += std::to_string(table.columns[i].is == Is::time ? *value / 1000 : *value);
+        }
+        text += "\n";
+    }
+    return text;
+}
+
+Json table_row_json(Table const& table, TableRow const& row)
+{
+    Json json = Json::object();
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+        TableColumn const& column = table.columns[i];
+        if (auto const* words = std::get_if<std::string>(&row.cells[i]))
+            json[column.key] = *words;
+        else if (std::int64_t const* value = number_of(row.cells[i]))
+            json[column.key + (column.is == Is::time ? "Us" : "")] =
+                column.is == Is::time ? *value / 1000 : *value;
+    }
+    return json;
+}
+
+Json table_json(Table const& table)
+{
+    Json json{{"title", table.title}, {"columns", Json::array()}, {"rows", Json::array()}};
+    std::vector<Scale> scales;
+    constexpr std::array better{"", "less", "more"};
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+        scales.push_back(scale_of(table, i));
+        json["columns"].push_back(
+            {{"name", table.columns[i].name},
+             {"unit", scales[i].unit},
+             {"better", better[static_cast<std::size_t>(table.columns[i].better)]}});
+    }
+    for (TableRow const& row : table.rows) {
+        Json cells = Json::array();
+        for (std::size_t i = 0; i < table.columns.size(); ++i) {
+            if (auto const* words = std::get_if<std::string>(&row.cells[i]))
+                cells.push_back(*words);
+            else if (std::int64_t const* value = number_of(row.cells[i]); value == nullptr)
+                cells.push_back(nullptr);
+            else if (scales[i].one == 1)
+                cells.push_back(*value);
+            else
+                cells.push_back(static_cast<double>(*value) / static_cast<double>(scales[i].one));
+        }
+        Json one{{"cells", std::move(cells)}};
+        if (row.run)
+            one["run"] = *row.run;
+        json["rows"].push_back(std::move(one));
+    }
+    return json;
+}
+
+}  // namespace odradek::cli

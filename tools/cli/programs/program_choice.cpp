@@ -1,0 +1,180 @@
+#include "tools/cli/programs/program_choice.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <map>
+#include <variant>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/json_text.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/folders/folder.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr char const* saved_programs_schema = "odradek/programs/1";
+
+// Completes the choice from programs.json. Returns true if it took anything that can run code.
+bool add_saved_programs(ProgramChoice& choice, std::string const& folder)
+{
+    std::string const file = (std::filesystem::path(folder) / program_settings_file).string();
+    ProgramArguments& arguments = choice.arguments;
+    try {
+        auto const json = nlohmann::ordered_json::parse(read_file(file));
+        if (json.at("schema") != saved_programs_schema)
+            throw io_error(file, "has a format that this build cannot read");
+        arguments.real_time = arguments.real_time || json.at("realTime").get<bool>();
+        if (arguments.spin_limit.empty())
+            json.at("spinLimit").get_to(arguments.spin_limit);
+        ProgramArguments const trusted = arguments;
+        if (arguments.command.empty()) {
+            json.at("command").get_to(arguments.command);
+            json.at("directory").get_to(choice.settings.directory);
+        }
+        if (arguments.check.empty())
+            json.at("check").get_to(arguments.check);
+        auto saved = json.at("env").get<std::vector<std::string>>();
+        for (std::string const& given : trusted.environment)
+            std::erase_if(saved, [&](std::string const& variable) {
+                return variable.substr(0, variable.find('=')) == given.substr(0, given.find('='));
+            });
+        arguments.environment.insert(arguments.environment.begin(), saved.begin(), saved.end());
+        return trusted.command.empty() || arguments != trusted;
+    } catch (nlohmann::ordered_json::exception const& error) {
+        throw UserError{ExitCode::io, file, fmt::format("cannot be parsed: {}", error.what()),
+                        "run `odradek test` again"};
+    }
+}
+
+// The command line names the only program, or those without a command. Returns true if a command
+// or variable from the scenario is used.
+bool add_workload_commands(ProgramChoice& choice, kafka::Scenario const& scenario)
+{
+    auto& commands = choice.settings.commands;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const program = std::get_if<kafka::ExternalWorkload>(&workload.is))
+            commands[workload.name] = {program->command, program->environment};
+    std::vector<std::string> const& given = choice.arguments.command;
+    bool uses_given = false;
+    bool uses_scenario = false;
+    for (auto& [name, command] : commands) {
+        if (given.empty() && command.arguments.empty())
+            throw usage_error(fmt::format("the program \"{}\" has no command", name),
+                              "name it at the end, as in `-- python3 billing.py`");
+        bool const takes_given =
+            !given.empty() && (command.arguments.empty() || commands.size() == 1);
+        if (takes_given)
+            command.arguments = given;
+        uses_given = uses_given || takes_given;
+        uses_scenario = uses_scenario || !takes_given || !command.environment.empty();
+    }
+    if (!given.empty() && !uses_given)
+        throw usage_error("each program in the scenario already has a command",
+                          "omit `-- COMMAND`, or remove the \"command\" that it should replace");
+    return uses_scenario;
+}
+
+// Called before --env is resolved, so that no value from our environment is printed.
+[[noreturn]] void refuse_programs_of_file(ProgramChoice const& choice)
+{
+    std::string text;
+    for (auto const& [workload, command] : choice.settings.commands) {
+        std::string line;
+        for (auto const& [name, value] : command.environment)
+            line += fmt::format(" {}={}", shell_word(name), shell_word(value));
+        line += shell_arguments(command.arguments);
+        text += fmt::format("{}`{}`", text.empty() ? "" : " and ", line.substr(1));
+    }
+    if (!choice.arguments.check.empty())
+        text += fmt::format(" and `sh -c {}`", shell_word(choice.arguments.check));
+    if (!choice.arguments.environment.empty())
+        text += " with the variables" + shell_arguments(choice.arguments.environment);
+    throw usage_error(fmt::format("commands and environment variables from a file need your "
+                                  "permission: this would run {} in {}",
+                                  text, shell_word(choice.settings.directory)),
+                      "if you trust the file, add --allow-programs");
+}
+
+std::map<std::string, std::string> read_env_options(std::vector<std::string> const& variables)
+{
+    std::map<std::string, std::string> environment;
+    for (std::string const& variable : variables) {
+        std::size_t const equals = variable.find('=');
+        std::string const name = variable.substr(0, equals);
+        if (name.empty())
+            throw usage_error("--env: the variable has no name", "use NAME or NAME=VALUE");
+        if (equals != std::string::npos)
+            environment[name] = variable.substr(equals + 1);
+        else if (char const* const value = std::getenv(name.c_str()))
+            environment[name] = value;
+        else
+            throw usage_error(fmt::format("--env: {} is not set", name),
+                              fmt::format("export it, or use --env {}=VALUE", name));
+    }
+    return environment;
+}
+
+}  // namespace
+
+bool has_virtual_time()
+{
+#if defined(ODRADEK_VIRTUAL_TIME) && ODRADEK_VIRTUAL_TIME
+    return true;
+#else
+    return false;
+#endif
+}
+
+ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario const& scenario,
+                              std::string const& folder)
+{
+    ProgramChoice choice{given, {}};
+    auto& [arguments, settings] = choice;
+    settings.directory = std::filesystem::current_path().string();
+    bool const uses_folder = !folder.empty() && add_saved_programs(choice, folder);
+    bool const uses_scenario = add_workload_commands(choice, scenario);
+    if ((uses_folder || uses_scenario) && !given.allow_programs)
+        refuse_programs_of_file(choice);
+    arguments.allow_programs = uses_scenario;
+    auto const environment = read_env_options(arguments.environment);
+    for (auto& [workload, command] : settings.commands)
+        for (auto const& [name, value] : environment)
+            command.environment[name] = value;
+    if (!arguments.check.empty())
+        settings.check = ProgramSettings::Command{{"/bin/sh", "-c", arguments.check}, environment};
+    settings.real_time = arguments.real_time = arguments.real_time || !has_virtual_time();
+    if (!arguments.spin_limit.empty())
+        settings.spin_limit = read_time("--spin-limit", arguments.spin_limit) - sim::Instant{};
+    if (settings.spin_limit.ms() < 1)
+        throw usage_error("--spin-limit must be at least 1ms");
+    return choice;
+}
+
+void save_programs(ProgramChoice const& choice, std::string const& folder)
+{
+    write_file((std::filesystem::path(folder) / program_settings_file).string(),
+               dump({{"schema", saved_programs_schema},
+                     {"command", choice.arguments.command},
+                     {"env", choice.arguments.environment},
+                     {"check", choice.arguments.check},
+                     {"directory", choice.settings.directory},
+                     {"realTime", choice.arguments.real_time},
+                     {"spinLimit", choice.arguments.spin_limit}}));
+}
+
+std::string test_command(ProgramChoice const& choice, std::string const& file, std::uint64_t seed)
+{
+    bool const is_here = std::filesystem::current_path() == choice.settings.directory;
+    return fmt::format("{}odradek test {} --seed {}{}",
+                       is_here ? "" : "cd " + shell_word(choice.settings.directory) + " && ",
+                       shell_word(is_here ? file : std::filesystem::absolute(file).string()), seed,
+                       program_options_text(choice.arguments));
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,31 @@
+// Decides which programs may start. Scenarios and run folders are data: their commands, variables
+// and directories are used only with --allow-programs.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "tools/cli/programs/program_run.h"
+#include "tools/cli/runner/options/program_options.h"
+
+namespace odradek::cli {
+
+struct ProgramChoice {
+    ProgramArguments arguments;  // Those given, completed from the run folder.
+    ProgramSettings settings;
+};
+
+bool has_virtual_time();  // In this build.
+
+// `folder` is a run folder of `odradek test`, or empty; options override its programs.json. Throws
+// a UserError that shows the commands if they need --allow-programs.
+ProgramChoice choose_programs(ProgramArguments const& given, kafka::Scenario const& scenario,
+                              std::string const& folder);
+
+// Writes programs.json. It has the name of an `--env NAME`, but not its value.
+void save_programs(ProgramChoice const& choice, std::string const& folder);
+
+// "odradek test FILE --seed 7 -- python3 billing.py", with a `cd` if the programs need one.
+std::string test_command(ProgramChoice const& choice, std::string const& file, std::uint64_t seed);
+
+}  // namespace odradek::cli

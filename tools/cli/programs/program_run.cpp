@@ -1,0 +1,127 @@
+#include "tools/cli/programs/program_run.h"
+
+#include <ctime>
+#include <utility>
+
+#include <sys/resource.h>
+
+#include "model/base/text/datetime.h"
+#include "model/serving/gateway/gateway.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/programs/run/check_command.h"
+#include "tools/cli/programs/run/program_driver.h"
+#include "tools/cli/programs/run/scratch_directory.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// The children's share is per process, so it is too high while other threads run programs.
+std::int64_t thread_and_children_cpu_us()
+{
+    timespec own{};
+    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &own);
+    rusage children{};
+    ::getrusage(RUSAGE_CHILDREN, &children);
+    return std::int64_t{own.tv_sec + children.ru_utime.tv_sec + children.ru_stime.tv_sec} *
+               1'000'000 +
+           own.tv_nsec / 1000 + children.ru_utime.tv_usec + children.ru_stime.tv_usec;
+}
+
+RunRequest with_driver_setup(RunRequest request, ProgramDriver& driver)
+{
+    kafka::ExternalSetup setup;
+    setup.start_date = kafka::run_begins;
+    setup.advertised_host = program_broker_host;
+    setup.make_gateway = kafka::wire::make_gateway;
+    kafka::Cluster rehearsal(with_external_setup(*request.scenario, setup), request.seed);
+    driver.prepare(rehearsal, setup);
+    request.scenario = with_external_setup(*request.scenario, std::move(setup));
+    return request;
+}
+
+class ProgramRunner {
+public:
+    ProgramRunner(RunRequest const& request, ProgramSettings const& settings,
+                  std::string const& folder, Watch& watch)
+        : settings_(settings),
+          watch_(watch),
+          folder_(folder.empty() ? scratch_.path() : folder),
+          log_directory_(create_empty_directory(folder_ + "/programs")),
+          launches_(settings, request.seed, scratch_.path() + "/private"),
+          driver_(settings.real_time
+                      ? make_real_time_driver(watch)
+                      : make_virtual_time_driver(request.seed, settings.spin_limit, watch)),
+          request_(with_driver_setup(request, *driver_)),
+          // InputBudget limits its size, and run() reports a write error.
+          recorder_(folder_, request_.scenario, UINT64_MAX, [](std::string const&) {}),
+          cluster_(request_, recorder_, log_directory_, watch)
+    {
+    }
+
+    void run(ProgramRun& result)
+    {
+        RunRecord& record = result.record;
+        try {
+            keep_failure(record, [&] { run_to_verdict(record); });
+        } catch (UserError const&) {
+            cluster_.close_logs();
+            save_data();
+            throw;
+        }
+        if (record.outcome == Outcome::broken)  // So that a replay gets as far as the error.
+            recorder_.append({.kind = kafka::ExternalInput::Kind::settle, .time = cluster_.now()});
+        recorder_.flush();
+        if (record.outcome != Outcome::interrupted)
+            result.recorded = recorder_.replay(cluster_.now());
+        for (std::string const& failure : {recorder_.write_error(), save_data()})
+            if (record.storage_failure.empty())
+                record.storage_failure = failure;
+    }
+
+private:
+    void run_to_verdict(RunRecord& record)
+    {
+        driver_->run(cluster_, launches_);
+        cluster_.close_logs();
+        std::optional<kafka::ExternalInput> check_result;
+        if (settings_.check && cluster_.have_programs_finished())
+            check_result = run_check_command(launches_.check(*settings_.check, log_directory_),
+                                             log_directory_ + "/check.log", watch_.interrupted);
+        cluster_.finish(std::move(check_result), record);
+    }
+
+    std::string save_data() const
+    {
+        if (folder_ == scratch_.path())
+            return {};
+        return copy_program_files(launches_.data_directory(), log_directory_ + "/data");
+    }
+
+    ProgramSettings const& settings_;
+    Watch& watch_;
+    ScratchDirectory scratch_;
+    std::string folder_;
+    std::string log_directory_;
+    LaunchBuilder launches_;
+    std::unique_ptr<ProgramDriver> driver_;
+    RunRequest request_;
+    InputRecorder recorder_;
+    ProgramCluster cluster_;
+};
+
+}  // namespace
+
+ProgramRun run_programs(RunRequest const& request, ProgramSettings const& settings,
+                        std::string const& folder, Watch& watch)
+{
+    std::int64_t const cpu_before_us = thread_and_children_cpu_us();
+    ProgramRun result;
+    result.record.seed = result.record.result.seed = request.seed;
+    keep_failure(result.record,
+                 [&] { ProgramRunner(request, settings, folder, watch).run(result); });
+    result.record.cpu_us = thread_and_children_cpu_us() - cpu_before_us;
+    return result;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,42 @@
+// One seed of a scenario with the user's programs. This is the only way in which they are started.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+// From the command line, or from a file if the command line allows that.
+struct ProgramSettings {
+    struct Command {
+        std::vector<std::string> arguments;  // Placeholders are not substituted yet.
+        std::map<std::string, std::string> environment;
+    };
+
+    std::map<std::string, Command> commands;  // By workload; every program workload has one.
+    std::optional<Command> check;
+    std::string directory;  // The working directory, absolute.
+    bool real_time{false};
+    sim::Duration spin_limit{10'000'000'000};
+};
+
+struct ProgramRun {
+    RunRecord record;  // `cpu_us` includes the programs.
+    // Replays the run without the programs, in any Cluster. It outlives the folder. Null if the run
+    // was interrupted, or the recording is incomplete.
+    std::shared_ptr<kafka::Scenario const> recorded;
+};
+
+// Writes the recording and programs/ (output and data files) to `folder`, which must exist; if it
+// is empty, to a temporary one. The scenario's ExternalSetup is replaced. Several threads may call
+// it at once. Throws a UserError if a program cannot be started or cannot run in virtual time.
+ProgramRun run_programs(RunRequest const& request, ProgramSettings const& settings,
+                        std::string const& folder, Watch& watch);
+
+}  // namespace odradek::cli

@@ -1,0 +1,43 @@
+// A program that runs in real time. It and its descendants end with this object or this process.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+
+#include <sys/types.h>
+
+#include "sim/storage/posix_directory.h"
+#include "tools/cli/host/supervisor/supervisor.h"
+#include "tools/cli/programs/run/output_stream.h"
+
+namespace odradek::cli {
+
+class GuardedProcess {
+public:
+    // Its stdin is empty. Throws a UserError (74) if it cannot be started.
+    explicit GuardedProcess(supervisor::Launch launch);
+    ~GuardedProcess() { kill(); }
+    GuardedProcess(GuardedProcess const&) = delete;
+    GuardedProcess& operator=(GuardedProcess const&) = delete;
+
+    // SIGTERM goes to the first process, SIGSTOP and SIGCONT to its process group.
+    void signal(int number);
+    void kill();  // Waits for all its processes. Their output remains readable.
+
+    // These two do not block.
+    std::string read(OutputStream stream);
+    std::optional<int> exit_status();  // The exit code, or the negated number of a signal.
+
+    void wait_for_output_or_exit(int timeout_ms);
+
+private:
+    int receive_reply();
+
+    pid_t guardian_{-1};
+    sim::Descriptor control_;
+    std::array<sim::Descriptor, 2> outputs_;  // By OutputStream.
+    std::optional<int> status_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,224 @@
+#include "tools/cli/programs/run/program_cluster.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+#include "tools/cli/serving/transport/addresses.h"
+
+namespace odradek::cli {
+
+using kafka::ExternalInput;
+using kafka::ExternalOutput;
+
+static ProgramInstances list_program_instances(kafka::Cluster const& cluster)
+{
+    kafka::Situation const layout = cluster.situation();
+    kafka::ExternalSetup const& setup = *cluster.scenario().external;
+    ProgramInstances instances;
+    std::map<std::string, int> counts;
+    for (auto const& [client, ports] : setup.ports) {
+        kafka::Workload const& workload = layout.workload(layout.roster.plans()[client]);
+        if (!std::get<kafka::ExternalWorkload>(workload.is).is_program)
+            continue;
+        std::string servers;
+        for (auto const& [broker, port] : ports)
+            servers += (servers.empty() ? "" : ",") + host_and_port(setup.advertised_host, port);
+        instances[client] = {workload.name, counts[workload.name]++, servers};
+    }
+    return instances;
+}
+
+ProgramCluster::ProgramCluster(RunRequest const& request, InputRecorder& recorder,
+                               std::string const& log_directory, Watch& watch)
+    : RecordedCluster(request.scenario, request.seed, request.storage, recorder),
+      request_(request),
+      watch_(watch),
+      instances_(list_program_instances(cluster_)),
+      budget_(request.scenario->expect)
+{
+    for (auto const& [client, program] : instances_)
+        logs_.emplace(client, log_directory + "/" + program.file_name() + ".log");
+    attach_listeners(cluster_, request);
+}
+
+bool ProgramCluster::advance(sim::Instant time)
+{
+    sim::Instant const until = request_.until.value_or(sim::Instant::never());
+    sim::Instant limit =
+        is_running() && commands_.empty() ? std::max(std::min(time, until), now()) : now();
+    while (!must_stop() && cluster_.next_event_time() <= limit) {
+        cluster_.step();
+        review_progress();
+        if (collect_outputs() || state_ != State::running)
+            limit = now();
+    }
+    if (!must_stop() && now() < limit)
+        cluster_.run_until(limit);
+    if (now() >= until)
+        state_ = State::stopped;
+    return now() >= time;
+}
+
+bool ProgramCluster::collect_outputs()
+{
+    using Kind = ExternalOutput::Kind;
+    std::vector<ExternalOutput> outputs = cluster_.gateway().take_outputs();
+    for (ExternalOutput& output : outputs) {
+        if (output.kind == Kind::frame || output.kind == Kind::closed)
+            outputs_.push_back(std::move(output));
+        else if (output.kind == Kind::rejected)
+            log_rejection(output.connection, output.bytes);
+        else if (output.kind != Kind::programs_finished)
+            commands_.push_back(std::move(output));
+        else if (state_ != State::stopped)
+            state_ = State::finished;
+    }
+    return !outputs.empty();
+}
+
+// Its timing depends only on the run, so a run that it ends is still deterministic.
+void ProgramCluster::review_progress()
+{
+    constexpr std::uint64_t event_interval = 1024;
+    constexpr std::uint64_t byte_interval = 1 << 20;
+    constexpr sim::Duration time_interval{500'000'000};
+    std::uint64_t const events = cluster_.engine().events_handled();
+    if (state_ != State::running ||
+        (events - reviewed_events_ < event_interval && now() - reviewed_time_ < time_interval &&
+         recorder_.bytes() - reviewed_bytes_ < byte_interval))
+        return;
+    watch_.events += events - std::exchange(reviewed_events_, events);
+    watch_.virtual_ns += (now() - std::exchange(reviewed_time_, now())).ns;
+    reviewed_bytes_ = recorder_.bytes();
+    for (kafka::check::Violation const& violation : cluster_.gateway().pending_violations())
+        budget_.on_violation(violation.name);
+    if (has_violated_any(cluster_, request_.enough))
+        state_ = State::stopped;
+    else if (!budget_.exceeded(reviewed_bytes_).empty())
+        state_ = State::over_budget;
+    flush_files();
+}
+
+std::optional<ExternalOutput> ProgramCluster::take_command()
+{
+    using Kind = ExternalOutput::Kind;
+    static std::map<Kind, char const*> const notes{{Kind::start_program, "starting"},
+                                                   {Kind::stop_program, "sending SIGTERM"},
+                                                   {Kind::kill_program, "sending SIGKILL"},
+                                                   {Kind::pause_program, "pausing"},
+                                                   {Kind::resume_program, "resuming"}};
+    if (commands_.empty())
+        return std::nullopt;
+    ExternalOutput command = std::move(commands_.front());
+    commands_.pop_front();
+    logs_.at(command.client).note(now(), notes.at(command.kind));
+    return command;
+}
+
+std::vector<ExternalOutput> ProgramCluster::take_outputs()
+{
+    if (!commands_.empty())
+        return {};
+    return std::exchange(outputs_, {});
+}
+
+kafka::ConnectionId ProgramCluster::open(BrokerPort const& port)
+{
+    budget_.count_request();
+    client_of_connection_.push_back(port.client);  // IDs count from 1.
+    return RecordedCluster::open(port);
+}
+
+void ProgramCluster::send(kafka::ConnectionId connection, std::string frame)
+{
+    budget_.count_request();
+    RecordedCluster::send(connection, std::move(frame));
+}
+
+void ProgramCluster::log_rejection(kafka::ConnectionId connection, std::string const& problem)
+{
+    if (auto const log = logs_.find(client_of_connection_.at(connection - 1)); log != logs_.end())
+        log->second.note(now(), "a request was rejected: " + problem);
+}
+
+void ProgramCluster::submit_line(std::uint32_t client, OutputStream stream, std::string line)
+{
+    budget_.count_line(line);
+    submit({.kind = stream == OutputStream::standard_output ? ExternalInput::Kind::stdout_line
+                                                            : ExternalInput::Kind::stderr_line,
+            .client = client,
+            .bytes = std::move(line)});
+}
+
+void ProgramCluster::on_output(std::uint32_t client, OutputStream stream, std::string_view bytes)
+{
+    while (auto line = logs_.at(client).read_line(now(), stream, bytes))
+        submit_line(client, stream, std::move(*line));
+}
+
+// A signal can cut "billed 412" to "billed 4", so the rest of a line is then only logged.
+void ProgramCluster::on_exit(std::uint32_t client, int status)
+{
+    ProgramLog& log = logs_.at(client);
+    for (OutputStream const stream : output_streams)
+        if (auto line = log.end_stream(now(), stream); line && status >= 0)
+            submit_line(client, stream, std::move(*line));
+    log.note(now(), status >= 0 ? fmt::format("exited with code {}", status)
+                                : fmt::format("terminated by signal {}", -status));
+    // After a kill, the cluster would attribute this exit to the next incarnation.
+    if (std::none_of(commands_.begin(), commands_.end(), [&](ExternalOutput const& command) {
+            return command.client == client && command.kind == ExternalOutput::Kind::kill_program;
+        }))
+        submit({.kind = ExternalInput::Kind::program_exit, .client = client, .status = status});
+}
+
+void ProgramCluster::on_killed(std::uint32_t client)
+{
+    for (OutputStream const stream : output_streams)
+        logs_.at(client).end_stream(now(), stream);
+}
+
+void ProgramCluster::flush_files()
+{
+    recorder_.flush();
+    for (auto& [client, log] : logs_)
+        log.flush();
+}
+
+void ProgramCluster::close_logs()
+{
+    for (auto& [client, log] : logs_) {
+        on_killed(client);
+        if (state_ == State::over_budget)
+            log.note(now(), budget_.exceeded(reviewed_bytes_));
+    }
+    flush_files();
+}
+
+void ProgramCluster::finish(std::optional<ExternalInput> check_result, RunRecord& record)
+{
+    if (watch_.interrupted) {
+        record.result = cluster_.stop("interrupted");
+        record.outcome = Outcome::interrupted;
+        return;
+    }
+    if (check_result)
+        submit(std::move(*check_result));
+    ExternalInput const settle{
+        .kind = ExternalInput::Kind::settle,
+        .time = now(),
+        .bytes = state_ == State::over_budget ? budget_.exceeded(reviewed_bytes_) : ""};
+    recorder_.append(settle);
+    if (state_ == State::stopped)
+        return conclude_run(cluster_, request_, record);
+    cluster_.submit(settle);
+    watch_.events -= reviewed_events_;  // finish_run() counts from the start of the run.
+    watch_.virtual_ns -= reviewed_time_.ns;
+    finish_run(cluster_, request_, watch_, record);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,79 @@
+// The cluster of a run with programs. A driver advances it, reports the programs' activity to it,
+// and executes its commands.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/cli/programs/run/input_budget.h"
+#include "tools/cli/programs/run/program_instance.h"
+#include "tools/cli/programs/run/program_log.h"
+#include "tools/cli/runner/runs/one_run.h"
+#include "tools/cli/serving/cluster/recorded_cluster.h"
+
+namespace odradek::cli {
+
+class ProgramCluster final : public RecordedCluster {
+public:
+    // The request's scenario must have a complete ExternalSetup.
+    ProgramCluster(RunRequest const& request, InputRecorder& recorder,
+                   std::string const& log_directory, Watch& watch);
+
+    ProgramInstance const& instance(std::uint32_t client) const { return instances_.at(client); }
+    // Once this is false, the driver kills the remaining programs and returns.
+    bool is_running() const { return state_ == State::running && !must_stop(); }
+    bool have_programs_finished() const { return state_ == State::finished && !must_stop(); }
+
+    // Stops early at the time of a command or a new output, after all events of that time.
+    bool advance(sim::Instant time) override;
+    // The next start, stop, kill, pause or resumption of a program.
+    std::optional<kafka::ExternalOutput> take_command();
+    // Responses and closes. They are withheld until all commands are taken, so that a fault at a
+    // request hits the program before the response does.
+    std::vector<kafka::ExternalOutput> take_outputs() override;
+
+    kafka::ConnectionId open(BrokerPort const& port) override;
+    void send(kafka::ConnectionId connection, std::string frame) override;
+    void on_output(std::uint32_t client, OutputStream stream, std::string_view bytes);
+    void on_exit(std::uint32_t client, int status);
+    void on_killed(std::uint32_t client);
+    void log_rejection(kafka::ConnectionId connection, std::string const& problem);
+    void flush_files();
+    void close_logs();  // Call it when no program runs any more.
+
+    // Runs the settle phase, unless the request ends the run before it, and fills in the result.
+    void finish(std::optional<kafka::ExternalInput> check_result, RunRecord& record);
+
+private:
+    enum class State : std::uint8_t {
+        running,
+        finished,
+        over_budget,
+        stopped,  // By RunRequest::until or RunRequest::enough.
+    };
+
+    bool must_stop() const { return cluster_.over() || watch_.interrupted; }
+    bool collect_outputs();
+    void review_progress();
+    void submit_line(std::uint32_t client, OutputStream stream, std::string line);
+
+    RunRequest const& request_;
+    Watch& watch_;
+    ProgramInstances instances_;
+    std::map<std::uint32_t, ProgramLog> logs_;
+    std::vector<std::uint32_t> client_of_connection_;
+    std::deque<kafka::ExternalOutput> commands_;
+    std::vector<kafka::ExternalOutput> outputs_;
+    InputBudget budget_;
+    State state_{State::running};
+    std::uint64_t reviewed_events_{0};
+    std::uint64_t reviewed_bytes_{0};
+    sim::Instant reviewed_time_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,31 @@
+// A driver runs the programs and keeps the cluster in step with their clock.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "tools/cli/programs/run/launch_builder.h"
+#include "tools/cli/programs/run/program_cluster.h"
+
+namespace odradek::cli {
+
+inline constexpr char const* program_broker_host = "127.0.0.1";
+// The default of Kafka's socket.request.max.bytes.
+inline constexpr std::uint64_t max_program_frame_bytes = std::uint64_t{100} << 20;
+
+class ProgramDriver {
+public:
+    virtual ~ProgramDriver() = default;
+
+    // Sets the ports and the start date. `rehearsal` is a new cluster that the driver may run.
+    virtual void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) = 0;
+    // Runs while the cluster is_running(). No program is left afterwards, even if it throws.
+    virtual void run(ProgramCluster& cluster, LaunchBuilder& launches) = 0;
+};
+
+std::unique_ptr<ProgramDriver> make_real_time_driver(Watch const& watch);
+// Throws a UserError (64) if this build has no supervisor.
+std::unique_ptr<ProgramDriver>
+make_virtual_time_driver(std::uint64_t seed, sim::Duration spin_limit, Watch const& watch);
+
+}  // namespace odradek::cli

@@ -1,0 +1,24 @@
+// The instances of a scenario's program workloads.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "tools/cli/host/path_part.h"
+
+namespace odradek::cli {
+
+struct ProgramInstance {
+    std::string workload;
+    int number{0};
+    std::string bootstrap_servers;
+
+    std::string name() const { return workload + "[" + std::to_string(number) + "]"; }
+    std::string file_name() const { return path_part(workload) + "-" + std::to_string(number); }
+};
+
+// By index into Cluster::clients().
+using ProgramInstances = std::map<std::uint32_t, ProgramInstance>;
+
+}  // namespace odradek::cli

@@ -1,0 +1,40 @@
+// Splits the output of one instance into lines, and writes them to its log file with their times.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/time.h"
+#include "tools/cli/programs/run/output_stream.h"
+
+namespace odradek::cli {
+
+// Failures are UserErrors (74).
+class ProgramLog {
+public:
+    static constexpr std::size_t max_line_bytes = 64 << 10;  // A longer line is split.
+
+    explicit ProgramLog(std::string path);
+
+    // Consumes `bytes` up to the end of the next line, and logs it. Empty if it is incomplete.
+    std::optional<std::string> read_line(sim::Instant now, OutputStream stream,
+                                         std::string_view& bytes);
+    // Logs and returns the unterminated last line, if there is one.
+    std::optional<std::string> end_stream(sim::Instant now, OutputStream stream);
+    void note(sim::Instant now, std::string text);  // A message from Odradek.
+    void flush();
+
+private:
+    std::string take_line(sim::Instant now, OutputStream stream);
+    void write(sim::Instant now, std::string_view source, std::string text);
+
+    std::string path_;
+    std::ofstream file_;
+    std::array<std::string, 2> partial_;  // By OutputStream.
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,194 @@
+// Runs the programs as ordinary processes, which connect to free loopback ports.
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "tools/cli/programs/run/guarded_process.h"
+#include "tools/cli/programs/run/program_driver.h"
+#include "tools/cli/serving/transport/tcp_transport.h"
+
+namespace odradek::cli {
+
+namespace {
+
+class RealTimePrograms {
+public:
+    RealTimePrograms(ProgramCluster& cluster, LaunchBuilder& launches)
+        : cluster_(cluster), launches_(launches)
+    {
+    }
+
+    void read_output()
+    {
+        for (auto& [client, program] : running_)
+            read_output(client, program.process);
+    }
+
+    // The delay lets the transport read a program's last requests before its exit is reported.
+    void report_exits()
+    {
+        constexpr int delay_calls = 5;
+        for (auto entry = running_.begin(); entry != running_.end();) {
+            auto& [client, program] = *entry;
+            std::optional<int> const status = program.process.exit_status();
+            if (!status || ++program.calls_since_exit < delay_calls) {
+                ++entry;
+                continue;
+            }
+            read_output(client, program.process);
+            cluster_.on_exit(client, *status);
+            entry = running_.erase(entry);
+        }
+    }
+
+    void execute_commands()
+    {
+        using Kind = kafka::ExternalOutput::Kind;
+        while (auto const command = cluster_.take_command()) {
+            std::uint32_t const client = command->client;
+            if (command->kind == Kind::start_program)
+                running_.try_emplace(client, launches_.next_incarnation(cluster_.instance(client)));
+            else if (!running_.contains(client))
+                continue;
+            else if (command->kind == Kind::kill_program)
+                kill(client);
+            else if (command->kind == Kind::stop_program)
+                running_.at(client).process.signal(SIGTERM);
+            else
+                running_.at(client).process.signal(command->kind == Kind::pause_program ? SIGSTOP
+                                                                                        : SIGCONT);
+        }
+    }
+
+    void kill_all()
+    {
+        while (!running_.empty())
+            kill(running_.begin()->first);
+    }
+
+private:
+    struct Running {
+        explicit Running(supervisor::Launch launch) : process(std::move(launch)) {}
+
+        GuardedProcess process;
+        int calls_since_exit{0};
+    };
+
+    void read_output(std::uint32_t client, GuardedProcess& process)
+    {
+        for (OutputStream const stream : output_streams)
+            cluster_.on_output(client, stream, process.read(stream));
+    }
+
+    void kill(std::uint32_t client)
+    {
+        GuardedProcess& process = running_.at(client).process;
+        process.kill();
+        read_output(client, process);
+        cluster_.on_killed(client);
+        running_.erase(client);
+    }
+
+    ProgramCluster& cluster_;
+    LaunchBuilder& launches_;
+    std::map<std::uint32_t, Running> running_;
+};
+
+class RealTimeDriver final : public ProgramDriver {
+public:
+    explicit RealTimeDriver(Watch const& watch) : watch_(watch) {}
+
+    // The boot takes no real time, so the cluster must start in the past for its clocks to be
+    // right.
+    void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) override
+    {
+        constexpr std::size_t max_connections = 4096;
+        transport_.emplace(
+            loop_,
+            TransportSettings{program_broker_host, 0, max_program_frame_bytes, max_connections},
+            external_ports(rehearsal), log_);
+        for (BrokerPort const& port : transport_->ports())
+            setup.ports[port.client][port.broker] = port.port;
+        while (!watch_.interrupted && rehearsal.step() &&
+               rehearsal.gateway().take_outputs().empty()) {
+        }
+        setup.start_date =
+            current_system_date() - sim::Duration{rehearsal.now().ns / 1'000'000 * 1'000'000};
+    }
+
+    void run(ProgramCluster& cluster, LaunchBuilder& launches) override
+    {
+        RealTimePrograms programs(cluster, launches);
+        cluster.advance(sim::Instant::never());  // To the first start of a program.
+        origin_ = EventLoop::Clock::now() - std::chrono::nanoseconds{cluster.now().ns};
+        transport_->attach(cluster, [&] {
+            catch_up(cluster, programs);
+            wake_at(clock() + shortest_sleep);
+        });
+        loop_.on_wake([&] { update(cluster, programs); });
+        update(cluster, programs);
+        while (!loop_.stop_requested())
+            loop_.run_ready(std::chrono::nanoseconds{shortest_sleep.ns});
+        programs.kill_all();
+        transport_->close();
+        log_.flush();
+    }
+
+private:
+    // One request causes many events that are microseconds apart. They share a wake-up.
+    static constexpr sim::Duration shortest_sleep{1'000'000};
+    static constexpr sim::Duration output_poll_interval{5'000'000};
+    // If the simulation is behind, the sockets get a turn after this much virtual time.
+    static constexpr sim::Duration longest_advance{50'000'000};
+
+    sim::Instant clock() const
+    {
+        return {std::chrono::nanoseconds{EventLoop::Clock::now() - origin_}.count()};
+    }
+    void wake_at(sim::Instant time) { loop_.wake_at(origin_ + std::chrono::nanoseconds{time.ns}); }
+
+    // It precedes each request, so a line that was printed before a request is submitted before it.
+    void catch_up(ProgramCluster& cluster, RealTimePrograms& programs) const
+    {
+        sim::Instant const target = std::min(clock(), cluster.now() + longest_advance);
+        programs.read_output();
+        while (!cluster.advance(target) && cluster.is_running())
+            programs.execute_commands();
+        programs.execute_commands();
+    }
+
+    void update(ProgramCluster& cluster, RealTimePrograms& programs)
+    {
+        programs.report_exits();
+        catch_up(cluster, programs);
+        transport_->flush();
+        if (!cluster.is_running())
+            return loop_.request_stop();
+        sim::Instant const now = clock();
+        if (now - cluster.now() > sim::Duration{1'000'000'000} &&
+            !std::exchange(warned_of_lag_, true))
+            log_.warn("lag", "the simulation is more than a second behind real time, so programs "
+                             "may time out; reduce the load or --jobs");
+        wake_at(std::clamp(cluster.cluster().next_event_time(), now + shortest_sleep,
+                           now + output_poll_interval));
+    }
+
+    Watch const& watch_;
+    ServerLog log_{true};
+    EventLoop loop_{EventLoop::Signals::unchanged};
+    std::optional<TcpTransport> transport_;
+    EventLoop::Clock::time_point origin_;  // Of virtual time.
+    bool warned_of_lag_{false};
+};
+
+}  // namespace
+
+std::unique_ptr<ProgramDriver> make_real_time_driver(Watch const& watch)
+{
+    return std::make_unique<RealTimeDriver>(watch);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,305 @@
+// Runs the programs under the supervisor, taking turns with the cluster. It uses no real port.
+#include <algorithm>
+#include <csignal>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/text/datetime.h"
+#include "sim/trace/one_line.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/programs/run/program_driver.h"
+#include "tools/cli/serving/transport/frame_buffer.h"
+
+namespace odradek::cli {
+
+#if ODRADEK_VIRTUAL_TIME
+
+namespace {
+
+using BrokersByPort = std::map<std::uint16_t, kafka::BrokerId>;
+
+// Connects the supervisor's byte streams to the cluster, with back-pressure on requests.
+class SupervisedConnections {
+public:
+    SupervisedConnections(supervisor::Supervisor& programs, ProgramCluster& cluster)
+        : supervisor_(programs), cluster_(cluster)
+    {
+    }
+
+    void open(supervisor::ConnectionId socket, BrokerPort const& port)
+    {
+        kafka::ConnectionId const id = cluster_.open(port);
+        connections_.emplace(socket, Connection{id});
+        sockets_.emplace(id, socket);
+    }
+
+    void receive(supervisor::ConnectionId socket, std::string_view bytes)
+    {
+        if (auto const found = connections_.find(socket); found != connections_.end()) {
+            found->second.requests.append(bytes);
+            forward_requests(socket);
+        }
+    }
+
+    // As with TCP, the requests that were written before the close still arrive.
+    void close(supervisor::ConnectionId socket)
+    {
+        auto const found = connections_.find(socket);
+        if (found == connections_.end())
+            return;
+        Connection& connection = found->second;
+        while (connection.requests.has_frame())
+            cluster_.send(connection.id, connection.requests.take_frame());
+        cluster_.close(connection.id);
+        erase(socket);
+    }
+
+    bool any_blocked() const { return !blocked_.empty(); }
+
+    void resume_blocked()
+    {
+        for (auto next = blocked_.begin(); next != blocked_.end();)
+            forward_requests(*next++);
+    }
+
+    void deliver_outputs()
+    {
+        for (kafka::ExternalOutput const& output : cluster_.take_outputs()) {
+            auto const found = sockets_.find(output.connection);
+            if (found == sockets_.end())
+                continue;
+            if (output.kind == kafka::ExternalOutput::Kind::closed) {
+                erase(found->second);
+            } else {
+                response_.clear();
+                append_frame(response_, output.bytes);
+                supervisor_.send(found->second, response_);
+            }
+        }
+    }
+
+private:
+    struct Connection {
+        kafka::ConnectionId id{0};
+        FrameBuffer requests{max_program_frame_bytes};
+    };
+
+    void forward_requests(supervisor::ConnectionId socket)
+    {
+        auto& [id, requests] = connections_.at(socket);
+        while (requests.has_frame() && cluster_.has_room(id))
+            cluster_.send(id, requests.take_frame());
+        bool const is_blocked = requests.has_frame();
+        if (is_blocked ? blocked_.insert(socket).second : blocked_.erase(socket) != 0)
+            supervisor_.set_receiving(socket, !is_blocked);
+        if (std::string const problem = requests.problem(); !problem.empty()) {
+            cluster_.log_rejection(id, problem);
+            close(socket);
+        }
+    }
+
+    void erase(supervisor::ConnectionId socket)
+    {
+        supervisor_.close(socket);
+        sockets_.erase(connections_.at(socket).id);
+        connections_.erase(socket);
+        blocked_.erase(socket);
+    }
+
+    supervisor::Supervisor& supervisor_;
+    ProgramCluster& cluster_;
+    std::map<supervisor::ConnectionId, Connection> connections_;
+    std::map<kafka::ConnectionId, supervisor::ConnectionId> sockets_;
+    std::set<supervisor::ConnectionId> blocked_;  // They hold a request until there is room.
+    std::string response_;                        // Reused, to save an allocation.
+};
+
+// A program's ID is its index into Cluster::clients().
+class SupervisedPrograms {
+public:
+    SupervisedPrograms(supervisor::Settings settings, BrokersByPort const& brokers,
+                       ProgramCluster& cluster, LaunchBuilder& launches)
+        : supervisor_(std::move(settings)),
+          brokers_(brokers),
+          cluster_(cluster),
+          launches_(launches),
+          connections_(supervisor_, cluster)
+    {
+    }
+
+    void run()
+    {
+        while (cluster_.is_running()) {
+            bool const has_run = supervisor_.run_slice();
+            if (submit_events() || has_run)
+                catch_up();
+            else
+                skip_idle_time();
+        }
+    }
+
+private:
+    void catch_up()
+    {
+        sim::Instant const target{supervisor_.now().count()};
+        while (!cluster_.advance(target) && cluster_.is_running())
+            apply_outputs();
+        apply_outputs();
+    }
+
+    void skip_idle_time()
+    {
+        sim::Instant target{supervisor_.next_wakeup().count()};
+        if (connections_.any_blocked())  // With acks=0, room appears without any output.
+            target = std::min(target, cluster_.cluster().next_event_time());
+        cluster_.advance(target);
+        supervisor_.advance_to(supervisor::Time{cluster_.now().ns});
+        apply_outputs();
+    }
+
+    bool submit_events()
+    {
+        std::vector<supervisor::Event> const events = supervisor_.take_events();
+        for (supervisor::Event const& event : events)
+            submit(event);
+        return !events.empty();
+    }
+
+    void submit(supervisor::Event const& event)
+    {
+        using Kind = supervisor::Event::Kind;
+        switch (event.kind) {
+        case Kind::connected:
+            return connections_.open(event.connection,
+                                     {event.program, {}, brokers_.at(event.port)});
+        case Kind::received:
+            return connections_.receive(event.connection, event.bytes);
+        case Kind::disconnected:
+            return connections_.close(event.connection);
+        case Kind::standard_output:
+            return cluster_.on_output(event.program, OutputStream::standard_output, event.bytes);
+        case Kind::standard_error:
+            return cluster_.on_output(event.program, OutputStream::standard_error, event.bytes);
+        case Kind::exited:
+            return cluster_.on_exit(event.program, event.status);
+        }
+    }
+
+    void apply_outputs()
+    {
+        connections_.resume_blocked();
+        while (auto const command = cluster_.take_command())
+            execute(command->kind, command->client);
+        connections_.deliver_outputs();
+    }
+
+    void execute(kafka::ExternalOutput::Kind command, supervisor::ProgramId program)
+    {
+        using Kind = kafka::ExternalOutput::Kind;
+        if (command == Kind::start_program)
+            supervisor_.start(program, launches_.next_incarnation(cluster_.instance(program)));
+        else if (command == Kind::stop_program)
+            supervisor_.signal(program, SIGTERM);
+        else if (command == Kind::pause_program)
+            supervisor_.pause(program);
+        else if (command == Kind::resume_program)
+            supervisor_.resume(program);
+        else
+            supervisor_.kill(program);
+        submit_events();  // The next command may reuse the ID.
+        if (command == Kind::kill_program)
+            cluster_.on_killed(program);
+    }
+
+    supervisor::Supervisor supervisor_;
+    BrokersByPort const& brokers_;
+    ProgramCluster& cluster_;
+    LaunchBuilder& launches_;
+    SupervisedConnections connections_;
+};
+
+UserError describe_supervisor_error(supervisor::Error const& error, ProgramCluster const& cluster)
+{
+    std::string const cause = sim::one_line(error.what());
+    if (error.kind == supervisor::Error::Kind::unavailable)
+        return usage_error("virtual time is not available on this machine: " + cause,
+                           "use --real-time");
+    std::string const name = cluster.instance(error.program).name();
+    if (error.kind == supervisor::Error::Kind::cannot_start)
+        return {ExitCode::io, "", fmt::format("{} cannot be started: {}", name, cause),
+                "check the command, or try --real-time"};
+    return usage_error(fmt::format("{} cannot run in virtual time: at {}, it {}", name,
+                                   sim::to_string(cluster.now()), cause),
+                       error.kind == supervisor::Error::Kind::spinning
+                           ? "raise --spin-limit if it is only computing, or use --real-time"
+                           : "use --real-time");
+}
+
+class VirtualTimeDriver final : public ProgramDriver {
+public:
+    explicit VirtualTimeDriver(supervisor::Settings settings) : settings_(std::move(settings)) {}
+
+    void prepare(kafka::Cluster& rehearsal, kafka::ExternalSetup& setup) override
+    {
+        constexpr std::size_t first_port = 9092;
+        setup.start_date = kafka::run_begins;
+        settings_.start_date = std::chrono::nanoseconds{setup.start_date.ns};
+        for (BrokerPort const& port : external_ports(rehearsal)) {
+            auto& ports = setup.ports[port.client];
+            auto const number = static_cast<std::uint16_t>(first_port + ports.size());
+            ports[port.broker] = number;
+            brokers_[number] = port.broker;
+        }
+    }
+
+    void run(ProgramCluster& cluster, LaunchBuilder& launches) override
+    {
+        using supervisor::PortState;
+        settings_.private_directory = launches.private_directory();
+        settings_.port_state = [&](supervisor::ProgramId, std::uint16_t port) {
+            auto const broker = brokers_.find(port);
+            if (broker == brokers_.end())
+                return PortState::unknown;
+            return cluster.is_listening(broker->second) ? PortState::listening
+                                                        : PortState::refusing;
+        };
+        try {
+            SupervisedPrograms(settings_, brokers_, cluster, launches).run();
+        } catch (supervisor::Error const& error) {
+            if (error.kind != supervisor::Error::Kind::cancelled)
+                throw describe_supervisor_error(error, cluster);
+        }
+    }
+
+private:
+    supervisor::Settings settings_;
+    BrokersByPort brokers_;
+};
+
+}  // namespace
+
+std::unique_ptr<ProgramDriver>
+make_virtual_time_driver(std::uint64_t seed, sim::Duration spin_limit, Watch const& watch)
+{
+    supervisor::Settings settings;
+    settings.seed = seed;
+    settings.spin_limit =
+        std::chrono::ceil<std::chrono::milliseconds>(std::chrono::nanoseconds{spin_limit.ns});
+    settings.is_cancelled = [&watch] { return watch.interrupted.load(); };
+    return std::make_unique<VirtualTimeDriver>(std::move(settings));
+}
+
+#else
+
+std::unique_ptr<ProgramDriver> make_virtual_time_driver(std::uint64_t, sim::Duration, Watch const&)
+{
+    throw usage_error("this build has no virtual time, which needs Linux x86-64 and libseccomp",
+                      "use --real-time");
+}
+
+#endif
+
+}  // namespace odradek::cli

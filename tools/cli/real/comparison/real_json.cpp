@@ -1,0 +1,112 @@
+#include "tools/cli/real/comparison/real_json.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string_view>
+
+#include <nlohmann/json.hpp>
+
+#include "model/base/versions/version.h"
+#include "tools/cli/host/build_version.h"
+#include "tools/cli/output/json_text.h"
+#include "tools/cli/real/comparison/compared_metrics.h"
+#include "tools/cli/runner/results/result_json.h"
+#include "tools/cli/runner/runs/all_runs.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json number_or_null(std::optional<std::int64_t> number)
+{
+    return number ? Json(*number) : Json(nullptr);
+}
+
+std::string_view unit_of(RunMetric::Is is)
+{
+    switch (is) {
+    case RunMetric::Is::count:
+        return "times";
+    case RunMetric::Is::records:
+    case RunMetric::Is::final_state:
+        return "records";
+    case RunMetric::Is::time:
+    case RunMetric::Is::times:
+        return "ns";
+    }
+    return "?";
+}
+
+Json figures_json(RealComparison const& sides)
+{
+    Json list = Json::array();
+    for (ComparedMetric const& compared : compare_metrics(sides))
+        list.push_back({
+            {"about", compared.figure.about},
+            {"name", compared.figure.name},
+            {"unit", unit_of(compared.figure.is)},
+            {"simulated", number_or_null(compared.simulated)},
+            {"lowest", number_or_null(compared.lowest)},
+            {"highest", number_or_null(compared.highest)},
+            {"seeds", compared.seeds},
+            {"real", compared.is_real ? Json(compared.figure.value) : Json(nullptr)},
+            {"judged", compared.judged},
+            {"outside", compared.outside},
+        });
+    return list;
+}
+
+// Of all seeds: how many came to what.
+Json outcomes_json(std::vector<SimulatedRun> const& runs)
+{
+    Json json = Json::object();
+    for (SimulatedRun const& run : runs) {
+        std::string const outcome{to_string(run.record.outcome)};
+        json[outcome] = json.value(outcome, 0) + 1;
+    }
+    return json;
+}
+
+}  // namespace
+
+std::string comparison_json(RealComparison const& sides)
+{
+    kafka::Scenario const& scenario = *sides.scenario;
+    ExitCode const code = code_of(sides);
+    Json json;
+    json["schema"] = "odradek/real/1";
+    json["version"] = version;
+    json["build"] = build;
+    json["verdict"] = verdict_word(code);
+    json["exitCode"] = static_cast<int>(code);
+    json["scenario"] = scenario.name;
+    json["variant"] = scenario.variant;
+    json["kafka"] = kafka::to_string(scenario.run.kafka);
+    json["release"] = sides.release;
+    json["brokers"] = scenario.cluster.brokers.count;
+    json["controllers"] = scenario.cluster.controllers.count;
+    json["durationNs"] = scenario.run.duration.ns;
+    json["settleNs"] = scenario.run.settle.ns;
+    json["seeds"] = outcomes_json(sides.simulated);
+    json["figures"] = figures_json(sides);
+    json["beganAfterNs"] = sides.real.began_after.ns;
+    json["happened"] = Json::array();
+    for (RealRun::TimelineEntry const& happening : sides.real.happened)
+        json["happened"].push_back({{"atNs", happening.at.ns}, {"what", happening.what}});
+    json["starts"] = Json::array();
+    for (RealRun::ServerStart const& start : sides.real.starts)
+        json["starts"].push_back(
+            {{"server", start.server}, {"atNs", start.at.ns}, {"tookNs", start.took.ns}});
+    // Each with what `odradek/result/1` has of a run. What only a simulated one has (seed, digest,
+    // events) is empty in a real one.
+    if (!sides.simulated.empty())
+        json["simulated"] = run_json(sides.simulated.front().record, sides.repeat_simulated);
+    json["real"] = run_json(sides.real.record, sides.repeat_real);
+    json["repeat"] = sides.repeat_real;
+    return dump(json);
+}
+
+}  // namespace odradek::cli

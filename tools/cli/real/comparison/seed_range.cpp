@@ -1,0 +1,110 @@
+#include "tools/cli/real/comparison/seed_range.h"
+
+#include <algorithm>
+#include <atomic>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "model/cluster/cluster.h"
+#include "model/cluster/making/zookeeper_servers.h"
+#include "model/cluster/process.h"
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/host/signals.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// A server that is started in the course of a migration, as what it is by now.
+std::optional<MetadataFrom> migrated_to(kafka::Engine const& engine, std::string const& name)
+{
+    std::optional<MetadataFrom> from;
+    bool has_quorum = false;
+    for (std::size_t i = 0; i < engine.node_count(); ++i) {
+        kafka::NodeId const node{static_cast<std::uint16_t>(i)};
+        kafka::Process const& process = engine.process(node);
+        bool const migrates = process.as<kafka::KRaftMigrationDriver>() != nullptr;
+        has_quorum = has_quorum || (migrates && engine.running(node));
+        if (engine.name_of_node(node) != name)
+            continue;
+        if (process.as<kafka::KafkaServer>() != nullptr)
+            from = MetadataFrom::zookeeper;
+        else if (migrates)
+            from = MetadataFrom::both;
+        else if (process.image() != nullptr)
+            from = MetadataFrom::log;
+    }
+    // Brokers are told of the quorum once there is one.
+    return from == MetadataFrom::zookeeper && has_quorum ? MetadataFrom::both : from;
+}
+
+// From what it says in the story of a run.
+void see_migration(MigrationHistory& course, kafka::Cluster const& cluster,
+                   sim::StoryEvent const& event)
+{
+    constexpr std::string_view back = " is back in sync";
+    if (event.what == "start" && event.time > sim::Instant{})
+        if (auto const from = migrated_to(cluster.engine(), event.node))
+            course.starts(event.time, event.node, *from);
+    for (std::string const& note : event.notes) {
+        if (std::size_t const end = note.find(back); end != std::string::npos)
+            course.is_back(event.time, note.substr(0, end));
+        else if (note.starts_with("migration: "))
+            if (auto const states = driver_states_in(note)) {
+                if (states->before == kafka::MigrationDriverState::uninitialized)
+                    course.starts(event.time, event.node, MetadataFrom::both);
+                course.enters(event.time, event.node, *states);
+            }
+    }
+}
+
+}  // namespace
+
+static SimulatedRun simulate(std::shared_ptr<kafka::Scenario const> const& scenario,
+                             std::uint64_t seed, std::atomic<bool> const& interrupted)
+{
+    SimulatedRun run;
+    run.record.seed = seed;
+    run.record.result.seed = seed;
+    keep_failure(run.record, [&] {
+        kafka::Cluster cluster(scenario, seed);
+        if (scenario->cluster.zookeeper && kafka::controllers_to_come(*scenario) > 0)
+            cluster.listen([&](sim::StoryEvent const& event) {
+                see_migration(run.migration, cluster, event);
+            });
+        while (!cluster.over() && !interrupted) {
+            constexpr sim::Duration step{50'000'000};
+            cluster.run_until(std::min(cluster.end(), cluster.now() + step));
+            // Every topic gets a row, even one that has no outage or is deleted later.
+            for (kafka::TopicView const& topic : cluster.image().topics())
+                run.without_leader.try_emplace(topic.name() + "-0");
+        }
+        conclude(cluster, "Ctrl-C", run.record);
+        if (interrupted)
+            run.record.outcome = Outcome::interrupted;
+        for (auto const& partition : run.record.result.availability.partitions)
+            run.without_leader[partition.name] = partition.outages.leaderless.longest;
+        std::erase_if(run.without_leader,
+                      [](auto const& entry) { return entry.first.starts_with("__"); });
+    });
+    return run;
+}
+
+std::vector<SimulatedRun> simulate_seeds(std::shared_ptr<kafka::Scenario const> const& scenario,
+                                         std::uint64_t first, std::uint64_t count,
+                                         std::function<void(std::size_t done)> const& tick)
+{
+    std::vector<SimulatedRun> runs(count);
+    std::size_t so_far = 0;
+    std::size_t const done = in_order(
+        runs.size(), std::max(1U, std::thread::hardware_concurrency()),
+        [&](std::size_t i) { runs[i] = simulate(scenario, first + i, interrupted_flag()); },
+        [&](std::size_t i) { so_far = i + 1; }, [&] { tick(so_far); }, interrupted_flag());
+    runs.resize(done);
+    std::erase_if(
+        runs, [](SimulatedRun const& run) { return run.record.outcome == Outcome::interrupted; });
+    return runs;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,33 @@
+// Simulates a range of seeds, starting with the scenario's own, as the baseline for a real run.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "sim/time.h"
+#include "tools/cli/real/comparison/migration_history.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+// One simulated run, with what only the comparison asks for.
+struct SimulatedRun {
+    RunRecord record;
+    std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
+    MigrationHistory migration;
+};
+
+inline constexpr std::uint64_t baseline_seed_count = 100;
+
+// Runs `count` seeds from the scenario's own on, on all cores; `tick` is called now and then with
+// how many are done. Ctrl-C ends it early: then there are fewer.
+std::vector<SimulatedRun> simulate_seeds(std::shared_ptr<kafka::Scenario const> const& scenario,
+                                         std::uint64_t first, std::uint64_t count,
+                                         std::function<void(std::size_t done)> const& tick);
+
+}  // namespace odradek::cli

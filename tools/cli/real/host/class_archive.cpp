@@ -1,0 +1,113 @@
+#include "tools/cli/real/host/class_archive.h"
+
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "model/kafka/log/meta_properties.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/host/child.h"
+#include "tools/cli/real/host/file_lock.h"
+#include "tools/cli/real/host/free_port.h"
+#include "tools/cli/real/host/java.h"
+#include "tools/cli/real/servers/formatted_storage.h"
+#include "tools/cli/real/servers/server_files.h"
+
+namespace odradek::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+using namespace sim::literals;
+
+// A broker and a controller in one: it loads what either does.
+PlannedServer lone_server(KafkaHome const& kafka, std::string const& folder)
+{
+    kafka::Scenario scenario;
+    scenario.run.kafka = kafka.version;
+    scenario.cluster.controllers.combined = true;
+    scenario.cluster.brokers.count = 1;
+    PlannedServer server = planned_servers(scenario, folder).front();
+    NewCluster cluster;
+    cluster.id = kafka::cluster_id_text(1);
+    cluster.version = kafka.version;
+    cluster.features = first_features(scenario);
+    format_storage(cluster, server);
+    std::uint16_t const broker = free_port();
+    std::uint16_t const controller = free_port();
+    ServerPorts const server_ports{broker, broker, controller, controller};
+    write_file(server.properties_file(),
+               server_properties(server, server_ports,
+                                 quorum_addresses({server}, {server_ports}, false), false));
+    return server;
+}
+
+// Whether the file is there in the end.
+bool make_archive(KafkaHome const& kafka, std::string const& folder, std::string const& archive)
+{
+    PlannedServer const server = lone_server(kafka, folder);
+    std::vector<std::string> command{kafka.java, "-XX:ArchiveClassesAtExit=" + archive};
+    for (std::string const& option : small_jvm(folder))
+        command.push_back(option);
+    for (std::string const& word : {std::string("-cp"), kafka.class_path,
+                                    std::string("kafka.Kafka"), server.properties_file()})
+        command.push_back(word);
+    Child process({.command = command, .log = server.log_file()});
+    for (int tries = 0; tries < 600 && !process.wait(200_ms); ++tries) {
+        if (interrupted_flag())
+            throw UserError{ExitCode::interrupted, {}, "interrupted"};
+        if (read_file(server.log_file()).find(server_ready_message) != std::string::npos) {
+            process.end(60_s);
+            break;
+        }
+    }
+    // Who was killed has written a part of it.
+    return process.exit_code() != 128 + SIGKILL && fs::exists(archive);
+}
+
+// Empty: this Java cannot make one.
+std::string made_once(KafkaHome const& kafka, std::string const& folder)
+{
+    // Another Java cannot read it.
+    std::string const archive = fmt::format("{}-java-{}.jsa", folder, java_release(kafka.java));
+    if (!fs::exists(archive)) {
+        FileLock const turn(fs::path(folder).parent_path().string() + "/.lock");
+        if (!fs::exists(archive)) {
+            fmt::print(stderr,
+                       "odradek: building a JVM class archive so that Kafka {} starts faster "
+                       "(first use only)\n",
+                       kafka.release);
+            std::string const work = archive + ".new";
+            fs::remove_all(work);
+            fs::create_directories(work);
+            std::string const made = work + "/classes.jsa";
+            if (!make_archive(kafka, work, made))
+                write_file(made, "");  // Not tried again.
+            fs::rename(made, archive);
+            fs::remove_all(work);
+        }
+    }
+    return fs::file_size(archive) == 0 ? std::string{} : archive;
+}
+
+}  // namespace
+
+std::string class_archive(KafkaHome const& kafka, std::string const& folder)
+{
+    // It only saves time: a cache that cannot be written is no reason to stop.
+    try {
+        return made_once(kafka, folder);
+    } catch (fs::filesystem_error const&) {
+        return {};
+    } catch (UserError const& error) {
+        if (error.code == ExitCode::interrupted)
+            throw;
+        return {};
+    }
+}
+
+}  // namespace odradek::cli

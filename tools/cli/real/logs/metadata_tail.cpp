@@ -1,0 +1,339 @@
+#include "tools/cli/real/logs/metadata_tail.h"
+
+#include <algorithm>
+#include <ctime>
+#include <deque>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/record_bytes/batch_reader.h"
+#include "model/kafka/controller/commit_observations.h"
+#include "sim/ensure.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/logs/growing_log.h"
+#include "tools/cli/real/logs/log_folders.h"
+#include "tools/cli/real/logs/metadata_in_file.h"
+#include "tools/cli/real/logs/zookeeper_metadata.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::Offset;
+
+// A batch that is in somebody's log, and may not be committed.
+struct Proposed {
+    std::int64_t base{0};
+    std::int64_t end{0};
+    std::int32_t epoch{-1};
+    std::string bytes;
+};
+
+// One controller's copy of the metadata log.
+struct CopyOfMetadata {
+    std::string folder;  // As it was given.
+    std::optional<GrowingLog> log;
+    std::optional<std::int32_t> node;
+    std::deque<Proposed> tail;  // Behind what is committed.
+    std::int64_t end{0};
+
+    void read_new(std::int64_t committed)
+    {
+        if (!log) {
+            auto const found = find_partition_folder(folder, metadata_log_folder);
+            if (!found)
+                return;
+            log.emplace(*found);
+            node = node_id_of(folder);
+        }
+        GrowingLog::Changes const news = log->read_new();
+        if (news.truncated_to)
+            while (!tail.empty() && tail.back().end > *news.truncated_to)
+                tail.pop_back();
+        for (std::string const& bytes : news.batches) {
+            kafka::BatchInFile const batch = *kafka::BatchReader(bytes).next();
+            if (batch.last_offset() >= committed)
+                tail.push_back(
+                    {batch.base_offset, batch.last_offset() + 1, batch.leader_epoch, bytes});
+        }
+        end = log->end();
+    }
+    // Who votes counts as soon as it is in a log (KIP-853).
+    std::optional<std::set<std::int32_t>> voters() const
+    {
+        for (auto batch = tail.rbegin(); batch != tail.rend(); ++batch) {
+            kafka::BatchInFile const in_file = *kafka::BatchReader(batch->bytes).next();
+            if (!in_file.control())
+                continue;
+            MetadataInFile reader;
+            for (kafka::MetadataRecord const& record : reader.records_of(in_file)) {
+                std::set<std::int32_t> ids;
+                if (auto const* change = std::get_if<kafka::LeaderChangeMessage>(&record))
+                    for (kafka::BrokerId const voter : change->voters)
+                        ids.insert(voter.value);
+                else if (auto const* changed = std::get_if<kafka::VotersRecord>(&record))
+                    for (kafka::Voter const& voter : changed->voters)
+                        ids.insert(voter.key.id.value);
+                if (!ids.empty())
+                    return ids;
+            }
+        }
+        return std::nullopt;
+    }
+    bool has(Proposed const& one) const
+    {
+        return std::any_of(tail.begin(), tail.end(), [&](Proposed const& other) {
+            return other.base == one.base && other.epoch == one.epoch;
+        });
+    }
+    std::pair<std::int32_t, std::int64_t> knows() const
+    {
+        return tail.empty() ? std::pair(-1, end) : std::pair(tail.back().epoch, end);
+    }
+};
+
+std::int64_t nanoseconds_of(clockid_t clock)
+{
+    timespec now{};
+    clock_gettime(clock, &now);
+    return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
+}
+
+}  // namespace
+
+struct MetadataTail::Reading {
+    std::vector<CopyOfMetadata> copies;
+    std::int32_t min_isr{1};
+    MetadataInFile records;
+    std::optional<ZookeeperMetadata> zookeeper;
+    std::int64_t log_end{0};  // So much of the metadata log has been taken.
+    kafka::MetadataImage image;
+    std::optional<std::int64_t> wall_at_zero;  // ns since 1970.
+    std::optional<std::int32_t> leader;
+    kafka::Epoch leader_epoch{kafka::no_epoch};
+    std::set<std::int32_t> voters;  // None: nobody has said so yet.
+
+    bool votes(CopyOfMetadata const& copy) const
+    {
+        return copy.node && voters.contains(*copy.node);
+    }
+    // Of whoever knows most: what a majority has, and something of its epoch behind it (Raft).
+    std::vector<Proposed> committed_now()
+    {
+        auto const knows_most =
+            std::max_element(copies.begin(), copies.end(),
+                             [](auto const& a, auto const& b) { return a.knows() < b.knows(); });
+        if (knows_most == copies.end() || knows_most->tail.empty())
+            return {};
+        std::deque<Proposed> const& log = knows_most->tail;
+        voters = knows_most->voters().value_or(voters);
+        std::size_t until = log.size();
+        for (; until > 0 && log[until - 1].epoch == log.back().epoch; --until) {
+            Proposed const& batch = log[until - 1];
+            auto const have = std::count_if(copies.begin(), copies.end(), [&](auto const& copy) {
+                return votes(copy) && copy.has(batch);
+            });
+            if (static_cast<std::size_t>(have) * 2 > voters.size())
+                return {log.begin(), log.begin() + static_cast<std::ptrdiff_t>(until)};
+        }
+        return {};
+    }
+    sim::Instant moment(std::int64_t timestamp_ms) const
+    {
+        return wall_at_zero ? std::max(sim::Instant{},
+                                       sim::Instant{timestamp_ms * 1'000'000 - *wall_at_zero})
+                            : sim::Instant{};
+    }
+    void take_note(kafka::MetadataRecord const& record, kafka::Epoch epoch)
+    {
+        if (auto const* change = std::get_if<kafka::LeaderChangeMessage>(&record)) {
+            leader = change->leader.value;
+            leader_epoch = epoch;
+        }
+    }
+    static kafka::QuorumLeaderElected election(kafka::LeaderChangeMessage const& won,
+                                               kafka::Epoch epoch, Offset begins)
+    {
+        kafka::QuorumLeaderElected is;
+        is.node.id = won.leader;
+        is.epoch = epoch;
+        is.log_end = begins;
+        for (kafka::BrokerId const voter : won.voters)
+            is.voters.push_back({voter, {}});
+        return is;
+    }
+    // Nothing: it changes nothing that anybody asks for.
+    std::optional<MetadataChange> apply(Proposed const& proposed)
+    {
+        kafka::BatchInFile const in_file = *kafka::BatchReader(proposed.bytes).next();
+        std::vector<kafka::MetadataRecord> list = records.records_of(in_file);
+        kafka::Epoch const epoch{proposed.epoch};
+        std::vector<kafka::Observation> elections;
+        for (kafka::MetadataRecord const& record : list) {
+            take_note(record, epoch);
+            if (auto const* won = std::get_if<kafka::LeaderChangeMessage>(&record))
+                elections.emplace_back(election(*won, epoch, Offset{proposed.base}));
+        }
+        log_end = proposed.end;
+        if (zookeeper) {
+            list = zookeeper->decided(std::move(list));
+            if (list.empty() && elections.empty())
+                return std::nullopt;
+            if (list.empty())
+                list.emplace_back(kafka::NoOpRecord{});
+        }
+        return commit(std::move(list), zookeeper ? image.end_offset() : Offset{proposed.base},
+                      moment(in_file.max_timestamp), epoch, std::move(elections));
+    }
+    MetadataChange commit(std::vector<kafka::MetadataRecord> list, Offset base, sim::Instant at,
+                          kafka::Epoch epoch, std::vector<kafka::Observation> elections = {})
+    {
+        MetadataChange change;
+        change.at = at;
+        change.batch = kafka::make_metadata_batch(std::move(list), at)->stamped(base, epoch);
+        change.means.emplace_back(
+            kafka::MetadataCommitted{epoch, change.batch->base_offset, change.batch->end_offset()});
+        std::move(elections.begin(), elections.end(), std::back_inserter(change.means));
+        for (kafka::Observation& fact :
+             kafka::observations_of(kafka::metadata_records_of(*change.batch), image, min_isr))
+            if (!is_prelude(fact))
+                change.means.push_back(std::move(fact));
+        image.apply(*change.batch);
+        // A busy controller can fence and unfence a broker in one batch. observations_of()
+        // compares with the image before the batch, and so misses the second change.
+        for (std::size_t i = 0, count = change.means.size(); i < count; ++i)
+            if (auto const* fenced = get_if<kafka::BrokerFenced>(&change.means[i]);
+                fenced != nullptr && image.is_active(fenced->broker))
+                change.means.emplace_back(kafka::BrokerUnfenced{fenced->broker});
+        return change;
+    }
+    // With ZooKeeper a partition is assigned first, and then has a state. Whom it begins with was
+    // not elected.
+    static bool is_prelude(kafka::Observation& fact)
+    {
+        auto* const change = get_if<kafka::PartitionChanged>(&fact);
+        if (change != nullptr && change->partition_epoch == kafka::PartitionEpoch{0})
+            change->leader_changed = change->unclean = false;
+        return change != nullptr && change->partition_epoch < kafka::PartitionEpoch{0};
+    }
+    void read_zookeeper(std::vector<MetadataChange>& changes)
+    {
+        while (auto step = zookeeper ? zookeeper->next(image) : std::nullopt)
+            changes.push_back(commit(std::move(step->records), image.end_offset(),
+                                     moment(step->time_ms), kafka::no_epoch));
+    }
+    // What the log does not go back to any more is in a snapshot.
+    void load_snapshot(CopyOfMetadata& copy)
+    {
+        auto const path = newest_snapshot(copy.log->folder());
+        if (!path)
+            throw io_error(
+                copy.log->folder(),
+                fmt::format(
+                    "the log starts at offset {}, but no snapshot covers the earlier records",
+                    copy.log->start()));
+        std::string const bytes = read_file(path->path);
+        kafka::BatchReader reader(bytes);
+        std::vector<kafka::MetadataRecord> all;
+        std::int64_t timestamp = 0;
+        while (auto const batch = reader.next()) {
+            for (kafka::MetadataRecord& record : records.records_of(*batch)) {
+                take_note(record, kafka::Epoch{path->epoch});
+                all.push_back(std::move(record));
+            }
+            timestamp = batch->max_timestamp;
+        }
+        std::vector<std::int32_t> places(all.size());
+        for (std::size_t i = 0; i < places.size(); ++i)
+            places[i] = static_cast<std::int32_t>(i);
+        // It takes the place of all that it stands for.
+        auto batch = kafka::make_metadata_batch(std::move(all), moment(timestamp))
+                         ->stamped(Offset{0}, kafka::Epoch{path->epoch});
+        sim::own(batch).kept = sim::Ref<kafka::KeptRecords>(
+            new kafka::KeptRecords(static_cast<std::int32_t>(path->end - 1), std::move(places)));
+        image.apply(*batch);
+        log_end = image.end_offset().value;
+    }
+};
+
+MetadataTail::MetadataTail(std::vector<std::string> log_dirs, std::int32_t min_isr)
+    : reading_(std::make_unique<Reading>())
+{
+    reading_->min_isr = min_isr;
+    for (std::string& folder : log_dirs)
+        add_controller(std::move(folder));
+}
+MetadataTail::MetadataTail(MetadataTail&&) noexcept = default;
+MetadataTail& MetadataTail::operator=(MetadataTail&&) noexcept = default;
+MetadataTail::~MetadataTail() = default;
+
+void MetadataTail::add_controller(std::string log_dir)
+{
+    reading_->copies.emplace_back().folder = std::move(log_dir);
+}
+
+void MetadataTail::begin(std::int64_t zero_ns)
+{
+    reading_->wall_at_zero =
+        nanoseconds_of(CLOCK_REALTIME) - nanoseconds_of(CLOCK_MONOTONIC) + zero_ns;
+}
+
+void MetadataTail::begin_at(std::int64_t zero_ms) { reading_->wall_at_zero = zero_ms * 1'000'000; }
+
+std::int64_t MetadataTail::zero_ms() const
+{
+    return reading_->wall_at_zero.value_or(0) / 1'000'000;
+}
+
+void MetadataTail::add_zookeeper(std::vector<std::string> const& data_dirs)
+{
+    if (!data_dirs.empty())
+        reading_->zookeeper.emplace(data_dirs, reading_->records);
+}
+
+std::vector<MetadataChange> MetadataTail::read_new()
+{
+    Reading& reading = *reading_;
+    for (CopyOfMetadata& copy : reading.copies)
+        copy.read_new(reading.log_end);
+    std::vector<MetadataChange> changes;
+    reading.read_zookeeper(changes);
+    for (Proposed const& batch : reading.committed_now()) {
+        if (batch.end <= reading.log_end)
+            continue;
+        if (reading.log_end == 0 && batch.base > 0)
+            for (CopyOfMetadata& copy : reading.copies)
+                if (copy.log && copy.log->start() == batch.base && reading.log_end == 0)
+                    reading.load_snapshot(copy);
+        try {
+            if (auto change = reading.apply(batch))
+                changes.push_back(*std::move(change));
+        } catch (sim::BrokenLaw const& broken) {
+            throw io_error(reading.copies.front().folder,
+                           fmt::format("cannot replay the metadata log at offset {}: {}",
+                                       batch.base, sim::to_string(broken)));
+        }
+    }
+    reading.read_zookeeper(changes);  // It may have waited for the log.
+    for (CopyOfMetadata& copy : reading.copies)
+        while (!copy.tail.empty() && copy.tail.front().end <= reading.log_end)
+            copy.tail.pop_front();
+    return changes;
+}
+
+kafka::MetadataImage const& MetadataTail::image() const { return reading_->image; }
+std::optional<std::int32_t> MetadataTail::active_controller() const
+{
+    return reading_->zookeeper ? reading_->zookeeper->controller() : reading_->leader;
+}
+kafka::Epoch MetadataTail::leader_epoch() const { return reading_->leader_epoch; }
+std::string MetadataTail::topic_id(kafka::TopicId topic) const
+{
+    return reading_->records.uuid_of(topic);
+}
+
+}  // namespace odradek::cli

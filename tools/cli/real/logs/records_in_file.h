@@ -1,0 +1,46 @@
+// Identifies records in real logs by their values, which start with the producer's name and a
+// sequence number, as in a simulated run. Each record becomes its own batch, because the clients
+// report single records.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "model/base/record/record.h"
+#include "model/base/record_bytes/batch_reader.h"
+#include "tools/cli/real/workloads/client_facts.h"
+
+namespace odradek::cli {
+
+// What is not known again: records of internal topics, and of others than the scenario's clients.
+class ForeignRecord final : public kafka::BatchContents {
+public:
+    explicit ForeignRecord(kafka::KeyAndValue is) : is_(std::move(is)) {}
+    std::uint64_t size() const override;
+    std::string text() const override { return "a record"; }
+    kafka::KeyAndValue record(std::int32_t) const override { return is_; }
+
+private:
+    kafka::KeyAndValue is_;
+};
+
+class RecordsOnDisk {
+public:
+    explicit RecordsOnDisk(ClientFacts& clients) : clients_(clients) {}
+
+    // `internal`: of a topic of Kafka's own. Replicas of one log share what is the same.
+    std::vector<kafka::BatchRef> records_of(kafka::BatchInFile const& batch,
+                                            kafka::TopicPartition partition, bool internal);
+    // What is known to have been at that offset last; null: nothing.
+    kafka::BatchRef const* find(kafka::TopicPartition partition, kafka::Offset offset) const;
+
+private:
+    kafka::BatchRef made(kafka::BatchInFile const& batch, kafka::RecordInFile const& record,
+                         bool internal);
+
+    ClientFacts& clients_;
+    std::map<kafka::TopicPartition, std::map<kafka::Offset, kafka::BatchRef>> known_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,95 @@
+#include "tools/cli/real/logs/replica_tails.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <utility>
+
+#include "tools/cli/real/logs/file_state.h"
+
+namespace odradek::cli {
+
+ReplicaTails::ReplicaTails(std::vector<ServerFolder> servers)
+{
+    for (ServerFolder& folder : servers)
+        servers_.emplace_back().folder = std::move(folder);
+}
+
+void ReplicaTails::list_replicas(Server& server, std::vector<Changes>& news)
+{
+    if (server.log_dirs.empty()) {
+        server.log_dirs = log_dirs_below(server.folder.path);
+        if (auto const id = node_id_of(server.folder.path))
+            server.broker = kafka::BrokerId{*id};
+    }
+    bool changed = false;
+    for (std::string const& directory : server.log_dirs) {
+        std::int64_t const now = file_state(directory).changed;
+        changed |= std::exchange(server.changed[directory], now) != now;
+    }
+    if (!changed)
+        return;
+    // A replica that moves between log directories is briefly in both.
+    std::map<std::string, std::set<std::string>> paths;
+    std::error_code error;
+    for (std::string const& directory : server.log_dirs)
+        for (auto const& entry : std::filesystem::directory_iterator(directory, error)) {
+            std::string const folder = entry.path().filename().string();
+            auto const name = partition_name(folder);
+            if (!name || folder == metadata_log_folder)
+                continue;
+            paths[folder].insert(entry.path().string());
+            server.replicas.try_emplace(folder, Replica{*name, GrowingLog(entry.path().string())});
+        }
+    for (auto& [folder, replica] : server.replicas)
+        if (paths[folder].empty()) {
+            Changes& deleted = news.emplace_back();
+            deleted.broker = server.broker;
+            deleted.partition = replica.name;
+            deleted.end_before = replica.log.end();
+            deleted.deleted = true;
+        } else if (!paths[folder].contains(replica.log.folder()))
+            replica.log.move_to(*paths[folder].begin());
+    std::erase_if(server.replicas, [&](auto const& entry) { return paths[entry.first].empty(); });
+}
+
+std::vector<ReplicaTails::Changes> ReplicaTails::look()
+{
+    // A cluster has a hundred partitions of internal topics, and hardly anything happens in them.
+    constexpr std::uint64_t looks_between = 10;
+    bool const thorough = looks_++ % looks_between == 0;
+    std::vector<Changes> all;
+    for (Server& server : servers_) {
+        if (thorough)
+            list_replicas(server, all);
+        for (auto& [folder, replica] : server.replicas) {
+            if (!thorough && replica.name.topic.starts_with("__"))
+                continue;
+            Changes news;
+            news.end_before = replica.log.end();
+            GrowingLog::Changes read = replica.log.read_new(thorough);
+            std::string const epochs = replica.log.folder() + "/leader-epoch-checkpoint";
+            if (std::int64_t const changed =
+                    thorough ? file_state(epochs).changed : replica.epochs_changed;
+                changed != replica.epochs_changed) {
+                replica.epochs_changed = changed;
+                for (auto const& [epoch, start] : read_checkpoint(epochs))
+                    news.epochs.emplace(std::stoi(epoch), start);
+            }
+            news.start_before = std::exchange(replica.start, replica.log.start());
+            news.start = replica.start;
+            if (std::exchange(replica.told, true) && !read.truncated_to && read.batches.empty() &&
+                news.epochs.empty() && news.start == news.start_before)
+                continue;
+            news.broker = server.broker;
+            news.partition = replica.name;
+            news.folder = replica.log.folder();
+            news.truncated_to = read.truncated_to;
+            news.batches = std::move(read.batches);
+            all.push_back(std::move(news));
+        }
+    }
+    return all;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,64 @@
+// Tails the logs of all replicas of a real cluster and reports appends and truncations.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/base/protocol/types.h"
+#include "tools/cli/real/logs/growing_log.h"
+#include "tools/cli/real/logs/log_folders.h"
+
+namespace odradek::cli {
+
+// A server of a real cluster and the folder that it keeps everything in: its log.dirs are there or
+// below.
+struct ServerFolder {
+    std::string name;  // "broker-1"
+    std::string path;
+};
+
+class ReplicaTails {
+public:
+    explicit ReplicaTails(std::vector<ServerFolder> servers);
+
+    struct Changes {
+        kafka::BrokerId broker;
+        PartitionName partition;
+        std::int64_t start_before{0};
+        std::int64_t start{0};
+        std::int64_t end_before{0};
+        std::optional<std::int64_t> truncated_to;
+        std::vector<std::string> batches;
+        bool deleted{false};  // The whole replica was.
+        // Where each leader epoch begins that the replica knows of; empty: as before.
+        std::map<std::int32_t, std::int64_t> epochs;
+        std::string folder;
+    };
+    // Of each replica that has news, or was not there before.
+    std::vector<Changes> look();
+
+private:
+    struct Replica {
+        PartitionName name;
+        GrowingLog log;
+        std::int64_t epochs_changed{-1};
+        std::int64_t start{0};
+        bool told{false};  // That it is there.
+    };
+    struct Server {
+        ServerFolder folder;
+        std::vector<std::string> log_dirs;            // None: it is not formatted yet.
+        std::map<std::string, std::int64_t> changed;  // When each was listed last.
+        kafka::BrokerId broker{kafka::no_broker};
+        std::map<std::string, Replica> replicas;  // By folder name.
+    };
+    void list_replicas(Server& server, std::vector<Changes>& news);
+
+    std::vector<Server> servers_;
+    std::uint64_t looks_{0};
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,192 @@
+#include "tools/cli/real/logs/znode_log.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "model/base/record_bytes/byte_reader.h"
+#include "tools/cli/real/logs/file_state.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// ZooDefs.OpCode, of those that change the tree.
+enum class Operation : std::int32_t {
+    close_session = -11,
+    create = 1,
+    remove = 2,
+    set_data = 5,
+    multi = 14,
+    create_with_stat = 15,
+    create_container = 19,
+    remove_container = 20,
+    create_with_ttl = 21,
+};
+
+// Text and data alike; -1 is none.
+std::string_view text_in(kafka::ByteReader& in)
+{
+    std::int32_t const length = in.i32();
+    return length < 0 ? std::string_view{} : in.take(static_cast<std::uint64_t>(length), "text");
+}
+
+void read_changes(std::int32_t type, kafka::ByteReader& in, std::vector<ZnodeChange>& changes)
+{
+    switch (static_cast<Operation>(type)) {
+    case Operation::create:
+    case Operation::create_with_stat:
+    case Operation::create_container:
+    case Operation::create_with_ttl: {
+        std::string path{text_in(in)};
+        changes.push_back({ZnodeChange::Is::made, std::move(path), std::string{text_in(in)}});
+        break;
+    }
+    case Operation::set_data: {
+        std::string path{text_in(in)};
+        changes.push_back({ZnodeChange::Is::set, std::move(path), std::string{text_in(in)}});
+        break;
+    }
+    case Operation::remove:
+    case Operation::remove_container:
+        changes.push_back({ZnodeChange::Is::removed, std::string{text_in(in)}});
+        break;
+    case Operation::multi:
+        for (std::int32_t left = in.i32(); left > 0 && in.good(); --left) {
+            std::int32_t const part = in.i32();
+            kafka::ByteReader its(text_in(in));
+            read_changes(part, its, changes);
+        }
+        break;
+    case Operation::close_session:  // With all its ephemeral nodes.
+        if (in.left() >= sizeof(std::int32_t))
+            for (std::int32_t left = in.i32(); left > 0 && in.good(); --left)
+                changes.push_back({ZnodeChange::Is::removed, std::string{text_in(in)}});
+        break;
+    }
+}
+
+ZnodeTransaction transaction_in(std::string_view bytes)
+{
+    kafka::ByteReader in(bytes);
+    ZnodeTransaction is;
+    in.i64();  // Whose session,
+    in.i32();  // and which of its requests.
+    is.zxid = in.i64();
+    is.time_ms = in.i64();
+    std::int32_t const type = in.i32();
+    read_changes(type, in, is.changes);
+    return is;
+}
+
+constexpr std::uint64_t file_header = 4 + 4 + 8;  // Its kind, version, and the database.
+constexpr char const* below_data_dir = "/version-2";
+
+}  // namespace
+
+bool is_zookeeper_data_dir(std::string const& folder)
+{
+    return file_state(folder + below_data_dir).changed >= 0;
+}
+
+std::vector<ZnodeTransaction> transactions_in(std::string_view bytes, std::size_t& used)
+{
+    constexpr std::size_t before = 8 + 4;  // A checksum, and the length.
+    constexpr char end_of_record = 'B';
+    std::vector<ZnodeTransaction> all;
+    used = 0;
+    while (bytes.size() - used > before) {
+        kafka::ByteReader in(bytes.substr(used, before));
+        in.i64();
+        std::int32_t const length = in.i32();
+        std::size_t const end = used + before + static_cast<std::size_t>(std::max(length, 0));
+        if (length <= 0 || end >= bytes.size() || bytes[end] != end_of_record)
+            break;
+        all.push_back(transaction_in(bytes.substr(used + before, end - used - before)));
+        used = end + 1;
+    }
+    return all;
+}
+
+ZnodeLog::ZnodeLog(std::vector<std::string> const& folders)
+{
+    for (std::string const& folder : folders)
+        servers_.emplace_back().folder = folder;
+}
+
+void ZnodeLog::read_new_from_file(Server& server, std::string const& path,
+                                  std::uint64_t& from) const
+{
+    // Larger than any transaction: jute.maxbuffer is 1 MB.
+    constexpr std::uint64_t at_once = 4'000'000;
+    constexpr std::uint64_t a_glance = 64;
+    while (true) {
+        std::string const begin = bytes_at(path, from, a_glance);
+        if (std::all_of(begin.begin(), begin.end(), [](char byte) { return byte == 0; }))
+            return;
+        std::string const bytes = bytes_at(path, from, at_once);
+        std::size_t used = 0;
+        for (ZnodeTransaction& one : transactions_in(bytes, used)) {
+            server.last = one.zxid;
+            if (one.zxid > told_)
+                server.unreported.insert_or_assign(one.zxid, std::move(one));
+        }
+        if (used == 0)
+            return;  // Half written: the rest comes with the next look.
+        from += used;
+    }
+}
+
+void ZnodeLog::read_new(Server& server) const
+{
+    std::set<std::pair<std::int64_t, std::string>> logs;  // By their first zxid.
+    std::error_code none;
+    for (auto const& entry :
+         std::filesystem::directory_iterator(server.folder + below_data_dir, none)) {
+        constexpr std::string_view log = "log.";
+        std::string const name = entry.path().filename().string();
+        if (name.starts_with(log))
+            logs.emplace(std::stoll(name.substr(log.size()), nullptr, 16), entry.path().string());
+    }
+    for (auto const& [first, path] : logs) {
+        std::uint64_t& read = server.files.try_emplace(path, file_header).first->second;
+        // Whoever was alone with its last words takes them back when it joins the others again.
+        if (std::int64_t const size = file_state(path).size;
+            size >= 0 && static_cast<std::uint64_t>(size) < read) {
+            read = file_header;
+            server.unreported.clear();
+        }
+        read_new_from_file(server, path, read);
+    }
+}
+
+std::vector<ZnodeTransaction> ZnodeLog::read_new()
+{
+    for (Server& server : servers_)
+        read_new(server);
+    std::set<std::int64_t> unreported;
+    for (Server const& server : servers_)
+        for (auto const& [zxid, transaction] : server.unreported)
+            unreported.insert(zxid);
+    auto const is_majority = [&](auto const& has) {
+        return static_cast<std::size_t>(std::count_if(servers_.begin(), servers_.end(), has)) * 2 >
+               servers_.size();
+    };
+    std::vector<ZnodeTransaction> all;
+    for (std::int64_t const zxid : unreported) {
+        auto const has_it = [&](Server const& server) { return server.unreported.contains(zxid); };
+        if (is_majority(has_it))
+            all.push_back(
+                std::find_if(servers_.begin(), servers_.end(), has_it)->unreported.at(zxid));
+        else if (!is_majority([&](Server const& server) { return server.last > zxid; }))
+            break;
+        told_ = zxid;
+    }
+    for (Server& server : servers_)
+        server.unreported.erase(server.unreported.begin(), server.unreported.upper_bound(told_));
+    return all;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,273 @@
+#include "tools/cli/real/logs/zookeeper_metadata.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::BrokerId;
+using kafka::MetadataImage;
+
+// What a path has behind `parent`, if it has nothing further below: "orders" of
+// "/brokers/topics/orders".
+std::optional<std::string> child_of(std::string_view parent, std::string_view path)
+{
+    if (!path.starts_with(parent) || path.size() <= parent.size() + 1 || path[parent.size()] != '/')
+        return std::nullopt;
+    std::string_view const name = path.substr(parent.size() + 1);
+    return name.find('/') == std::string_view::npos ? std::optional(std::string{name})
+                                                    : std::nullopt;
+}
+
+std::vector<BrokerId> replicas_in(nlohmann::json const& lists, std::string const& partition)
+{
+    std::vector<BrokerId> replicas;
+    if (auto const list = lists.find(partition); list != lists.end())
+        for (nlohmann::json const& id : *list)
+            replicas.push_back(BrokerId{id.get<std::int32_t>()});
+    return replicas;
+}
+
+// Who is there until a partition's state is written: nobody. That one has epoch 0.
+kafka::PartitionRecord new_partition(kafka::TopicPartition partition,
+                                     std::vector<BrokerId> replicas)
+{
+    kafka::PartitionRecord record;
+    record.partition = partition;
+    record.replicas = std::move(replicas);
+    record.leader_epoch = kafka::Epoch{-1};
+    record.partition_epoch = kafka::PartitionEpoch{-1};
+    return record;
+}
+
+// With ZooKeeper it is fenced and gone at once.
+void fence_and_unregister(BrokerId broker, kafka::BrokerEpoch epoch,
+                          std::vector<kafka::MetadataRecord>& records)
+{
+    kafka::BrokerRegistrationChangeRecord fenced;
+    fenced.broker = broker;
+    fenced.broker_epoch = epoch;
+    fenced.fenced = true;
+    records.emplace_back(fenced);
+    records.emplace_back(kafka::UnregisterBrokerRecord{broker, epoch});
+}
+
+// As it is written: who is asked for the controller after a run finds it in the last one of these.
+kafka::LeaderChangeMessage controller_change(std::int32_t controller)
+{
+    return {BrokerId{controller}, {}, {}};
+}
+
+}  // namespace
+
+std::optional<ZookeeperMetadata::Step> ZookeeperMetadata::next(MetadataImage const& image)
+{
+    if (told_ == read_.size()) {
+        read_ = log_.read_new();
+        told_ = 0;
+    }
+    while (told_ < read_.size() && is_taken_over_ == is_migrated_) {
+        ZnodeTransaction const& transaction = read_[told_++];
+        if (Records records = records_of(transaction, image); !records.empty())
+            return Step{transaction.time_ms, std::move(records)};
+    }
+    return std::nullopt;
+}
+
+ZookeeperMetadata::Records ZookeeperMetadata::records_of(ZnodeTransaction const& transaction,
+                                                         MetadataImage const& image)
+{
+    Records records;
+    for (ZnodeChange const& change : transaction.changes) {
+        if (change.path == "/controller")
+            see_controller(change, image, records);
+        else if (child_of("/brokers/ids", change.path))
+            see_broker(change, transaction.zxid, records);
+        else if (is_taken_over_)
+            continue;  // It follows the metadata log.
+        else if (child_of("/brokers/topics", change.path))
+            see_topic(change, image, records);
+        else if (change.path.ends_with("/state"))
+            see_state(change, image, records);
+        else if (change.path.starts_with("/config/"))
+            see_config(change, image, records);
+    }
+    return records;
+}
+
+void ZookeeperMetadata::see_controller(ZnodeChange const& change, MetadataImage const& image,
+                                       Records& records)
+{
+    elected_.reset();
+    if (change.is == ZnodeChange::Is::removed)
+        return;
+    Json const said = Json::parse(change.data);
+    is_taken_over_ = said.value("kraftControllerEpoch", -1) >= 0;
+    if (is_taken_over_)
+        return;
+    elected_ = said.at("brokerid").get<std::int32_t>();
+    records.emplace_back(controller_change(*elected_));
+    if (!std::exchange(is_migrated_, false))
+        return;
+    // The way back: brokers have the epochs of ZooKeeper again.
+    in_log_.clear();
+    for (kafka::BrokerRegistration const& broker : image.brokers())
+        if (!registered_.contains(broker.id))
+            fence_and_unregister(broker.id, broker.epoch, records);
+    for (auto const& [id, registration] : registered_)
+        records.emplace_back(registration);
+}
+
+void ZookeeperMetadata::see_broker(ZnodeChange const& change, std::int64_t zxid, Records& records)
+{
+    BrokerId const id{std::stoi(change.path.substr(change.path.rfind('/') + 1))};
+    if (change.is == ZnodeChange::Is::removed) {
+        auto const known = registered_.extract(id);
+        if (known && !is_taken_over_)
+            fence_and_unregister(id, known.mapped().broker_epoch, records);
+        return;
+    }
+    kafka::RegisterBrokerRecord& record = registered_[id];
+    // It is made without a word, and has its contents in the same transaction. Later ones are of
+    // the same life.
+    if (change.is == ZnodeChange::Is::set && record.broker_epoch.value != zxid)
+        return;
+    record.broker = id;
+    record.broker_epoch = kafka::BrokerEpoch{zxid};
+    record.incarnation = static_cast<std::uint64_t>(zxid);
+    record.node = sim::NodeId{static_cast<std::uint16_t>(id.value)};
+    if (change.data.empty())
+        return;
+    record.rack = Json::parse(change.data).value("rack", "");
+    record.fenced = false;
+    if (!is_taken_over_)
+        records.emplace_back(record);
+}
+
+void ZookeeperMetadata::see_topic(ZnodeChange const& change, MetadataImage const& image,
+                                  Records& records)
+{
+    std::string const name = *child_of("/brokers/topics", change.path);
+    auto const known = image.topic(std::string_view(name));
+    if (change.is == ZnodeChange::Is::removed) {
+        if (known)
+            records.emplace_back(kafka::RemoveTopicRecord{known->id()});
+        return;
+    }
+    Json const said = Json::parse(change.data);
+    kafka::TopicId const topic = ids_.topic(said.at("topic_id").get<std::string>());
+    if (!known)
+        records.emplace_back(kafka::TopicRecord{name, topic});
+    Json const& partitions = said.at("partitions");
+    for (std::int32_t i = 0; i < static_cast<std::int32_t>(partitions.size()); ++i) {
+        std::string const number = std::to_string(i);
+        std::vector<BrokerId> replicas = replicas_in(partitions, number);
+        if (!known || i >= known->partition_count()) {
+            records.emplace_back(new_partition({topic, i}, std::move(replicas)));
+            continue;
+        }
+        std::vector<BrokerId> adding = replicas_in(said["adding_replicas"], number);
+        std::vector<BrokerId> removing = replicas_in(said["removing_replicas"], number);
+        kafka::PartitionRegistration const& before = known->partition(i);
+        if (replicas == before.replicas && adding == before.adding && removing == before.removing)
+            continue;
+        kafka::PartitionChangeRecord record;
+        record.partition = {topic, i};
+        record.replicas = std::move(replicas);
+        record.adding_replicas = std::move(adding);
+        record.removing_replicas = std::move(removing);
+        records.emplace_back(std::move(record));
+    }
+}
+
+void ZookeeperMetadata::see_state(ZnodeChange const& change, MetadataImage const& image,
+                                  Records& records)
+{
+    // /brokers/topics/orders/partitions/0/state
+    constexpr std::string_view topics = "/brokers/topics/";
+    constexpr std::string_view below = "/partitions/";
+    std::size_t const at = change.path.find(below);
+    if (change.is == ZnodeChange::Is::removed || !change.path.starts_with(topics) ||
+        at == std::string::npos)
+        return;
+    auto const topic =
+        image.topic(std::string_view(change.path).substr(topics.size(), at - topics.size()));
+    std::int32_t const number = std::stoi(change.path.substr(at + below.size()));
+    if (!topic || number >= topic->partition_count())
+        return;
+    kafka::PartitionRegistration const& before = topic->partition(number);
+    Json const said = Json::parse(change.data);
+    kafka::PartitionChangeRecord record;
+    record.partition = {topic->id(), number};
+    if (std::vector<BrokerId> isr = replicas_in(said, "isr"); isr != before.isr)
+        record.isr = std::move(isr);
+    if (said.at("leader_epoch").get<std::int32_t>() > before.leader_epoch.value)
+        record.leader = BrokerId{said.at("leader").get<std::int32_t>()};
+    auto const recovery =
+        static_cast<kafka::LeaderRecoveryState>(said.value("leader_recovery_state", 0));
+    if (recovery != before.recovery)
+        record.recovery = recovery;
+    records.emplace_back(std::move(record));
+}
+
+void ZookeeperMetadata::see_config(ZnodeChange const& change, MetadataImage const& image,
+                                   Records& records)
+{
+    std::string resource;
+    if (auto const topic = child_of("/config/topics", change.path))
+        resource = "topic " + *topic;
+    else if (auto const broker = child_of("/config/brokers", change.path))
+        resource = "broker " + (*broker == "<default>" ? "" : *broker);
+    else
+        return;
+    Json said = Json::object();
+    if (change.is != ZnodeChange::Is::removed && !change.data.empty())
+        said = Json::parse(change.data).value("config", Json::object());
+    for (auto const& [key, value] : image.configs(resource))
+        if (!said.contains(key))
+            records.emplace_back(kafka::ConfigRecord{resource, key, std::nullopt});
+    for (auto const& [key, value] : said.items()) {
+        kafka::ConfigMap const& before = image.configs(resource);
+        auto const known = before.find(key);
+        if (known == before.end() || known->second != value.get<std::string>())
+            records.emplace_back(kafka::ConfigRecord{resource, key, value.get<std::string>()});
+    }
+}
+
+ZookeeperMetadata::Records ZookeeperMetadata::decided(Records records)
+{
+    bool const was_migrated = is_migrated_;
+    for (kafka::MetadataRecord const& record : records) {
+        if (auto const* elected = std::get_if<kafka::LeaderChangeMessage>(&record))
+            leader_ = elected->leader.value;
+        else if (auto const* registered = std::get_if<kafka::RegisterBrokerRecord>(&record))
+            in_log_[registered->broker] = *registered;
+        else if (auto const* gone = std::get_if<kafka::UnregisterBrokerRecord>(&record))
+            in_log_.erase(gone->broker);
+        else if (auto const* change = std::get_if<kafka::BrokerRegistrationChangeRecord>(&record))
+            in_log_[change->broker].fenced =
+                change->fenced.value_or(in_log_[change->broker].fenced);
+        else if (auto const* state = std::get_if<kafka::ZkMigrationStateRecord>(&record))
+            is_migrated_ = is_migrated_ || state->state == kafka::ZkMigrationState::migration;
+    }
+    // How far the migration is stays out of the history: it may take the way back, and go on.
+    std::erase_if(records, [](kafka::MetadataRecord const& record) {
+        return std::holds_alternative<kafka::ZkMigrationStateRecord>(record);
+    });
+    if (was_migrated || !is_migrated_)
+        return was_migrated ? std::move(records) : Records{};
+    // What was copied is known.
+    records.clear();
+    if (leader_)
+        records.emplace_back(controller_change(*leader_));
+    for (auto const& [id, registration] : in_log_)
+        records.emplace_back(registration);
+    return records;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,212 @@
+// `odradek run FILE --real RELEASE`: runs the scenario on real Kafka and on the simulator.
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <memory>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/app/app.h"
+#include "tools/cli/app/components/entry_points.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/error_text.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/real/comparison/real_json.h"
+#include "tools/cli/real/comparison/side_by_side.h"
+#include "tools/cli/real/host/kafka_home.h"
+#include "tools/cli/real/host/resource_estimate.h"
+#include "tools/cli/real/real_run.h"
+#include "tools/cli/real/unsupported.h"
+#include "tools/cli/runner/loading/chosen_variants.h"
+#include "tools/cli/runner/loading/exhibits.h"
+#include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/runs/arguments.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// What simulated runs do with files, or how far they go, has no meaning here.
+void reject_simulation_options(RunArguments const& arguments)
+{
+    struct Other {
+        char const* name;
+        bool given;
+        char const* instead;
+    };
+    for (Other const& other : std::array<Other, 9>{{
+             {"--until", !arguments.until.empty(),
+              "use --set /run/duration=10s to shorten the run"},
+             {"--story", arguments.story, "a real run always prints its steps as they happen"},
+             {"--backend", !arguments.backend.empty(), "real servers manage their own files"},
+             {"--data", !arguments.data.empty(), "use --out to keep the servers' files"},
+             {"--no-fsync", arguments.no_fsync, "set Kafka's log.flush.interval.messages instead"},
+             {"--jobs", !arguments.jobs.empty(), "the simulated seeds always use all cores"},
+             {"--check-determinism", !arguments.check_determinism.empty(),
+              "real runs are not deterministic"},
+             {"--check-reckoning", arguments.check_reckoning, "real runs do not fast-forward"},
+             {"--print-resolved", arguments.print_resolved,
+              "omit --real to print the resolved scenario"},
+         }})
+        if (other.given)
+            throw usage_error(fmt::format("{} cannot be used with --real", other.name),
+                              other.instead);
+    if (arguments.seed == "random")
+        throw usage_error("--seed random cannot be used with --real",
+                          "pass a number: the seed resolves selectors such as broker:* and picks "
+                          "the simulated run to show");
+}
+
+bool is_release(std::string const& given)
+{
+    return !given.empty() && given.find_first_not_of("0123456789.") == std::string::npos &&
+           given.front() != '.';
+}
+
+// Of a release it is known before anything is brought here.
+kafka::KafkaVersion version_of(std::string const& given)
+{
+    if (!is_release(given))
+        return find_kafka(given).version;
+    auto const version =
+        kafka::parse_kafka_version(given.substr(0, given.find('.', given.find('.') + 1)));
+    auto const& known = kafka::simulated_versions();
+    if (!version || std::find(known.begin(), known.end(), *version) == known.end())
+        throw usage_error(fmt::format("--real: the simulator does not support Kafka {}", given),
+                          fmt::format("choose a version from {} to {}", to_string(known.front()),
+                                      to_string(known.back())));
+    return *version;
+}
+
+// Both sides are of the same version, whatever the file says.
+RunArguments as_version(RunArguments arguments, kafka::KafkaVersion version)
+{
+    arguments.set.push_back(fmt::format("/run/kafka=\"{}\"", to_string(version)));
+    return arguments;
+}
+
+// What this release refuses may be right in the one that the file was written for: least sizes and
+// defaults change.
+std::string release_hint(std::string const& file, RunArguments const& arguments)
+{
+    if (file == "-")
+        return {};
+    kafka::ReadResult const as_written = refuse_external_workloads(load(file, arguments), file);
+    if (as_written.has_errors())
+        return {};
+    std::string const version = to_string(as_written.variants.front().run.kafka);
+    return fmt::format(
+        "odradek: the scenario is valid for Kafka {}; use --real {}.0 to run it unchanged\n",
+        version, version);
+}
+
+std::shared_ptr<kafka::Scenario const> only_variant(std::string const& file,
+                                                    std::vector<kafka::Scenario> const& variants,
+                                                    RunArguments const& arguments)
+{
+    std::vector<std::size_t> const chosen = chosen_variants(variants, arguments.variant);
+    if (chosen.size() > 1)
+        throw usage_error(
+            fmt::format("{} has {} variants, but --real can run only one", file, chosen.size()),
+            fmt::format("choose one, for example --variant {}",
+                        shell_word(variants[chosen.front()].variant)));
+    auto scenario = std::make_shared<kafka::Scenario>(variants[chosen.front()]);
+    if (!arguments.seed.empty())
+        scenario->run.seed = read_seed("--seed", arguments.seed);
+    return scenario;
+}
+
+// The simulated runs: --seeds says which, else a hundred from the scenario's own on.
+SeedRange baseline_seeds(RunArguments const& arguments, kafka::Scenario const& scenario)
+{
+    SeedRange seeds{false, 0, baseline_seed_count};
+    if (!arguments.seeds.empty())
+        seeds = read_seeds_in_a_row(arguments.seeds);
+    if (!seeds.has_first)
+        seeds.first = scenario.run.seed.value_or(1);
+    return seeds;
+}
+
+std::string repeat_line(std::string const& file, RunArguments const& arguments)
+{
+    std::string line = "odradek run " + shell_word(file) + settings_of(arguments);
+    if (!arguments.variant.empty())
+        line += " --variant " + shell_word(arguments.variant);
+    if (!arguments.seed.empty())
+        line += " --seed " + arguments.seed;
+    return line;
+}
+
+}  // namespace
+
+ExitCode run_beside_real(RunArguments const& arguments)
+{
+    reject_simulation_options(arguments);
+    bool const json = is_json(arguments.format);
+    read_exit_code_style(arguments.exit_code_style);
+    RunArguments const as_real = as_version(arguments, version_of(arguments.real));
+    std::string const file =
+        arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
+    kafka::ReadResult const read = load(file, as_real);
+    Paint const paint{shows_color(arguments.color, stderr)};
+    auto const complain = [&](std::vector<kafka::Diagnostic> const& what) {
+        if (json)
+            fmt::print("{}", errors_json(what, ExitCode::invalid));
+        else
+            fmt::print(stderr, "{}", paint_diagnostics(kafka::render(what), paint));
+        return ExitCode::invalid;
+    };
+    if (read.has_errors()) {
+        ExitCode const code = complain(read.diagnostics);
+        fmt::print(stderr, "{}", release_hint(file, arguments));
+        return code;
+    }
+    std::shared_ptr<kafka::Scenario const> const scenario =
+        only_variant(file, read.variants, arguments);
+    std::string const text = file == "-" ? std::string{} : find_scenario(file).text;
+    if (auto const refused = unsupported_features(*scenario, text); !refused.empty())
+        return complain(refused);
+    std::string const other = ignored_settings(*scenario);
+    if (!other.empty() && !arguments.quiet)
+        fmt::print(stderr, "odradek: {}\n", other);
+
+    RealComparison sides;
+    sides.scenario = scenario;
+    sides.repeat_simulated =
+        repeat_line(file, arguments) + " --set " +
+        shell_word(fmt::format("/run/kafka=\"{}\"", to_string(scenario->run.kafka)));
+    sides.repeat_real = repeat_line(file, arguments) +
+                        (arguments.seeds.empty() ? "" : " --seeds " + arguments.seeds) +
+                        " --real " + shell_word(arguments.real);
+    ResourceEstimate const estimate = estimate_resources(*scenario);
+    check_memory(estimate, free_memory_mb());
+    catch_interrupts();
+    KafkaHome const kafka = find_kafka(arguments.real);
+    sides.release = kafka.release;
+    ProgressLine progress(!arguments.quiet);
+    SeedRange const seeds = baseline_seeds(arguments, *scenario);
+    sides.simulated = simulate_seeds(scenario, seeds.first, seeds.count, [&](std::size_t done) {
+        progress.say(fmt::format("simulated {} of {} seeds", done, seeds.count));
+    });
+    progress.clear();
+    if (interrupted_flag())
+        return ExitCode::interrupted;
+    if (!arguments.quiet)
+        fmt::print(stderr, "odradek: {}\n", to_string(estimate));
+    sides.real = run_for_real(scenario, kafka, arguments.out, sides.simulated);
+    fmt::print("{}", json ? comparison_json(sides)
+                          : comparison_text(sides, arguments.verbose,
+                                            Paint{shows_color(arguments.color, stdout)}));
+    std::fflush(stdout);
+    if (!sides.real.record.storage_failure.empty())
+        fmt::print(stderr, "odradek: cannot save the run folder: {}\n",
+                   sides.real.record.storage_failure);
+    fmt::print(stderr, "repeat: {}\n", sides.repeat_real);
+    return interrupted_flag() ? ExitCode::interrupted : code_of(sides);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,443 @@
+#include "tools/cli/real/real_run.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "model/cluster/figures/availability.h"
+#include "model/scenario/extensions.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/real/comparison/controller_gaps.h"
+#include "tools/cli/real/comparison/run_metrics.h"
+#include "tools/cli/real/comparison/without_leader.h"
+#include "tools/cli/real/host/cluster_folder.h"
+#include "tools/cli/real/host/cpu_throttle.h"
+#include "tools/cli/real/logs/cluster_on_disk.h"
+#include "tools/cli/real/logs/metadata_tail.h"
+#include "tools/cli/real/logs/migration_log.h"
+#include "tools/cli/real/real_folder.h"
+#include "tools/cli/real/servers/health_check.h"
+#include "tools/cli/real/servers/process_roster.h"
+#include "tools/cli/real/timeline/real_processes.h"
+#include "tools/cli/real/timeline/stage.h"
+#include "tools/cli/real/verdict/evaluation.h"
+#include "tools/cli/real/verdict/journal_facts.h"
+#include "tools/cli/real/verdict/send_baseline.h"
+#include "tools/cli/real/workloads/client_commands.h"
+#include "tools/cli/runner/results/result_json.h"
+#include "tools/cli/runner/runs/all_runs.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using namespace sim::literals;
+
+std::vector<ServerFolder> folders(Servers const& servers, bool of_brokers_only)
+{
+    std::vector<ServerFolder> folders;
+    for (std::string const& name : servers.names())
+        if (!of_brokers_only || servers.is_broker(name))
+            folders.push_back({name, servers.folder(name)});
+    return folders;
+}
+
+std::vector<std::string> metadata_logs(Servers const& servers, ProcessRoster const& process_roster)
+{
+    std::vector<std::string> logs;
+    for (kafka::NodeId const controller : process_roster.roster().controllers())
+        logs.push_back(servers.metadata_log_dir(process_roster.name(controller)));
+    return logs;
+}
+
+// What steps did not come to decides as in a simulated run (model/cluster/outcome/notices.h).
+void add_notices(RunRecord& record, std::vector<kafka::Notice> notices, kafka::Expect const& expect)
+{
+    for (kafka::Notice& notice : notices) {
+        auto const is_it = [&](auto const& one) {
+            return one.violation == notice.name && (one.topic.empty() || one.topic == notice.about);
+        };
+        notice.expected = std::any_of(expect.allow.begin(), expect.allow.end(), is_it) ||
+                          std::any_of(expect.require.begin(), expect.require.end(), is_it) ||
+                          std::count(expect.skip.begin(), expect.skip.end(), notice.name) != 0;
+        if (notice.untried && !notice.expected &&
+            record.result.verdict == kafka::RunResult::Verdict::held) {
+            record.result.verdict = kafka::RunResult::Verdict::inconclusive;
+            record.result.inconclusive_because = notice.what;
+            record.outcome = Outcome::inconclusive;
+        }
+        record.result.notices.push_back(std::move(notice));
+    }
+}
+
+// As result.json has it: the run alone.
+std::string result_json(std::shared_ptr<kafka::Scenario const> const& scenario,
+                        RunRecord const& record)
+{
+    Sweep alone;
+    alone.file = "scenario.json";
+    Variant& variant = alone.variants.emplace_back();
+    variant.scenario = scenario;
+    variant.first_seed = record.seed;
+    return one_run_json(alone, record);
+}
+
+// One run, from the first process to the last.
+class RealRunner {
+public:
+    RealRunner(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka)
+        : scenario_(scenario),
+          release_(kafka.release),
+          others_(RealProcesses::find_others(*scenario)),
+          process_roster_(scenario),
+          servers_(*scenario, kafka, folder_.path(), relays_),
+          tail_(metadata_logs(servers_, process_roster_)),
+          journal_(scenario, folders(servers_, true)),
+          traffic_(*scenario)
+    {
+        journal_.listen([this](sim::Instant at, kafka::Observation const& fact) {
+            availability_.see(at, fact);
+            seen_.push_back(fact);
+        });
+        tail_.add_zookeeper(servers_.ensemble_data());
+        servers_.start();
+        clients_.emplace(kafka, servers_.bootstrap(), folder_.path(),
+                         process_roster_.clients_to_pause());
+        processes_.emplace(servers_, others_, *clients_, relays_, journal_, clock_);
+        stage_.emplace(scenario, process_roster_, *processes_, relays_,
+                       Sight{tail_.image(), [this] { return tail_.active_controller(); },
+                             [this] { return servers_.ensemble_leader(); },
+                             [this](kafka::TopicId topic) { return tail_.topic_id(topic); }},
+                       [this](std::string const& line) { happened(line); });
+        make_topics();
+        if (interrupted_flag())
+            throw UserError{ExitCode::interrupted, {}, "interrupted before the scenario started"};
+        run_.began_after = clock_.now() - sim::Instant{};
+    }
+
+    // Nothing is written to `out` if it is empty.
+    RealRun run(std::string const& out, std::vector<SimulatedRun> const& baseline)
+    {
+        clock_.begin();
+        tail_.begin(clock_.zero_ns());
+        clients_->begin(clock_);
+        begun_ = true;
+        happened("all servers are ready; the scenario starts");
+        stage_->begin();
+        sim::Instant const end = sim::Instant{} + scenario_->run.duration;
+        while (clock_.now() < end && !interrupted_flag())
+            poll_cluster(std::min(end, stage_->next()));
+        if (interrupted_flag())
+            happened("interrupted: stopping the servers and ignoring later events");
+        else
+            settle();
+        return end_run(out, baseline);
+    }
+
+private:
+    void happened(std::string const& line)
+    {
+        sim::Instant const now = clock_.now();
+        run_.happened.push_back({now, line});
+        journal_.happened(now, line);
+        fmt::print(stderr, "{:>9}  {}\n", moment_text(now), line);
+    }
+
+    // All is healed, and must become well. What JVMs need to start is not the scenario's time, nor
+    // is what this machine needs for records that are still on their way: both are waited for, but
+    // not without end.
+    void settle()
+    {
+        healed_ = clock_.now();
+        happened("the settle phase starts; all faults are healed");
+        stage_->heal(healed_);
+        without_leader_.heal();
+        settling_ = true;
+        sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
+        sim::Instant deadline = healed_ + scenario_->run.settle;
+        // Uploads, lock timeouts and replica moves continue while the clients are quiet.
+        bool const may_end_early = !kafka::needs_extensions(*scenario_);
+        while (!interrupted_flag() && clock_.now() < std::min(deadline, latest)) {
+            poll_cluster(sim::Instant::never());
+            if (!processes_->all_serve())
+                deadline = std::max(deadline, clock_.now() + scenario_->run.settle);
+            else if (traffic_.is_flowing(clock_.now()))
+                deadline = std::max(deadline, clock_.now() + 2_s);
+            else if (may_end_early && recovery_problem().empty() && is_drained())
+                break;
+        }
+        unrecovered_ = recovery_problem();
+        if (!unrecovered_.empty())
+            happened(unrecovered_ + " when the run ended");
+    }
+
+    // Empty if the cluster is healthy. The metadata alone cannot tell: without a controller they
+    // stay as they were.
+    std::string recovery_problem()
+    {
+        for (kafka::NodeId const server : process_roster_.roster().servers()) {
+            std::string const& name = process_roster_.name(server);
+            if (stage_->gave_up(server))
+                return name + " had exited unexpectedly";
+            if (servers_.is_running(name) && !servers_.is_ready(name))
+                return name + " had not finished starting";
+        }
+        if (!serving_controller())
+            return "there was no active controller";
+        if (std::string problem = health_problem(tail_.image(), scenario_->cluster);
+            !problem.empty())
+            return problem;
+        if (auto const client = traffic_.stalled_producer(healed_, journal_.facts().gone))
+            return journal_.names().client(*client) + " was still waiting for an acknowledgement";
+        return {};
+    }
+
+    bool is_drained()
+    {
+        if (!traffic_.is_drained(clock_.now()))
+            return false;
+        catch_up();
+        return traffic_.is_drained(clock_.now());
+    }
+
+    // Clients speak faster than they are heard when there are many records.
+    void catch_up()
+    {
+        if (!interrupted_flag())
+            clients_->catch_up(60_s);
+        poll_cluster(sim::Instant{});
+    }
+
+    void configure(kafka::ConfigDetails const& details, std::string const& subject,
+                   sim::Duration timeout)
+    {
+        nlohmann::json const response = clients_->request(config_command(details), timeout);
+        if (std::string const error = response.value("error", ""); !error.empty())
+            notices_.push_back({"step-refused", "",
+                                fmt::format("{} was rejected: {} ({})", subject, error,
+                                            response.value("message", "")),
+                                true});
+    }
+
+    // The scenario's topics, group configurations and quotas are there before time 0.
+    void make_topics()
+    {
+        constexpr sim::Duration timeout = 60_s;
+        for (kafka::Topic const& topic : scenario_->topics) {
+            nlohmann::json const answer = clients_->request(create_topic_command(topic), timeout);
+            if (std::string const error = answer.value("error", ""); !error.empty())
+                notices_.push_back({"topic-not-created", topic.name,
+                                    fmt::format("topic {} was never created: {} ({})", topic.name,
+                                                error, answer.value("message", "")),
+                                    true});
+        }
+        for (auto const& [name, config] : scenario_->groups) {
+            kafka::ConfigDetails details;
+            details.group = name;
+            details.set = config;
+            if (!config.empty())
+                configure(details, "the configuration of group " + name, timeout);
+        }
+        for (std::size_t i = 0; i < scenario_->quotas.size(); ++i) {
+            kafka::ConfigDetails details;
+            details.user = scenario_->quotas[i].user;
+            details.client_id = scenario_->quotas[i].client_id;
+            details.set = scenario_->quotas[i].config;
+            configure(details, fmt::format("the quota /quotas/{}", i), timeout);
+        }
+        RealClock const since;
+        while (!interrupted_flag() && since.now() - sim::Instant{} < timeout &&
+               !health_problem(tail_.image(), scenario_->cluster).empty())
+            poll_cluster(sim::Instant::never());
+    }
+
+    // What was before time 0 is at 0.
+    sim::Instant now() const { return begun_ ? clock_.now() : sim::Instant{}; }
+
+    // Waits for a moment, or until `until`, and takes note of all that was seen since.
+    void poll_cluster(sim::Instant until)
+    {
+        constexpr sim::Duration step = 20_ms;
+        clients_->wait_for_output(std::clamp(until - now(), 0_ms, step));
+        sim::Instant const before = now();
+        for (MetadataChange const& change : tail_.read_new())
+            journal_.add(change);
+        journal_.metadata_until(before);
+        // Of thousands of replicas one look takes longer than there is time between two.
+        replica_poll_throttle_(until == sim::Instant{}, [&] {
+            journal_.look(now());
+            without_leader_.look(now(), tail_.image(), [this](kafka::BrokerId broker) {
+                auto const node = process_roster_.roster().broker_node(broker);
+                return node && servers_.is_serving(process_roster_.name(*node));
+            });
+        });
+        for (nlohmann::json const& fact : processes_->heard())
+            if (fact.value("is", "") == "GaveUp")
+                gave_up(fact);
+            else
+                journal_.add(fact);
+        processes_->look();
+        for (kafka::Observation const& fact : std::exchange(seen_, {})) {
+            std::optional<kafka::NodeId> const there =
+                process_roster_.source_of(fact, tail_.active_controller());
+            stage_->see(now(), fact, journal_.names(), there);
+            if (auto const client =
+                    there ? process_roster_.roster().client_number(*there) : std::nullopt)
+                traffic_.see(now(), fact, process_roster_.roster().plans()[*client].workload);
+        }
+        stage_->go_on(now());
+        controller_gaps_.look(now(), serving_controller());
+        detect_exits();
+    }
+
+    std::optional<std::string> serving_controller()
+    {
+        auto const node = process_roster_.controller(tail_.active_controller());
+        if (node && servers_.is_serving(process_roster_.name(*node)))
+            return process_roster_.name(*node);
+        return std::nullopt;
+    }
+
+    // A client whose configuration Kafka does not take has tried nothing.
+    void gave_up(nlohmann::json const& fact)
+    {
+        std::string const client = fact.value("client", "");
+        std::string const what =
+            fmt::format("{} stopped with an error: {}", client, fact.value("why", ""));
+        happened(what);
+        notices_.push_back({"client-gave-up", client, what, fact.value("neverBegan", false)});
+    }
+
+    void detect_exits()
+    {
+        for (kafka::NodeId const server : process_roster_.roster().servers()) {
+            if (!stage_->gave_up(server) || !dead_.insert(server).second)
+                continue;
+            std::string const& name = process_roster_.name(server);
+            journal_.gave_up(clock_.now(), name);
+            happened(fmt::format("{} exited unexpectedly: {}", name, servers_.log_excerpt(name)));
+        }
+        if (!clients_->is_running())
+            throw UserError{ExitCode::internal,
+                            {},
+                            "the Java client process exited unexpectedly: " +
+                                clients_->log_excerpt()};
+    }
+
+    RealRun end_run(std::string const& out, std::vector<SimulatedRun> const& baseline)
+    {
+        catch_up();
+        EndOfRun end;
+        end.at = clock_.now();
+        poll_cluster(
+            sim::Instant{});  // Of a topic that was deleted something may wait for the metadata.
+        end.settled_for = settling_ ? end.at - healed_ : sim::Duration{};
+        for (std::string const& name : servers_.names())
+            if (servers_.is_running(name))
+                end.running.push_back(name);
+        if (interrupted_flag())
+            end.interrupted = "after " + moment_text(end.at);
+        end.sometimes = stage_->sometimes();
+        for (kafka::Notice const& notice : notices_)
+            if (notice.name == "client-gave-up")
+                end.failed_clients.insert(notice.about);
+        clients_.reset();
+        servers_.stop();
+        run_.migration = processes_->migration(tail_.zero_ms());
+        kafka::AvailabilityResult const availability = availability_until(end.at);
+        ClusterOnDisk disks(folders(servers_, false), tail_.zero_ms());
+        Evaluation evaluation = evaluate_run(journal_, disks, end);
+        if (!interrupted_flag()) {
+            std::vector<kafka::Notice> const of_steps = stage_->notices();
+            notices_.insert(notices_.end(), of_steps.begin(), of_steps.end());
+            add_notices(evaluation.record, std::move(notices_), scenario_->expect);
+            if (!unrecovered_.empty())
+                mark_not_recovered(evaluation.record, unrecovered_);
+            check_records_sent(evaluation.record, baseline);
+        }
+        if (!out.empty())
+            save_folder(out, evaluation, disks);
+        run_.record = std::move(evaluation.record);
+        run_.record.result.availability = availability;
+        run_.starts = processes_->starts();
+        run_.without_leader = without_leader_.times();
+        return std::move(run_);
+    }
+
+    // What the cluster's users waited for, but for leaders.
+    kafka::AvailabilityResult availability_until(sim::Instant end) const
+    {
+        kafka::AvailabilityResult waited;
+        waited.without_controller =
+            controller_gaps_.all(end, [this](std::string const& name, sim::Instant from) {
+                return name.empty()
+                           ? std::nullopt
+                           : ready_as_controller(servers_.log_file(name), tail_.zero_ms(), from);
+            });
+        for (Stage::TopicRequest const& request : stage_->requests()) {
+            kafka::AdminResult answer;
+            answer.what = request.what;
+            answer.at = request.answered;
+            waited.requests.push_back(
+                {request.what, availability_.done_at(end, request.asked, answer) - request.asked});
+        }
+        return waited;
+    }
+
+    // What the run has shown is told also when it cannot be kept.
+    void save_folder(std::string const& out, Evaluation& evaluation, ClusterOnDisk const& disks)
+    {
+        try {
+            save_real_folder(out, *scenario_,
+                             {release_, folder_.path() + "/clients.log", tail_.zero_ms(),
+                              result_json(scenario_, evaluation.record)},
+                             evaluation, journal_, disks);
+        } catch (UserError const& error) {
+            evaluation.record.storage_failure = fmt::format("{}: {}", error.file, error.message);
+        }
+    }
+
+    std::shared_ptr<kafka::Scenario const> scenario_;
+    std::string release_;
+    RealProcesses::Releases others_;
+    RealClock clock_;
+    ClusterFolder folder_;
+    ProcessRoster process_roster_;
+    Relays relays_;
+    Servers servers_;
+    MetadataTail tail_;
+    Journal journal_;
+    TrafficMonitor traffic_;
+    WithoutLeader without_leader_;
+    CpuThrottle replica_poll_throttle_;
+    kafka::Availability availability_;  // Of topics.
+    ControllerGaps controller_gaps_;
+    std::optional<Clients> clients_;
+    std::optional<RealProcesses> processes_;
+    std::optional<Stage> stage_;
+    std::vector<kafka::Observation> seen_;
+    std::vector<kafka::Notice> notices_;
+    std::set<kafka::NodeId> dead_;
+    sim::Instant healed_;
+    std::string unrecovered_;  // The recovery_problem() at the end.
+    bool begun_{false};
+    bool settling_{false};
+    RealRun run_;
+};
+
+}  // namespace
+
+RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
+                     std::string const& out, std::vector<SimulatedRun> const& baseline)
+{
+    catch_interrupts();
+    if (!out.empty())
+        prepare_real_folder(out, *scenario, kafka.release);
+    return RealRunner(scenario, kafka).run(out, baseline);
+}
+
+}  // namespace odradek::cli

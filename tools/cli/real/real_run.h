@@ -1,0 +1,47 @@
+// Runs a scenario on real Kafka processes on this machine, from server startup to the verdict.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/scenario/scenario.h"
+#include "sim/time.h"
+#include "tools/cli/real/comparison/migration_history.h"
+#include "tools/cli/real/comparison/seed_range.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+struct KafkaHome;
+
+struct RealRun {
+    // What the timeline did and what was seen of it.
+    struct TimelineEntry {
+        sim::Instant at;
+        std::string what;  // "crash leader:orders-0 = broker-2", in one line.
+    };
+    // How long a JVM took from its start until the server served; no simulated one has that.
+    struct ServerStart {
+        std::string server;  // "broker-2"
+        sim::Instant at;
+        sim::Duration took{};
+    };
+
+    RunRecord record;
+    std::vector<TimelineEntry> happened;  // In order.
+    std::vector<ServerStart> starts;      // After time 0: those of steps, and of the healing.
+    sim::Duration began_after{};          // From the first server's start to time 0.
+    std::map<std::string, sim::Duration> without_leader;  // See WithoutLeader::times().
+    MigrationHistory migration;
+};
+
+// Everything in it can be done for real (tools/cli/real/unsupported.h). `out`: where the run's folder
+// is kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C ends the
+// run in order, and the record says what was seen until then. `baseline` has simulated runs of the
+// same scenario.
+RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
+                     std::string const& out, std::vector<SimulatedRun> const& baseline);
+
+}  // namespace odradek::cli

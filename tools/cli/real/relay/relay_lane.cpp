@@ -1,0 +1,190 @@
+#include "tools/cli/real/relay/relay_lane.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr sim::TcpRules tcp{};
+constexpr std::size_t piece_size = 64 * 1024;
+
+}  // namespace
+
+MessageBounds::Stretch MessageBounds::next(std::string_view bytes)
+{
+    Stretch stretch;
+    while (left_ == 0 && stretch.length < bytes.size()) {
+        length_ = length_ << 8 | static_cast<unsigned char>(bytes[stretch.length++]);
+        if (++length_bytes_ == 4) {
+            left_ = length_;
+            stretch.begins = left_ + 4;
+            length_bytes_ = 0;
+            length_ = 0;
+            break;
+        }
+    }
+    std::size_t const more =
+        static_cast<std::size_t>(std::min<std::uint64_t>(left_, bytes.size() - stretch.length));
+    left_ -= more;
+    stretch.length += more;
+    return stretch;
+}
+
+void RelayLane::put(Piece piece)
+{
+    piece.arrival = last_arrival_ = std::max(piece.arrival, last_arrival_);
+    bytes_ += piece.bytes.size();
+    in_flight_.push_back(std::move(piece));
+}
+
+void RelayLane::skip(std::string_view bytes)
+{
+    while (!bytes.empty())
+        bytes.remove_prefix(bounds_.next(bytes).length);
+}
+
+void RelayLane::send(sim::Instant now, std::string_view bytes)
+{
+    while (!bytes.empty() && !closed_) {
+        MessageBounds::Stretch const stretch = bounds_.next(bytes);
+        std::string_view const now_sent = bytes.substr(0, stretch.length);
+        bytes.remove_prefix(stretch.length);
+        // A message arrives when all of it is there, so its first bytes decide for the rest.
+        sim::Instant arrival = std::max(now, last_arrival_);
+        if (stretch.begins != 0 && !there_.is_free()) {
+            sim::Link::Crossing const crossing = there_.cross(chance_, now, stretch.begins);
+            arrival = crossing.arrival;
+            if (crossing.fate != sim::Link::Crossing::Fate::arrives) {
+                put({Arrival::reset, arrival});
+                closed_ = true;
+                return;
+            }
+        }
+        bool const is_joined = !in_flight_.empty() && in_flight_.back().is == Arrival::bytes &&
+                               arrival <= in_flight_.back().arrival &&
+                               in_flight_.back().bytes.size() < piece_size;
+        if (is_joined) {
+            in_flight_.back().bytes += now_sent;
+            bytes_ += now_sent.size();
+        } else
+            put({Arrival::bytes, arrival, std::string{now_sent}});
+    }
+}
+
+void RelayLane::close(sim::Instant now)
+{
+    if (!std::exchange(closed_, true))
+        put({Arrival::end, now + there_.latency(chance_)});
+}
+
+void RelayLane::reset(sim::Instant now)
+{
+    if (forgotten_ && !in_flight_.empty())
+        return;
+    closed_ = forgotten_ = true;
+    if (stuck_)
+        forget_all();
+    put({Arrival::reset, now + there_.latency(chance_)});
+}
+
+void RelayLane::forget_all()
+{
+    in_flight_.clear();
+    bytes_ = taken_ = 0;
+    retry_at_.reset();
+    retries_ = 0;
+    stuck_ = unacknowledged_ = one_gets_through_ = false;
+}
+
+void RelayLane::retry_later(sim::Instant now) { retry_at_ = now + tcp.retransmit_after(retries_); }
+
+// As Network::on_retransmission() in sim/network/retransmission.cpp has it.
+void RelayLane::retry(sim::Instant now)
+{
+    retry_at_.reset();
+    if (retries_ >= (closed_ ? tcp.orphan_retransmissions_max : tcp.retransmissions_max)) {
+        forget_all();
+        closed_ = given_up_ = true;
+        return;
+    }
+    ++retries_;
+    if (!there_.is_cut() && !back_.is_cut()) {
+        retries_ = 0;
+        stuck_ = unacknowledged_ = one_gets_through_ = false;
+        return;
+    }
+    // Until something is acknowledged, only the oldest is sent again and again.
+    one_gets_through_ = !there_.is_cut() && !unacknowledged_;
+    stuck_ = true;
+    retry_later(now);
+}
+
+RelayLane::Arrival RelayLane::arrives(sim::Instant now)
+{
+    if (retry_at_ && *retry_at_ <= now)
+        retry(now);
+    if (in_flight_.empty() || in_flight_.front().arrival > now)
+        return Arrival::nothing;
+    if (stuck_ && !one_gets_through_)
+        return Arrival::nothing;
+    if (there_.is_cut()) {
+        if (forgotten_) {
+            forget_all();
+            return Arrival::nothing;
+        }
+        stuck_ = true;
+        if (!retry_at_)
+            retry_later(now);
+        return Arrival::nothing;
+    }
+    if (there_.is_held())
+        return Arrival::nothing;
+    if (back_.is_cut()) {
+        unacknowledged_ = true;
+        if (!retry_at_)
+            retry_later(now);
+    }
+    return in_flight_.front().is;
+}
+
+std::string_view RelayLane::bytes() const
+{
+    return std::string_view{in_flight_.front().bytes}.substr(taken_);
+}
+
+void RelayLane::take(std::size_t count)
+{
+    taken_ += count;
+    bytes_ -= count;
+    if (taken_ < in_flight_.front().bytes.size())
+        return;
+    in_flight_.pop_front();
+    taken_ = 0;
+    one_gets_through_ = false;
+}
+
+bool RelayLane::refuse(sim::Instant now)
+{
+    if (!back_.is_cut()) {
+        forget_all();
+        return true;
+    }
+    stuck_ = true;
+    unacknowledged_ = one_gets_through_ = false;
+    if (!retry_at_)
+        retry_later(now);
+    return false;
+}
+
+sim::Instant RelayLane::next() const
+{
+    sim::Instant at = retry_at_.value_or(sim::Instant::never());
+    bool const waits_for_nobody = !stuck_ && !there_.is_held();
+    if (!in_flight_.empty() && waits_for_nobody)
+        at = std::min(at, in_flight_.front().arrival);
+    return at;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,114 @@
+#include "tools/cli/real/servers/health_check.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace odradek::cli {
+
+std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster)
+{
+    for (std::int32_t i = 0; i < cluster.brokers.count; ++i)
+        if (kafka::BrokerId const id{cluster.brokers.first_id + i}; !image.is_active(id))
+            return fmt::format("broker-{} had not rejoined the cluster", id.value);
+    std::string problem;
+    image.for_each_partition(
+        [&](kafka::TopicPartition id, kafka::PartitionRegistration const& partition) {
+            if (!problem.empty())
+                return;
+            if (partition.leader == kafka::no_broker)
+                problem = fmt::format("{} had no leader", image.name_of(id));
+            else if (partition.reassigning())
+                problem = fmt::format("{} was still being reassigned", image.name_of(id));
+            for (kafka::BrokerId const replica : partition.replicas)
+                if (std::count(partition.isr.begin(), partition.isr.end(), replica) == 0)
+                    problem = fmt::format("broker-{} was not in the ISR of {}", replica.value,
+                                          image.name_of(id));
+        });
+    return problem;
+}
+
+void mark_not_recovered(RunRecord& record, std::string const& problem)
+{
+    std::string const what = "the cluster did not recover after the faults were healed: " + problem;
+    mark_inconclusive(record, {"not-recovered", "", what, true});
+}
+
+void mark_inconclusive(RunRecord& record, kafka::Notice const& notice)
+{
+    kafka::RunResult& result = record.result;
+    result.notices.push_back(notice);
+    if (result.verdict != kafka::RunResult::Verdict::held)
+        return;
+    result.verdict = kafka::RunResult::Verdict::inconclusive;
+    result.inconclusive_because = notice.what;
+    record.outcome = Outcome::inconclusive;
+}
+
+TrafficMonitor::TrafficMonitor(kafka::Scenario const& scenario)
+    : has_consumers_(std::any_of(scenario.workloads.begin(), scenario.workloads.end(),
+                                 [](kafka::Workload const& workload) {
+                                     return !std::holds_alternative<kafka::ProducerWorkload>(
+                                         workload.is);
+                                 }))
+{
+}
+
+void TrafficMonitor::see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload)
+{
+    last_ = std::max(last_, at);
+    track_producers(at, fact);
+    if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+        std::int64_t& end = written_[written->partition];
+        if (written->base_offset != kafka::no_offset)
+            end = std::max(end, written->base_offset.value + 1);
+    } else if (auto const* read = get_if<kafka::RecordsConsumed>(&fact)) {
+        std::int64_t& end = read_[{workload, read->partition}];
+        end = std::max(end, read->to.value);
+    }
+}
+
+void TrafficMonitor::track_producers(sim::Instant at, kafka::Observation const& fact)
+{
+    auto const complete = [this](auto const& outcome) {
+        if (producers_[outcome.client].pending == outcome.batch->first_number)
+            producers_[outcome.client].pending.reset();
+    };
+    if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
+        producers_[sent->client].pending = sent->batch->first_number;
+        producers_[sent->client].sent_at = at;
+    } else if (auto const* written = get_if<kafka::RecordsAcknowledged>(&fact)) {
+        complete(*written);
+        producers_[written->client].acknowledged_at = at;
+    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&fact))
+        complete(*failed);
+    else if (auto const* finished = get_if<kafka::ClientFinished>(&fact))
+        producers_.erase(finished->client);
+}
+
+std::optional<std::uint32_t> TrafficMonitor::stalled_producer(sim::Instant healed,
+                                                              Kills const& kills) const
+{
+    for (auto const& [client, producer] : producers_) {
+        bool stalled = producer.pending && producer.acknowledged_at < healed;
+        // A client's last facts may arrive a moment after it was killed.
+        for (auto const& [at, killed] : kills)
+            stalled = stalled && !(killed == client && at + quiet_period >= producer.sent_at);
+        if (stalled)
+            return client;
+    }
+    return std::nullopt;
+}
+
+bool TrafficMonitor::is_drained(sim::Instant now) const
+{
+    constexpr sim::Duration long_enough{12'000'000'000};  // To find a coordinator anew.
+    bool const all_read = std::all_of(read_.begin(), read_.end(), [&](auto const& one) {
+        auto const written = written_.find(one.first.second);
+        return written == written_.end() || one.second >= written->second;
+    });
+    return now - last_ >=
+           (all_read && !(read_.empty() && has_consumers_) ? quiet_period : long_enough);
+}
+
+}  // namespace odradek::cli

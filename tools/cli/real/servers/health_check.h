@@ -1,0 +1,65 @@
+// Checks whether a real cluster has recovered and its traffic has drained, so that the settle phase
+// can end early.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/base/observations/any.h"
+#include "model/kafka/metadata/image.h"
+#include "model/scenario/scenario.h"
+#include "sim/time.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+// Of the brokers and their partitions: "broker-2 is not in sync with orders-0"; empty: all is well.
+std::string health_problem(kafka::MetadataImage const& image, kafka::ClusterSpec const& cluster);
+
+// Adds the notice, and makes the run inconclusive unless it has failed.
+void mark_inconclusive(RunRecord& record, kafka::Notice const& notice);
+
+// Records that the cluster still had this problem at the end. Such a run is never ok: without an
+// unexpected violation it is inconclusive, because a slow machine may be the cause.
+void mark_not_recovered(RunRecord& record, std::string const& problem);
+
+// Whether records are still on their way: from producers, or to consumers.
+class TrafficMonitor {
+public:
+    explicit TrafficMonitor(kafka::Scenario const& scenario);
+
+    // `workload`: of the client that states it, by its place in the scenario.
+    void see(sim::Instant at, kafka::Observation const& fact, std::uint32_t workload);
+    // Everything that was acknowledged has been read by who reads there; or nothing has come for so
+    // long that nothing will.
+    bool is_drained(sim::Instant now) const;
+    // Something was written or read a moment ago.
+    bool is_flowing(sim::Instant now) const { return now - last_ < quiet_period; }
+    // A producer that still waits for its last record, and has had no acknowledgement since the
+    // faults were healed. `kills`: when which client was killed.
+    using Kills = std::vector<std::pair<sim::Instant, std::uint32_t>>;
+    std::optional<std::uint32_t> stalled_producer(sim::Instant healed, Kills const& kills) const;
+
+private:
+    struct Producer {
+        std::optional<std::uint64_t> pending;  // The last record, until it has an outcome.
+        sim::Instant sent_at;
+        sim::Instant acknowledged_at;
+    };
+    void track_producers(sim::Instant at, kafka::Observation const& fact);
+
+    // Longer than a consumer that is alive keeps silent between two polls.
+    static constexpr sim::Duration quiet_period{2'000'000'000};
+
+    std::map<kafka::TopicPartition, std::int64_t> written_;  // Up to there, exclusive.
+    std::map<std::pair<std::uint32_t, kafka::TopicPartition>, std::int64_t> read_;  // By workload.
+    std::map<std::uint32_t, Producer> producers_;
+    sim::Instant last_;
+    bool has_consumers_;
+};
+
+}  // namespace odradek::cli

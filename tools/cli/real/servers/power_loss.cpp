@@ -1,0 +1,102 @@
+#include "tools/cli/real/servers/power_loss.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/record_bytes/batch_reader.h"
+#include "sim/random/chance.h"
+#include "tools/cli/host/whole_file.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr sim::Site kept_by_disk("real.power-loss");
+
+// Of all partitions but the metadata's.
+std::vector<std::filesystem::path> segments_in(std::string const& log_dir)
+{
+    std::vector<std::filesystem::path> all;
+    for (auto const& partition : std::filesystem::directory_iterator(log_dir)) {
+        if (!partition.is_directory() ||
+            partition.path().filename().string().starts_with("__cluster_metadata"))
+            continue;
+        for (auto const& file : std::filesystem::directory_iterator(partition))
+            if (file.path().extension() == ".log")
+                all.push_back(file.path());
+    }
+    std::sort(all.begin(), all.end());
+    return all;
+}
+
+// Where each write after `durable` has ended, `durable` first. A write is a batch or several; a
+// batch is the least that a file grows by.
+std::vector<std::uint64_t> ends_of_writes(std::string const& bytes, std::uint64_t durable)
+{
+    std::vector<std::uint64_t> ends{durable};
+    kafka::BatchReader batches(bytes);
+    while (batches.next())
+        if (batches.position() > durable)
+            ends.push_back(batches.position());
+    return ends;
+}
+
+}  // namespace
+
+void UnflushedFiles::begin(std::string const& server, std::vector<std::string> const& log_dirs)
+{
+    Disk disk;
+    disk.log_dirs = log_dirs;
+    for (std::string const& log_dir : log_dirs) {
+        for (std::filesystem::path const& segment : segments_in(log_dir))
+            disk.durable[segment.string()] = std::filesystem::file_size(segment);
+        // It says up to where a log needs no recovery, which moves with each flush.
+        std::string const checkpoint = log_dir + "/recovery-point-offset-checkpoint";
+        if (std::filesystem::exists(checkpoint))
+            disk.checkpoints[checkpoint] = read_file(checkpoint);
+    }
+    disks_.insert_or_assign(server, std::move(disk));
+}
+
+void UnflushedFiles::end(std::string const& server) { disks_.erase(server); }
+
+std::vector<std::string> UnflushedFiles::lose_power(std::string const& server,
+                                                    kafka::PowerLoss model, std::uint64_t seed)
+{
+    std::vector<std::string> told;
+    auto const found = disks_.find(server);
+    if (found == disks_.end() || model == kafka::PowerLoss::keep_all)
+        return told;
+    Disk const disk = std::move(found->second);
+    disks_.erase(found);
+    sim::Chance chance(seed);
+    sim::Actor file_number = 0;
+    for (std::string const& log_dir : disk.log_dirs)
+        for (std::filesystem::path const& segment : segments_in(log_dir)) {
+            auto const known = disk.durable.find(segment.string());
+            std::string const bytes = read_file(segment.string());
+            std::vector<std::uint64_t> const ends =
+                ends_of_writes(bytes, known == disk.durable.end() ? 0 : known->second);
+            std::uint64_t const kept = model == kafka::PowerLoss::lose_unsynced
+                                           ? 0
+                                           : chance.below(kept_by_disk, file_number, ends.size());
+            ++file_number;
+            std::uint64_t size = ends[kept];
+            if (model == kafka::PowerLoss::torn_tail && kept > 0)
+                size = ends[kept - 1] + (ends[kept] - ends[kept - 1]) / 2;
+            if (size >= bytes.size())
+                continue;
+            std::filesystem::resize_file(segment, size);
+            told.push_back(fmt::format("{}/{} keeps {} of {} bytes",
+                                       segment.parent_path().filename().string(),
+                                       segment.filename().string(), size, bytes.size()));
+        }
+    for (auto const& [path, text] : disk.checkpoints)
+        write_file(path, text);
+    return told;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,204 @@
+#include "tools/cli/real/servers/process_roster.h"
+
+#include <algorithm>
+
+#include "model/base/observations/any.h"
+#include "model/base/protocol/transaction_state.h"
+#include "model/cluster/process.h"
+#include "model/kafka/coordinator/internal_topic.h"
+
+namespace odradek::cli {
+
+ProcessRoster::ProcessRoster(std::shared_ptr<kafka::Scenario const> const& scenario)
+    : cluster_(scenario, scenario->run.seed.value_or(1)), situation_(cluster_.situation())
+{
+}
+
+std::vector<std::string> ProcessRoster::names(std::vector<kafka::NodeId> const& nodes) const
+{
+    std::vector<std::string> names;
+    for (kafka::NodeId const node : nodes)
+        names.push_back(name(node));
+    return names;
+}
+
+std::vector<std::string> ProcessRoster::all_names() const
+{
+    std::vector<std::string> all = names(roster().servers());
+    for (kafka::NodeId const node : roster().clients())
+        all.push_back(name(node));
+    return all;
+}
+
+std::optional<kafka::NodeId> ProcessRoster::find(std::string const& name) const
+{
+    for (std::vector<kafka::NodeId> const* const some : {&roster().servers(), &roster().clients()})
+        for (kafka::NodeId const node : *some)
+            if (this->name(node) == name)
+                return node;
+    return std::nullopt;
+}
+
+std::optional<kafka::NodeId> ProcessRoster::controller(std::optional<std::int32_t> id) const
+{
+    for (kafka::NodeId const node : roster().controllers())
+        if (situation_.controllers().key_of(node).id.value == id)
+            return node;
+    return id && situation_.scenario.cluster.zookeeper ? roster().broker_node(kafka::BrokerId{*id})
+                                                       : std::nullopt;
+}
+
+std::optional<kafka::NodeId>
+ProcessRoster::source_of(kafka::Observation const& fact,
+                         std::optional<std::int32_t> active_controller) const
+{
+    using namespace kafka;
+    return visit(
+        [&](auto const& is) -> std::optional<NodeId> {
+            using Is = std::decay_t<decltype(is)>;
+            // Behind them all comes the admin, who is no process of the cluster.
+            if constexpr (requires { roster().clients()[is.client]; })
+                return is.client < roster().clients().size()
+                           ? std::optional(roster().clients()[is.client])
+                           : std::nullopt;
+            else if constexpr (std::is_same_v<Is, RecordsAppended> ||
+                               std::is_same_v<Is, LogTruncated> ||
+                               std::is_same_v<Is, ReplicaDeleted>)
+                return roster().broker_node(is.broker);
+            else
+                return controller(active_controller);
+        },
+        fact);
+}
+
+std::vector<std::string> ProcessRoster::clients_to_pause() const
+{
+    std::vector<std::string> paused;
+    for (kafka::Step const& step : situation_.scenario.timeline)
+        for (kafka::SelectorTerm const& term : step.action.target.terms) {
+            bool const everybody = term.kind == kafka::SelectorKind::clients ||
+                                   term.kind == kafka::SelectorKind::all ||
+                                   term.kind == kafka::SelectorKind::there;
+            if (step.action.verb != kafka::Verb::pause ||
+                (!everybody && term.kind != kafka::SelectorKind::client))
+                continue;
+            for (kafka::NodeId const client : roster().clients())
+                if (std::string const& its = name(client);
+                    (everybody || its.starts_with(term.name + "[")) &&
+                    std::count(paused.begin(), paused.end(), its) == 0)
+                    paused.push_back(its);
+        }
+    return paused;
+}
+
+namespace {
+
+// Of the partitions that a term names those who are meant: leaders, followers and so on.
+std::vector<kafka::BrokerId> brokers_of(kafka::SelectorTerm const& term,
+                                        kafka::MetadataImage const& image)
+{
+    using kafka::SelectorKind;
+    std::vector<kafka::BrokerId> meant;
+    auto const add = [&](kafka::BrokerId id) {
+        if (id != kafka::no_broker && std::count(meant.begin(), meant.end(), id) == 0)
+            meant.push_back(id);
+    };
+    auto const look = [&](kafka::PartitionRegistration const& partition) {
+        if (term.kind == SelectorKind::isr)
+            std::for_each(partition.isr.begin(), partition.isr.end(), add);
+        else if (term.kind == SelectorKind::preferred)
+            add(partition.replicas.front());
+        else if (term.kind == SelectorKind::follower) {
+            for (kafka::BrokerId const id : partition.replicas)
+                if (id != partition.leader)
+                    add(id);
+        } else
+            add(partition.leader);
+    };
+    if (term.kind == SelectorKind::primaries)
+        image.for_each_partition(
+            [&](kafka::TopicPartition, kafka::PartitionRegistration const& one) { look(one); });
+    else if (term.kind == SelectorKind::coordinator || term.kind == SelectorKind::txn_coordinator) {
+        auto const partition = kafka::internal_partition_in(
+            image,
+            term.kind == SelectorKind::coordinator ? kafka::consumer_offsets_topic_name
+                                                   : kafka::transaction_state_topic_name,
+            term.name);
+        if (partition)
+            look(*image.partition(*partition));
+    } else if (auto const topic = image.topic(std::string_view(term.name)))
+        for (std::int32_t i = 0; i < topic->partition_count(); ++i)
+            if (!term.first || (i >= *term.first && i <= term.last.value_or(*term.first)))
+                look(topic->partition(i));
+    if (term.kind == SelectorKind::primaries)
+        std::sort(meant.begin(), meant.end());
+    return meant;
+}
+
+bool depends_on_metadata(kafka::SelectorTerm const& term)
+{
+    using kafka::SelectorKind;
+    switch (term.kind) {
+    case SelectorKind::primaries:
+    case SelectorKind::leader:
+    case SelectorKind::follower:
+    case SelectorKind::isr:
+    case SelectorKind::preferred:
+    case SelectorKind::coordinator:
+    case SelectorKind::txn_coordinator:
+        return true;
+    default:
+        return false;
+    }
+}
+
+}  // namespace
+
+kafka::Selector ProcessRoster::resolve_selector(kafka::Selector const& selector,
+                                                kafka::MetadataImage const& image,
+                                                std::optional<std::int32_t> active_controller,
+                                                std::function<std::string()> const& ensemble_leader,
+                                                std::uint32_t step, sim::Chance& chance) const
+{
+    kafka::Selector written;
+    auto const add = [&](kafka::SelectorKind kind, std::int32_t number, bool negated) {
+        kafka::SelectorTerm& term = written.terms.emplace_back();
+        term.kind = kind;
+        term.first = term.last = number;
+        term.negated = negated;
+    };
+    for (kafka::SelectorTerm const& term : selector.terms) {
+        // Without a quorum there is only the broker that is the controller.
+        bool const is_controller =
+            (term.kind == kafka::SelectorKind::controller && term.active) ||
+            (term.kind == kafka::SelectorKind::controllers && roster().controllers().empty());
+        if (is_controller) {
+            auto const node = controller(active_controller);
+            if (node && !roster().controllers().empty() && !roster().is_broker(*node))
+                add(kafka::SelectorKind::controller,
+                    *roster().number_of(kafka::Roster::Role::controller, *node), term.negated);
+            else if (node)
+                add(kafka::SelectorKind::broker, roster().broker_id(*node).value, term.negated);
+        } else if (term.kind == kafka::SelectorKind::zookeeper && term.active) {
+            if (auto const node = find(ensemble_leader()))
+                add(term.kind, *roster().number_of(kafka::Roster::Role::zookeeper, *node),
+                    term.negated);
+        } else if (!depends_on_metadata(term))
+            written.terms.push_back(term);
+        else {
+            std::vector<kafka::BrokerId> meant = brokers_of(term, image);
+            if (auto const take = static_cast<std::size_t>(term.count.value_or(INT32_MAX));
+                take < meant.size()) {
+                // As the simulator draws them (model/cluster/steps/selection.cpp).
+                static constexpr sim::Site site("selector.pick");
+                chance.shuffle(site, step, meant);
+                meant.resize(take);
+            }
+            for (kafka::BrokerId const id : meant)
+                add(kafka::SelectorKind::broker, id.value, term.negated);
+        }
+    }
+    return written;
+}
+
+}  // namespace odradek::cli

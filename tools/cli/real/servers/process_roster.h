@@ -1,0 +1,57 @@
+// Lists the processes of a scenario by building a simulated cluster that never runs. Names,
+// selectors and seeded random choices therefore match those of the simulated run.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/base/observations/observation.h"
+#include "model/cluster/cluster.h"
+#include "model/cluster/steps/selection.h"
+#include "model/kafka/metadata/image.h"
+#include "model/scenario/scenario.h"
+#include "sim/random/chance.h"
+
+namespace odradek::cli {
+
+class ProcessRoster {
+public:
+    explicit ProcessRoster(std::shared_ptr<kafka::Scenario const> const& scenario);
+    ProcessRoster(ProcessRoster const&) = delete;
+    ProcessRoster& operator=(ProcessRoster const&) = delete;
+
+    kafka::Cluster const& cluster() const { return cluster_; }
+    kafka::Roster const& roster() const { return situation_.roster; }
+    kafka::Situation const& situation() const { return situation_; }
+    std::string const& name(kafka::NodeId node) const { return situation_.name(node); }
+    std::vector<std::string> names(std::vector<kafka::NodeId> const& nodes) const;
+    std::vector<std::string> all_names() const;  // Servers, then clients.
+    std::optional<kafka::NodeId> find(std::string const& name) const;
+    // By Kafka's node.id: one of a quorum, or the broker that has ZooKeeper's /controller.
+    std::optional<kafka::NodeId> controller(std::optional<std::int32_t> id) const;
+    // Of facts of replicas it is the broker, of a client's the client, else the active controller.
+    std::optional<kafka::NodeId> source_of(kafka::Observation const& fact,
+                                           std::optional<std::int32_t> controller) const;
+    // Clients that some step wants to stand still.
+    std::vector<std::string> clients_to_pause() const;
+
+    // What the metadata decide in a selector (leader:orders-0, controller:active) is written out,
+    // as a real cluster's have it now: brokers and controllers by their numbers. `step` and
+    // `chance` decide where some of several are meant. `ensemble_leader`: by its name, of
+    // ZooKeeper.
+    kafka::Selector resolve_selector(kafka::Selector const& selector,
+                                     kafka::MetadataImage const& image,
+                                     std::optional<std::int32_t> active_controller,
+                                     std::function<std::string()> const& ensemble_leader,
+                                     std::uint32_t step, sim::Chance& chance) const;
+
+private:
+    kafka::Cluster cluster_;
+    kafka::Situation situation_;
+};
+
+}  // namespace odradek::cli

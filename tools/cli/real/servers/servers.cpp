@@ -1,0 +1,392 @@
+#include "tools/cli/real/servers/servers.h"
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <sstream>
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/kafka/log/meta_properties.h"
+#include "model/scenario/extensions.h"
+#include "sim/ensure.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/host/child.h"
+#include "tools/cli/real/host/free_port.h"
+#include "tools/cli/real/host/java.h"
+#include "tools/cli/real/host/log_watcher.h"
+#include "tools/cli/real/host/real_clock.h"
+#include "tools/cli/real/logs/log_folders.h"
+#include "tools/cli/real/relay/relays.h"
+#include "tools/cli/real/servers/ensemble_files.h"
+#include "tools/cli/real/servers/formatted_storage.h"
+#include "tools/cli/real/servers/server_files.h"
+#include "tools/cli/real/workloads/quota_identities.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using namespace sim::literals;
+
+// A JVM on a busy machine takes its time; one that does not start at all mostly ends by itself.
+constexpr sim::Duration start_timeout = 300_s;
+
+ServerPorts allocate_ports(PlannedServer const& server, Relays& relays)
+{
+    ServerPorts server_ports;
+    if (server.is_broker) {
+        server_ports.broker = free_port();
+        server_ports.broker_relay = relays.open(server.name, server.node_id, server_ports.broker);
+    }
+    if (!server.sasl_users.empty()) {
+        server_ports.sasl = free_port();
+        server_ports.sasl_relay = relays.open(server.name, server.node_id, server_ports.sasl);
+    }
+    if (server.is_controller) {
+        server_ports.controller = free_port();
+        server_ports.controller_relay =
+            relays.open(server.name, server.node_id, server_ports.controller);
+    }
+    return server_ports;
+}
+
+NewCluster new_cluster(kafka::Scenario const& scenario, std::vector<PlannedServer> const& servers,
+                       std::vector<ServerPorts> const& server_ports)
+{
+    NewCluster cluster;
+    // Another one each time: what a dead run has left behind must not be taken for a part of it.
+    RealClock const now;
+    cluster.id =
+        kafka::to_string(kafka::made_uuid(static_cast<std::uint64_t>(now.zero_ns()), "real cluster",
+                                          static_cast<std::uint64_t>(getpid())));
+    cluster.version = scenario.run.kafka;
+    cluster.features = first_features(scenario);
+    if (!voters_can_change(scenario.cluster))
+        return cluster;
+    cluster.voters.emplace();
+    for (std::size_t i = 0; i < servers.size(); ++i)
+        if (servers[i].votes)
+            cluster.voters->push_back({servers[i].node_id,
+                                       metadata_directory_id(cluster, servers[i]),
+                                       server_ports[i].controller_relay});
+    return cluster;
+}
+
+constexpr char const* zookeeper_main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+
+std::string heap(PlannedServer const& server) { return server.is_broker ? "-Xmx320m" : "-Xmx192m"; }
+
+std::string last_error_in(std::string const& log)
+{
+    std::istringstream lines(log);
+    std::string last;
+    std::string error;
+    for (std::string line; std::getline(lines, line);) {
+        bool const is_error = line.find(" ERROR ") != std::string::npos ||
+                              line.find(" FATAL ") != std::string::npos ||
+                              line.find("Exception") != std::string::npos;
+        if (is_error && !line.starts_with("\tat "))
+            error = line;
+        if (!line.empty())
+            last = line;
+    }
+    return error.empty() ? last : error;
+}
+
+}  // namespace
+
+struct Servers::Server {
+    PlannedServer plan;
+    ServerPorts server_ports;
+    std::string metadata_directory;
+    KafkaHome kafka;
+    MetadataFrom metadata{MetadataFrom::log};
+    std::optional<Child> process;
+    LogWatcher ready;
+    bool paused{false};
+};
+
+Servers::Servers(kafka::Scenario const& scenario, KafkaHome const& kafka, std::string const& folder,
+                 Relays& relays)
+    : jvm_(small_jvm(folder)),
+      relays_(relays),
+      folder_(folder),
+      healthy_store_(scenario.cluster.remote_store)
+{
+    if (kafka::uses_tiered_storage(scenario))
+        set_store_faults({});
+    relays.rewrite_client_ids(quota_client_ids(scenario));
+    std::vector<PlannedServer> const planned = planned_servers(scenario, folder);
+    std::vector<EnsemblePorts> const ensemble = plan_ensemble(scenario, planned);
+    std::vector<ServerPorts> server_ports;
+    for (PlannedServer const& server : planned) {
+        server_ports.push_back(allocate_ports(server, relays));
+        server_ports.back().zookeeper = zookeeper_connect(server, ensemble, relays);
+    }
+    cluster_ = new_cluster(scenario, planned, server_ports);
+    voters_can_change_ = cluster_.voters.has_value();
+    quorum_ = quorum_addresses(planned, server_ports, voters_can_change_);
+    for (std::size_t i = 0; i < planned.size(); ++i) {
+        names_.push_back(planned[i].name);
+        servers_.push_back(std::make_unique<Server>(Server{
+            planned[i], server_ports[i], to_string(metadata_directory_id(cluster_, planned[i])),
+            kafka, MetadataFrom::log, std::nullopt, LogWatcher{}}));
+        if (ensemble.empty())
+            format_storage(cluster_, planned[i]);
+        if (!planned[i].is_zookeeper)
+            migrate(planned[i].name,
+                    ensemble.empty() ? MetadataFrom::log : MetadataFrom::zookeeper);
+    }
+}
+
+Servers::~Servers() { stop(); }  // All at once.
+
+Servers::Server& Servers::find(std::string const& server) const
+{
+    auto const found = std::find(names_.begin(), names_.end(), server);
+    ENSURE(found != names_.end(), "the server name exists");
+    return *servers_[static_cast<std::size_t>(found - names_.begin())];
+}
+
+void Servers::start()
+{
+    std::vector<std::string> first;
+    std::vector<std::string> then;
+    for (auto const& server : servers_)
+        if (server->plan.is_zookeeper)
+            first.push_back(server->plan.name);
+        else if (server->metadata == MetadataFrom::log || server->plan.is_broker)
+            then.push_back(server->plan.name);
+    start_and_await(first);
+    start_and_await(then);
+}
+
+void Servers::start_and_await(std::vector<std::string> const& servers)
+{
+    for (std::string const& name : servers)
+        start(name);
+    RealClock const since;
+    for (std::string const& name : servers)
+        while (!is_ready(name)) {
+            if (interrupted_flag())
+                throw UserError{ExitCode::interrupted, {}, "interrupted"};
+            if (!is_running(name))
+                throw UserError{ExitCode::io, name, "failed to start: " + log_excerpt(name)};
+            if (since.now().ns > start_timeout.ns)
+                throw UserError{ExitCode::io, name,
+                                fmt::format("is not ready after {} s: {}",
+                                            start_timeout.ms() / 1'000, log_excerpt(name))};
+            constexpr int step_ms = 50;
+            ::poll(nullptr, 0, step_ms);
+        }
+}
+
+std::string Servers::bootstrap() const
+{
+    std::vector<std::string> brokers;
+    for (auto const& server : servers_)
+        if (server->server_ports.sasl != 0)
+            brokers.push_back(
+                fmt::format("SASL_PLAINTEXT://127.0.0.1:{}", server->server_ports.sasl_relay));
+        else if (server->plan.is_broker)
+            brokers.push_back(fmt::format("127.0.0.1:{}", server->server_ports.broker_relay));
+    return fmt::format("{}", fmt::join(brokers, ","));
+}
+
+std::int32_t Servers::node_id(std::string const& server) const { return find(server).plan.node_id; }
+
+bool Servers::is_broker(std::string const& server) const { return find(server).plan.is_broker; }
+
+bool Servers::is_zookeeper(std::string const& server) const
+{
+    return find(server).plan.is_zookeeper;
+}
+
+std::vector<std::string> Servers::ensemble_data() const
+{
+    std::vector<std::string> data_dirs;
+    for (auto const& server : servers_)
+        if (server->plan.is_zookeeper)
+            data_dirs.push_back(server->plan.log_dirs.front());
+    return data_dirs;
+}
+
+std::string Servers::ensemble_leader()
+{
+    for (std::string const& name : names_) {
+        if (!is_zookeeper(name) || !is_running(name))
+            continue;
+        std::string const log = read_file(log_file(name));
+        std::size_t const at = log.rfind("Peer state changed: ");
+        if (at != std::string::npos && log.find("leading - broadcast", at) != std::string::npos)
+            return name;
+    }
+    return {};
+}
+
+std::string Servers::metadata_directory(std::string const& server) const
+{
+    return find(server).metadata_directory;
+}
+
+std::uint16_t Servers::controller_port(std::string const& server) const
+{
+    return find(server).server_ports.controller_relay;
+}
+
+bool Servers::was_started(std::string const& server) const
+{
+    return find(server).process.has_value();
+}
+
+void Servers::delete_znodes(std::vector<std::string> const& paths)
+{
+    for (auto const& server : servers_)
+        if (server->plan.is_broker)
+            return cli::delete_znodes(paths, server->server_ports.zookeeper, server->kafka, jvm_,
+                                      server->plan.folder + "/shell.log");
+}
+
+bool Servers::is_running(std::string const& server)
+{
+    std::optional<Child>& process = find(server).process;
+    return process && process->is_running();
+}
+
+bool Servers::is_ready(std::string const& server)
+{
+    Server& one = find(server);
+    return is_running(server) &&
+           one.ready.is_in(one.plan.log_file(), one.plan.ready_message(one.metadata));
+}
+
+bool Servers::is_serving(std::string const& server)
+{
+    return !find(server).paused && is_ready(server);
+}
+
+void Servers::crash(std::string const& server)
+{
+    Server& one = find(server);
+    if (!is_running(server))
+        return;
+    one.process->signal(SIGKILL);
+    one.process->wait(sim::Duration::forever());
+    relays_.disconnect(server);
+}
+
+void Servers::shut_down(std::string const& server)
+{
+    if (is_running(server))
+        find(server).process->signal(SIGTERM);
+}
+
+void Servers::start(std::string const& server, KafkaHome const* other)
+{
+    Server& one = find(server);
+    ENSURE(!is_running(server), "a server is stopped before it is started");
+    if (other != nullptr)
+        one.kafka = *other;
+    std::vector<std::string> command{one.kafka.java, heap(one.plan)};
+    command.insert(command.end(), jvm_.begin(), jvm_.end());
+    if (one.plan.is_zookeeper)
+        command.emplace_back("-Dzookeeper.preAllocSize=64");  // In kB: logs are kept by --out.
+    if (!one.kafka.class_archive.empty())
+        // Of another Java it is left alone, without a word.
+        for (std::string const& option :
+             {"-XX:SharedArchiveFile=" + one.kafka.class_archive, std::string("-Xlog:disable"),
+              std::string("-Xlog:all=error:stderr")})
+            command.push_back(option);
+    for (std::string const& word :
+         {std::string("-cp"), one.kafka.class_path,
+          std::string(one.plan.is_zookeeper ? zookeeper_main : "kafka.Kafka"),
+          one.plan.properties_file()})
+        command.push_back(word);
+    if (!one.plan.store_config.empty())
+        command.insert(command.end(), {"--override", "remote.log.storage.manager.class.path=" +
+                                                         store_class_path(one.kafka)});
+    one.paused = false;
+    one.ready.begin_at_end_of(one.plan.log_file());
+    relays_.allow_reconnect(server);
+    one.process.emplace(Child::Plan{
+        .command = std::move(command), .log = one.plan.log_file(), .folder = one.plan.folder});
+}
+
+void Servers::migrate(std::string const& server, MetadataFrom from)
+{
+    Server& one = find(server);
+    ENSURE(!is_running(server), "a server is stopped before it is reconfigured for migration");
+    // Brokers have agreed on a name for the cluster.
+    for (auto const& other : servers_)
+        if (from == MetadataFrom::both && !one.plan.is_broker && other->plan.is_broker)
+            cluster_.id = cluster_id_of(other->plan.folder);
+    if (from == MetadataFrom::both && !one.plan.is_broker && !was_started(server))
+        format_storage(cluster_, one.plan);
+    one.metadata = from;
+    std::filesystem::create_directories(one.plan.folder);
+    write_file(one.plan.properties_file(),
+               server_properties(one.plan, one.server_ports, quorum_, voters_can_change_, from));
+}
+
+void Servers::set_store_faults(std::vector<StoreFault> const& faults) const
+{
+    write_store_settings(folder_, healthy_store_, faults);
+}
+
+void Servers::pause(std::string const& server)
+{
+    find(server).paused = true;
+    if (is_running(server))
+        find(server).process->signal(SIGSTOP);
+}
+
+void Servers::resume(std::string const& server)
+{
+    find(server).paused = false;
+    if (is_running(server))
+        find(server).process->signal(SIGCONT);
+}
+
+void Servers::stop()
+{
+    for (std::string const& name : names_)
+        if (is_running(name))
+            find(name).process->signal(SIGKILL);
+    for (auto const& server : servers_)
+        server->process.reset();
+}
+
+std::string Servers::folder(std::string const& server) const { return find(server).plan.folder; }
+
+std::vector<std::string> Servers::log_dirs(std::string const& server) const
+{
+    return find(server).plan.log_dirs;
+}
+
+std::string Servers::metadata_log_dir(std::string const& server) const
+{
+    return find(server).plan.metadata_log_dir;
+}
+
+std::string Servers::log_file(std::string const& server) const
+{
+    return find(server).plan.log_file();
+}
+
+std::string Servers::log_excerpt(std::string const& server) const
+{
+    std::string const file = find(server).plan.log_file();
+    return std::filesystem::exists(file) ? last_error_in(read_file(file)) : std::string{};
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,357 @@
+#include "tools/cli/real/timeline/stage.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "model/analysis/explain/deed_words.h"
+#include "model/base/observations/share_consumer.h"
+#include "model/base/protocol/remote_log_metadata.h"
+#include "model/base/protocol/share_state.h"
+#include "model/cluster/outcome/notices.h"
+#include "model/cluster/process.h"
+#include "model/kafka/coordinator/internal_topic.h"
+#include "model/scenario/extensions.h"
+#include "tools/cli/real/logs/metadata_in_file.h"
+#include "tools/cli/real/timeline/directory_steps.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// A partition metric is the minimum over the matching partitions, as in a simulated run.
+std::optional<std::int64_t> metadata_metric(kafka::MetricCondition const& condition,
+                                            kafka::MetadataImage const& image)
+{
+    if (condition.metric == "brokers.alive") {
+        auto const brokers = image.brokers();
+        return std::count_if(brokers.begin(), brokers.end(),
+                             [](auto const& broker) { return !broker.fenced; });
+    }
+    std::optional<std::int64_t> least;
+    auto const names_it = [&](char const* label, std::string const& value) {
+        auto const wanted = condition.labels.find(label);
+        return wanted == condition.labels.end() || wanted->second == value;
+    };
+    for (kafka::TopicView const& topic : image.topics())
+        for (std::int32_t i = 0; i < topic.partition_count(); ++i) {
+            if (!names_it("topic", topic.name()) || !names_it("partition", std::to_string(i)))
+                continue;
+            kafka::PartitionRegistration const& partition = topic.partition(i);
+            std::int64_t const value = condition.metric == "partition.isr"
+                                           ? static_cast<std::int64_t>(partition.isr.size())
+                                           : partition.leader.value;
+            least = std::min(least.value_or(value), value);
+        }
+    return least;
+}
+
+// Replaces share-coordinator and remote-metadata by the leaders of the internal partitions. These
+// depend on topic IDs, which differ from the simulated ones.
+kafka::Selector with_internal_leaders(kafka::Selector const& selector, Sight const& metadata)
+{
+    kafka::Selector result;
+    for (kafka::SelectorTerm const& term : selector.terms) {
+        bool const is_share = term.kind == kafka::SelectorKind::share_coordinator;
+        if (!is_share && term.kind != kafka::SelectorKind::remote_metadata) {
+            result.terms.push_back(term);
+            continue;
+        }
+        auto const topic = metadata.image.topic(std::string_view(term.name));
+        auto const internal = metadata.image.topic(
+            is_share ? kafka::share_state_topic_name : kafka::remote_log_metadata_topic_name);
+        for (std::int32_t i = 0; topic && internal && i < topic->partition_count(); ++i) {
+            if (term.first && (i < *term.first || i > term.last.value_or(*term.first)))
+                continue;
+            std::string const uuid = metadata.topic_uuid(topic->id());
+            std::string const key = fmt::format("{}:{}:{}", term.group, uuid, i);
+            kafka::SelectorTerm& leader = result.terms.emplace_back(term);
+            leader.kind = kafka::SelectorKind::leader;
+            leader.name = internal->name();
+            leader.first = leader.last =
+                is_share ? kafka::internal_partition_in(metadata.image, leader.name, key)->partition
+                         : kafka::remote_metadata_partition(read_uuid(uuid), i,
+                                                            internal->partition_count());
+        }
+    }
+    return result;
+}
+
+// The name that the simulated admin client gives the request; empty for other actions.
+std::string topic_request(kafka::Action const& action)
+{
+    if (auto const* create = std::get_if<kafka::CreateTopicDetails>(&action.with))
+        return "create topic " + create->topic.name;
+    if (auto const* remove = std::get_if<kafka::DeleteTopicDetails>(&action.with))
+        return "delete topic " + remove->topic;
+    return {};
+}
+
+}  // namespace
+
+Stage::Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
+             ProcessRoster const& process_roster, Actors& actors, Relays& relays, Sight metadata,
+             TraceLine trace)
+    : process_roster_(process_roster),
+      actors_(actors),
+      metadata_(std::move(metadata)),
+      trace_(std::move(trace)),
+      network_(relays, process_roster.all_names()),
+      state_(scenario, process_roster.situation().engine.node_count()),
+      random_(scenario->run.seed.value_or(1)),
+      sequencer_(state_, process_roster.situation(), agenda_, random_, lifecycle_,
+                 {*this, processes_, upgrades_, upgrades_})
+{
+    for (kafka::NodeId const node : process_roster.roster().controllers())
+        lifecycle_.set_excluded(node, scenario->cluster.zookeeper.has_value());
+}
+
+void Stage::begin()
+{
+    for (kafka::Roster::Client const& client : process_roster_.roster().plans())
+        if (!client.later)
+            processes_.start_client(client);
+    state_.script.timeline().begin(agenda_, random_);
+}
+
+void Stage::go_on(sim::Instant now)
+{
+    while (agenda_.next_time() <= now) {
+        sequencer_.on_event(agenda_.take());
+        check_conditions(std::nullopt);
+    }
+    if (now > agenda_.now())
+        agenda_.advance_to(now);
+    check_conditions(std::nullopt);
+}
+
+void Stage::see(sim::Instant now, kafka::Observation const& fact, kafka::Names const& names,
+                std::optional<kafka::NodeId> there)
+{
+    go_on(now);
+    state_.watches.see(fact, names);
+    if (auto const* event = get_if<kafka::ShareConsumerEvent>(&fact);
+        event != nullptr && there && event->kind == kafka::ShareConsumerEvent::Kind::crashed)
+        crash_client(*there);
+    check_conditions(there);
+}
+
+// A poison record has crashed the application.
+void Stage::crash_client(kafka::NodeId client)
+{
+    kafka::Situation const& layout = process_roster_.situation();
+    processes_.crash(client);
+    if (layout.workload(layout.roster.plans()[*layout.roster.client_number(client)]).on_crash ==
+        kafka::OnCrash::restart)
+        lifecycle_.start_later(client, sim::Duration{1'000'000'000});
+}
+
+void Stage::check_conditions(std::optional<kafka::NodeId> there)
+{
+    state_.watches.check(agenda_, state_.script, there, [this](kafka::MetricCondition const& of) {
+        return metadata_metric(of, metadata_.image);
+    });
+}
+
+void Stage::heal(sim::Instant now)
+{
+    go_on(now);
+    sequencer_.heal();
+}
+
+bool Stage::gave_up(kafka::NodeId server)
+{
+    kafka::ProcessStates::State const& process = state_.processes[server];
+    return !processes_.is_running(server) && !process.must_stay_down() && !process.stopping;
+}
+
+std::vector<std::uint64_t> Stage::sometimes() const
+{
+    std::vector<std::uint64_t> counts;
+    for (std::size_t i = 0; i < state_.watches.counted(); ++i)
+        counts.push_back(state_.watches.seen(i));
+    return counts;
+}
+
+std::vector<kafka::Notice> Stage::notices() const
+{
+    std::vector<kafka::Notice> all = rejections_;
+    for (kafka::Asked const& step : in_flight_)
+        all.push_back(
+            {"step-refused", "",
+             step_label(state_.script, step) + " received no response before the run ended", true});
+    add_step_notices(state_, process_roster_.situation(), all);
+    return all;
+}
+
+Stage::Nodes Stage::resolve(kafka::Selector const& selector, kafka::Selection& selection,
+                            std::uint32_t step)
+{
+    return selection.resolve(process_roster_.resolve_selector(
+                                 with_internal_leaders(selector, metadata_), metadata_.image,
+                                 metadata_.controller(), metadata_.ensemble_leader, step, random_),
+                             process_roster_.situation(), random_);
+}
+
+void Stage::before_step(kafka::ResolvedStep const& step, kafka::Deed const& record)
+{
+    if (!step.action.target.empty() && step.targets.empty())
+        trace_(fmt::format("{}: no process matches {}", to_string(step.action.verb),
+                           to_string(step.action.target)));
+    else
+        trace_(kafka::explain::words_of(record, process_roster_.cluster()));
+}
+
+void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
+{
+    using kafka::Verb;
+    if (!step.action.target.empty() && step.targets.empty())
+        return;
+    switch (step.action.verb) {
+    case Verb::partition:
+    case Verb::isolate:
+    case Verb::hold:
+    case Verb::link: {
+        std::vector<NetworkFaults::Processes> names;
+        for (Nodes const& side : step.sides)
+            names.push_back(process_roster_.names(side));
+        step.fault.undo.emplace_back(kafka::ProxyFault{network_.begin(
+            step.action, step.number(), process_roster_.names(step.targets), names)});
+        return;
+    }
+    case Verb::snapshot:
+        metadata_.image.for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
+            trace_(fmt::format("{}: leader {} epoch {} isr {}", metadata_.image.name_of(id),
+                               partition.leader.value, partition.leader_epoch.value,
+                               sim::print(partition.isr)));
+        });
+        return;
+    case Verb::add_controller:
+    case Verb::remove_controller:
+        for (kafka::NodeId const node : step.targets)
+            send_admin_request(
+                step.number(),
+                voter_command(step.action.verb, actors_.voter(process_roster_.name(node))));
+        return;
+    case Verb::remote_store:
+        return add_store_fault(step);
+    case Verb::move_replica:
+        return move_replicas(step);
+    case Verb::note:
+        return;
+    default:
+        break;
+    }
+    if (auto order = admin_command(step.action)) {
+        DirectorySteps{process_roster_, actors_, metadata_.image}.add_paths(step.action, *order);
+        if (step.action.verb != Verb::config &&
+            kafka::is_share_group(process_roster_.situation().scenario, order->value("group", "")))
+            (*order)["shareGroup"] = true;
+        return send_admin_request(step.number(), std::move(*order));
+    }
+    for (kafka::NodeId const node : step.targets)
+        apply_to_process(step, node);
+}
+
+void Stage::move_replicas(kafka::ResolvedStep const& step)
+{
+    nlohmann::json const moves =
+        DirectorySteps{process_roster_, actors_, metadata_.image}.moves(step, random_);
+    if (moves.empty())
+        rejected({step.number(), agenda_.now()},
+                 "no running broker has a matching replica and another usable log directory");
+    else
+        send_admin_request(step.number(), {{"do", "move-replica"}, {"moves", moves}});
+}
+
+void Stage::add_store_fault(kafka::ResolvedStep& step)
+{
+    kafka::Roster const& roster = process_roster_.roster();
+    std::vector<std::int32_t> brokers;
+    for (kafka::NodeId const node : step.action.target.empty() ? roster.brokers() : step.targets)
+        brokers.push_back(roster.broker_id(node).value);
+    store_faults_.push_back({++last_store_fault_, step.number(), std::move(brokers),
+                             std::get<kafka::RemoteStoreDetails>(step.action.with)});
+    step.fault.undo.emplace_back(kafka::RemoteStoreFault{last_store_fault_});
+    actors_.set_store_faults(store_faults_);
+}
+
+void Stage::heal_network(Nodes const& nodes, std::optional<std::uint32_t> step)
+{
+    network_.heal(process_roster_.names(nodes), step);
+    if (store_faults_.empty())
+        return;
+    kafka::Roster const& roster = process_roster_.roster();
+    for (StoreFault& fault : store_faults_)
+        if (step.value_or(fault.step) == fault.step)
+            for (kafka::NodeId const node : nodes.empty() ? roster.brokers() : nodes)
+                std::erase(fault.brokers, roster.broker_id(node).value);
+    std::erase_if(store_faults_, [](StoreFault const& fault) { return fault.brokers.empty(); });
+    actors_.set_store_faults(store_faults_);
+}
+
+void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
+{
+    kafka::Scenario const& scenario = process_roster_.situation().scenario;
+    if (step.action.verb == kafka::Verb::disk) {
+        actors_.stop_flushing(process_roster_.name(node));
+        step.fault.undo.emplace_back(kafka::DiskFault{node});
+    } else if (step.action.verb == kafka::Verb::power_loss) {
+        lifecycle_.crash(node);
+        kafka::PowerLoss const model =
+            std::get<kafka::PowerLossDetails>(step.action.with)
+                .model.value_or(scenario.storage.by_default.power_loss.value_or(
+                    kafka::PowerLoss::lose_unsynced));
+        for (std::string const& line : actors_.lose_unflushed(process_roster_.name(node), model,
+                                                              scenario.run.seed.value_or(1)))
+            trace_(line);
+        if (step.action.lasts)
+            step.fault.undo.emplace_back(kafka::StartAgain{node});
+    } else if (step.action.verb == kafka::Verb::restart) {
+        state_.processes[node].down_faults = 0;
+        processes_.kill(node);
+        lifecycle_.start(node);
+    }
+}
+
+void Stage::fault_expired(kafka::ActiveFault const& /*fault*/, kafka::Deed const& record)
+{
+    trace_(kafka::explain::end_of(record, process_roster_.cluster()));
+}
+
+void Stage::revert(kafka::Undo const& change)
+{
+    if (auto const* disk = std::get_if<kafka::DiskFault>(&change))
+        actors_.flush_again(process_roster_.name(disk->node));
+    else if (auto const* store = std::get_if<kafka::RemoteStoreFault>(&change)) {
+        std::erase_if(store_faults_,
+                      [&](StoreFault const& fault) { return fault.number == store->number; });
+        actors_.set_store_faults(store_faults_);
+    } else
+        network_.end(std::get<kafka::ProxyFault>(change).number);
+}
+
+void Stage::send_admin_request(std::uint32_t step, nlohmann::json order)
+{
+    kafka::Asked const sent{step, agenda_.now()};
+    in_flight_.push_back(sent);
+    actors_.order(std::move(order), [this, sent](nlohmann::json const& response) {
+        in_flight_.erase(std::find(in_flight_.begin(), in_flight_.end(), sent));
+        if (std::string name = topic_request(state_.script.action(sent.step)); !name.empty())
+            requests_.push_back({std::move(name), sent.at, agenda_.now()});
+        std::string const error = response.value("error", "");
+        std::string const message = response.value("message", "");
+        if (!error.empty() && error != "ELECTION_NOT_NEEDED")
+            rejected(sent, message.empty() ? error : fmt::format("{} ({})", error, message));
+    });
+}
+
+void Stage::rejected(kafka::Asked step, std::string const& reason)
+{
+    std::string const text = step_label(state_.script, step) + " was rejected: " + reason;
+    rejections_.push_back({"step-refused", "", text, true});
+    trace_(text);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,89 @@
+// Runs a scenario's timeline on real Kafka with the shared Sequencer
+// (model/cluster/actions/sequencer.h). The caller supplies the time and the observations.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/cluster/actions/sequencer.h"
+#include "model/cluster/result.h"
+#include "tools/cli/real/timeline/network_faults.h"
+#include "tools/cli/real/timeline/real_drivers.h"
+
+namespace odradek::cli {
+
+class Stage final : kafka::StepDriver {
+public:
+    Stage(std::shared_ptr<kafka::Scenario const> const& scenario,
+          ProcessRoster const& process_roster, Actors& actors, Relays& relays, Sight metadata,
+          TraceLine trace);
+    Stage(Stage const&) = delete;
+
+    // Starts the clients and the timeline at time 0.
+    void begin();
+    // Passes an observation, made by the process `there`, to the triggers that wait for it.
+    void see(sim::Instant now, kafka::Observation const& fact, kafka::Names const& names,
+             std::optional<kafka::NodeId> there);
+    // Executes everything that is due by `now`.
+    void go_on(sim::Instant now);
+    // The next due time, unless an observation triggers a step earlier.
+    sim::Instant next() const { return agenda_.next_time(); }
+    // Begins the settle phase.
+    void heal(sim::Instant now);
+
+    // Whether the server has exited although no step stopped it.
+    bool gave_up(kafka::NodeId server);
+    // How often each `sometimes` condition has become true.
+    std::vector<std::uint64_t> sometimes() const;
+    // Topics that steps have created and deleted.
+    struct TopicRequest {
+        std::string what;  // "create topic orders"
+        sim::Instant asked;
+        sim::Instant answered;
+    };
+    std::vector<TopicRequest> const& requests() const { return requests_; }
+    // Reports the steps that were rejected, never ran or did not finish.
+    std::vector<kafka::Notice> notices() const;
+
+private:
+    using Nodes = std::vector<kafka::NodeId>;
+
+    Nodes resolve(kafka::Selector const& selector, kafka::Selection& selection,
+                  std::uint32_t step) override;
+    void before_step(kafka::ResolvedStep const& step, kafka::Deed const& record) override;
+    void apply(kafka::ResolvedStep& step, kafka::Deed& record) override;
+    void rejected(kafka::Asked step, std::string const& reason) override;
+    void fault_expired(kafka::ActiveFault const& fault, kafka::Deed const& record) override;
+    void revert(kafka::Undo const& change) override;
+    void heal_network(Nodes const& nodes, std::optional<std::uint32_t> step) override;
+
+    void add_store_fault(kafka::ResolvedStep& step);
+    void move_replicas(kafka::ResolvedStep const& step);
+    void crash_client(kafka::NodeId client);
+    void apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node);
+    void send_admin_request(std::uint32_t step, nlohmann::json order);
+    void check_conditions(std::optional<kafka::NodeId> there);
+
+    ProcessRoster const& process_roster_;
+    Actors& actors_;
+    Sight metadata_;
+    TraceLine trace_;
+    NetworkFaults network_;
+    kafka::TimelineState state_;
+    sim::Agenda agenda_;
+    sim::Chance random_;
+    RealProcessDriver processes_{process_roster_, actors_, state_.processes, state_.watches};
+    RealUpgrades upgrades_{process_roster_, actors_, processes_, metadata_, trace_};
+    kafka::ProcessLifecycle lifecycle_{state_.processes, processes_, agenda_};
+    kafka::Sequencer sequencer_;
+    std::vector<kafka::Notice> rejections_;
+    std::vector<kafka::Asked> in_flight_;
+    std::vector<TopicRequest> requests_;
+    std::vector<StoreFault> store_faults_;
+    std::uint32_t last_store_fault_{0};
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,311 @@
+#include "tools/cli/real/unsupported.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/base/catalog/laws.h"
+#include "model/base/switches/switches.h"
+#include "model/scenario/extensions.h"
+#include "model/scenario/json.h"
+#include "tools/cli/real/verdict/checked_invariants.h"
+#include "tools/cli/real/verdict/real_metrics.h"
+#include "tools/cli/real/workloads/client_commands.h"
+#include "tools/cli/real/workloads/quota_identities.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::Verb;
+
+struct UnsupportedAction {
+    Verb verb;
+    char const* why;
+    char const* instead;
+};
+
+constexpr std::array<UnsupportedAction, 7> unsupported_actions{{
+    {Verb::power_loss, "Odradek cannot tell which data has been flushed",
+     "add an earlier disk step that stalls flushes: \"with\": { \"fsync\": \"60s\" }"},
+    {Verb::disk, "real servers use this machine's disk", "use pause to stall a server"},
+    {Verb::disk_full, "real servers use this machine's disk", ""},
+    {Verb::disk_corrupt, "real servers use this machine's disk", ""},
+    {Verb::disk_fail, "real servers use this machine's disk", "use crash to stop a server"},
+    {Verb::disk_wipe, "real servers use this machine's disk", ""},
+    {Verb::clock, "real servers use this machine's clock", ""},
+}};
+
+// What can be seen of a real cluster while it runs: its metadata log, what clients are told, and
+// the logs of its brokers.
+constexpr std::array<std::string_view, 47> seen_events{
+    "ShareRecordsDelivered", "ShareAcknowledgementCompleted",
+    "BrokerRegistered",      "BrokerFenced",
+    "BrokerUnfenced",        "BrokerUnregistered",
+    "LeaderElected",         "UncleanLeaderElected",
+    "LeaderResigned",        "IsrShrunk",
+    "IsrExpanded",           "TopicCreated",
+    "TopicDeleted",          "ConfigChanged",
+    "FeatureChanged",        "ReassignmentStarted",
+    "ReassignmentCompleted", "ReassignmentCancelled",
+    "QuorumLeaderElected",   "RecordsAppended",
+    "LogTruncated",          "ReplicaDeleted",
+    "RecordsSent",           "RecordsAcknowledged",
+    "ProduceError",          "RecordsConsumed",
+    "OffsetReset",           "ProducerIdAllocated",
+    "ProducerFenced",        "TransactionBegin",
+    "TransactionEnding",     "TransactionCommitted",
+    "TransactionAborted",    "TransactionUnknown",
+    "PartitionsAssigned",    "PartitionsRevoked",
+    "PartitionsLost",        "OffsetsAcknowledged",
+    "PositionFromCommitted", "RecordsProcessed",
+    "PositionSought",        "RecordsTransformed",
+    "OffsetsInTransaction",  "RecordsDeleted",
+    "DeletionAsked",         "ProcessCrashed",
+    "ProcessStarted"};
+constexpr std::array<std::string_view, 3> seen_metrics{"brokers.alive", "partition.isr",
+                                                       "partition.leader"};
+
+// May be a server of ZooKeeper.
+bool may_select_zookeeper(kafka::Selector const& selector)
+{
+    using kafka::SelectorKind;
+    return std::any_of(
+        selector.terms.begin(), selector.terms.end(), [](kafka::SelectorTerm const& term) {
+            constexpr std::array kinds{SelectorKind::zookeeper, SelectorKind::zookeepers,
+                                       SelectorKind::all,       SelectorKind::majority,
+                                       SelectorKind::minority,  SelectorKind::minority_third,
+                                       SelectorKind::rack};
+            return !term.negated && std::find(kinds.begin(), kinds.end(), term.kind) != kinds.end();
+        });
+}
+
+// Its servers find each other without a relay.
+bool partitions_zookeeper(kafka::Action const& action)
+{
+    bool const is_network = action.verb == Verb::partition || action.verb == Verb::isolate ||
+                            action.verb == Verb::hold || action.verb == Verb::link;
+    return is_network &&
+           (may_select_zookeeper(action.target) ||
+            std::count_if(action.between.begin(), action.between.end(), may_select_zookeeper) > 1);
+}
+
+// Then nothing is flushed from there on: what a power loss takes is known, and can be taken by
+// hand.
+bool only_stalls_flushes(kafka::Action const& action)
+{
+    auto const* details = std::get_if<kafka::DiskDetails>(&action.with);
+    kafka::DiskDetails wanted;
+    if (details != nullptr)
+        wanted.is.fsync = details->is.fsync;
+    return action.verb == Verb::disk && details != nullptr && details->is.fsync.has_value() &&
+           *details == wanted;
+}
+
+// A user's name goes into a JAAS entry of server.properties.
+bool is_login_name(std::string const& user)
+{
+    return std::all_of(user.begin(), user.end(),
+                       [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
+}
+
+std::vector<std::string_view> unchecked_feature_invariants(kafka::Scenario const& scenario)
+{
+    using Judged = kafka::Law::Judged;
+    std::vector<std::string_view> names;
+    for (kafka::Law const& law : kafka::laws)
+        if (!is_checked_in_real_runs(law.name) &&
+            ((law.judged == Judged::with_tiering && kafka::uses_tiered_storage(scenario)) ||
+             (law.judged == Judged::with_share_groups && kafka::uses_share_groups(scenario)) ||
+             (law.judged == Judged::with_replica_moves && kafka::uses_replica_moves(scenario))))
+            names.push_back(law.name);
+    return names;
+}
+
+class SupportChecker {
+public:
+    SupportChecker(kafka::Scenario const& scenario, std::string const& text) : scenario_(scenario)
+    {
+        for (kafka::Workload const& workload : scenario.workloads)
+            file_ = workload.source.file;
+        for (kafka::Step const& step : scenario.timeline)
+            file_ = step.source.file;
+        text_ = said_.add_text(file_, text);
+        kafka::Diagnostics syntax;  // It has been read before.
+        if (auto root = kafka::parse_json(text, syntax.add_text(file_, text), syntax)) {
+            kafka::assign_pointers(*root, "");
+            root_ = std::move(*root);
+        }
+    }
+
+    std::vector<kafka::Diagnostic> all()
+    {
+        for (std::size_t i = 0; i < scenario_.timeline.size(); ++i)
+            look_at(scenario_.timeline[i], fmt::format("/timeline/{}", i));
+        if (scenario_.chaos)
+            refuse("/chaos", "random faults are not supported with --real",
+                   "write the faults as timeline steps");
+        if (scenario_.cluster.supervisor)
+            refuse("/cluster/supervisor", "a supervisor is not supported with --real",
+                   R"(remove it, and give each crash a "for")");
+        for (kafka::Workload const& workload : scenario_.workloads)
+            if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+                producer != nullptr && producer->partitioner.name)
+                refuse(workload.source.pointer + "/partitioner",
+                       "librdkafka's partitioners are not supported with --real",
+                       "remove the field to use the Java client's partitioner");
+        kafka::ProtocolSwitches const usual = kafka::default_switches(scenario_.run.kafka);
+        for (kafka::Switch const& rule : kafka::all_switches())
+            if (rule.get(scenario_.protocol) != rule.get(usual))
+                refuse(fmt::format("/protocol/{}", rule.name),
+                       fmt::format("protocol switches cannot be changed on real Kafka {}",
+                                   to_string(scenario_.run.kafka)),
+                       "remove the switch, or run a release that has this behaviour");
+        for (kafka::Workload const& workload : scenario_.workloads)
+            if (!is_login_name(workload.user) && !sasl_users(scenario_).empty())
+                refuse(workload.source.pointer + "/user",
+                       "a real client cannot log in with this user name",
+                       "use printable ASCII without double quotes and backslashes");
+        if (scenario_.storage.by_default.capacity_bytes)
+            refuse("/storage/default/capacity",
+                   "a disk capacity is not supported with --real: real servers use this machine's "
+                   "disk",
+                   "");
+        check_features();
+        for (UnsupportedWorkload const& one : unsupported_workloads(scenario_))
+            refuse(one.where.pointer, one.what, one.instead);
+        return said_.sorted();
+    }
+
+private:
+    void check_features()
+    {
+        auto const& directories = scenario_.storage.directories;
+        if (std::any_of(directories.begin(), directories.end(),
+                        [](auto const& disk) { return disk.is.capacity_bytes.has_value(); }))
+            refuse("/storage/directories",
+                   "a capacity per log directory is not supported with --real: real servers use "
+                   "this machine's disk",
+                   "remove \"capacity\"");
+        auto const& states = scenario_.expect.final_states;
+        if (kafka::uses_share_groups(scenario_) &&
+            std::find(states.begin(), states.end(), "groups-stable") != states.end())
+            refuse("/expect/final", "groups-stable cannot be checked for share groups with --real",
+                   "use lag-zero");
+    }
+
+    void look_at(kafka::Step const& step, std::string const& pointer)
+    {
+        kafka::Action const& action = step.action;
+        bool const by_hand = only_stalls_flushes(action) ||
+                             (action.verb == Verb::power_loss &&
+                              std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(),
+                                          [](kafka::Step const& other) {
+                                              return only_stalls_flushes(other.action);
+                                          }));
+        for (UnsupportedAction const& refused : unsupported_actions)
+            if (refused.verb == action.verb && !by_hand)
+                refuse(pointer + "/do",
+                       fmt::format("{} is not supported with --real: {}", to_string(action.verb),
+                                   refused.why),
+                       refused.instead);
+        if (scenario_.cluster.zookeeper && partitions_zookeeper(action))
+            refuse(pointer + "/do",
+                   "network faults between ZooKeeper servers are not supported with --real",
+                   "partition brokers or controllers from ZooKeeper, or pause a ZooKeeper server");
+        if (auto const* const restart = std::get_if<kafka::CleanRestartDetails>(&action.with);
+            restart != nullptr && restart->policy == kafka::RestartPolicy::strimzi)
+            refuse(pointer + "/with/policy", R"(the policy "strimzi" is not supported with --real)",
+                   R"(use "in-sync")");
+        auto const* when = std::get_if<kafka::When>(&step.trigger);
+        if (std::string const unseen = when == nullptr ? "" : first_unobservable(when->when);
+            !unseen.empty())
+            refuse(pointer + "/when",
+                   fmt::format("{} cannot be observed on a running real cluster", unseen),
+                   "trigger the step on a metadata change, a client event or a log append");
+    }
+
+    void refuse(std::string const& pointer, std::string const& what, std::string const& instead)
+    {
+        kafka::Node const* const node = kafka::value_at(root_, pointer);
+        kafka::Place place;
+        place.text = text_;
+        if (node != nullptr) {
+            place = node->place;
+            place.text = text_;
+        }
+        said_.error(place, pointer, what, instead);
+    }
+
+    kafka::Scenario const& scenario_;
+    std::string file_;
+    kafka::Diagnostics said_;
+    int text_{0};
+    kafka::Node root_;
+};
+
+}  // namespace
+
+std::string first_unobservable(kafka::Condition const& condition)
+{
+    auto const among = [](auto const& known, std::string const& name) {
+        return std::find(known.begin(), known.end(), name) != known.end();
+    };
+    if (auto const* event = std::get_if<kafka::EventCondition>(&condition.is))
+        // Real clients report each record separately.
+        return !among(seen_events, event->event) ? event->event
+               : event->event.starts_with("Share") && event->where.contains("offsets")
+                   ? "the offset range of " + event->event
+                   : "";
+    if (auto const* metric = std::get_if<kafka::MetricCondition>(&condition.is))
+        return among(seen_metrics, metric->metric) ? "" : metric->metric;
+    auto const* all = std::get_if<kafka::AllOf>(&condition.is);
+    auto const* any = std::get_if<kafka::AnyOf>(&condition.is);
+    for (kafka::Condition const& inner : all != nullptr ? all->of
+                                         : any != nullptr
+                                             ? any->of
+                                             : std::get<kafka::NoneOf>(condition.is).of)
+        if (std::string unseen = first_unobservable(inner); !unseen.empty())
+            return unseen;
+    return {};
+}
+
+std::vector<kafka::Diagnostic> unsupported_features(kafka::Scenario const& scenario,
+                                                    std::string const& text)
+{
+    return SupportChecker(scenario, text).all();
+}
+
+std::string ignored_settings(kafka::Scenario const& scenario)
+{
+    std::vector<std::string> own;
+    if (scenario.network.by_default != kafka::usual_link() || !scenario.network.links.empty())
+        own.emplace_back("network");
+    if (scenario.storage.by_default != kafka::usual_disk() || !scenario.storage.brokers.empty() ||
+        !scenario.storage.controllers.empty() || !scenario.storage.directories.empty())
+        own.emplace_back("disks");
+    std::vector<std::string> all;
+    if (!own.empty())
+        all.push_back(
+            fmt::format("real servers use this machine's {} instead of the scenario's settings",
+                        fmt::join(own, " and ")));
+    if (kafka::uses_tiered_storage(scenario))
+        all.emplace_back("real brokers use Kafka's LocalTieredStorage in a temporary folder, "
+                         "instead of any configured remote storage plug-in");
+    if (auto const unchecked = unchecked_feature_invariants(scenario); !unchecked.empty())
+        all.push_back(fmt::format("the real run does not check {}", fmt::join(unchecked, ", ")));
+    std::vector<std::string> unmeasured;
+    for (kafka::MetricBound const& bound : scenario.expect.metrics)
+        if (!is_measured_for_real(bound) &&
+            std::find(unmeasured.begin(), unmeasured.end(), bound.metric) == unmeasured.end())
+            unmeasured.push_back(bound.metric);
+    if (!unmeasured.empty())
+        all.push_back(fmt::format("the real run does not check the bounds on {}",
+                                  fmt::join(unmeasured, ", ")));
+    return fmt::format("{}", fmt::join(all, "; "));
+}
+
+}  // namespace odradek::cli

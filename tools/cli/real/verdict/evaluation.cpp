@@ -1,0 +1,348 @@
+#include "tools/cli/real/verdict/evaluation.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/catalog/laws.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/controller.h"
+#include "model/base/observations/replicas.h"
+#include "model/check/judges.h"
+#include "model/cluster/figures/figures.h"
+#include "model/cluster/outcome/expectations.h"
+#include "model/cluster/outcome/notices.h"
+#include "model/cluster/outcome/results.h"
+#include "model/cluster/share/group_monitor.h"
+#include "model/scenario/extensions.h"
+#include "tools/cli/real/unsupported.h"
+#include "tools/cli/real/verdict/checked_invariants.h"
+#include "tools/cli/real/verdict/facts_in_order.h"
+#include "tools/cli/real/verdict/real_metrics.h"
+#include "tools/cli/real/verdict/real_state.h"
+#include "tools/cli/real/verdict/share_facts.h"
+#include "tools/cli/real/verdict/storage_results.h"
+#include "tools/cli/real/verdict/tier_checker.h"
+#include "tools/cli/real/workloads/client_results.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::Offset;
+using kafka::TopicPartition;
+
+// What the scenario wants judged, as far as it can be; laws on request where it names them.
+kafka::check::Judges::Options checked_in_real_runs(kafka::Expect const& expect)
+{
+    auto const named = [&](std::string_view law) {
+        auto const is_it = [&](auto const& one) { return one.violation == law; };
+        return std::find(expect.invariants.begin(), expect.invariants.end(), law) !=
+                   expect.invariants.end() ||
+               (expect.all_invariants &&
+                (std::any_of(expect.require.begin(), expect.require.end(), is_it) ||
+                 std::any_of(expect.allow.begin(), expect.allow.end(), is_it)));
+    };
+    kafka::check::Judges::Options options{false, {}, expect.skip};
+    for (kafka::Law const& law : kafka::laws) {
+        bool const always = expect.all_invariants &&
+                            (law.judged == kafka::Law::Judged::always || law.needs_feature());
+        if (is_checked_in_real_runs(law.name) && (always || named(law.name)))
+            options.only.emplace_back(law.name);
+    }
+    return options;
+}
+
+void report_silent_producers(kafka::Scenario const& scenario, kafka::RunResult& result)
+{
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+            producer != nullptr && workload.count != 0 && producer->records != 0 &&
+            std::ranges::none_of(result.clients, [&](kafka::ClientResult const& client) {
+                return client.workload == workload.name && client.records_sent != 0;
+            }))
+            result.notices.push_back({"workload-not-started", workload.name,
+                                      workload.name + " never sent a record", true});
+}
+
+}  // namespace
+
+// What is made of one journal.
+class RunEvaluator {
+public:
+    RunEvaluator(Journal::Facts& facts, ClusterOnDisk& disks, EndOfRun const& how)
+        : facts_(facts),
+          scenario_(*facts.scenario),
+          names_(facts.clients.names()),
+          disks_(disks),
+          how_(how),
+          judges_(checked_in_real_runs(scenario_.expect)),
+          clients_(scenario_),
+          metrics_(scenario_, names_, clients_, figures_,
+                   [this](kafka::MetricBound const& bound) { return feature_metric(bound); })
+    {
+    }
+    Evaluation evaluate();
+
+private:
+    void describe_end();
+    void announce_compaction();
+    void raise_log_starts();
+    void add_feature_checkers();
+    void finish_checkers();
+    std::optional<std::int64_t> feature_metric(kafka::MetricBound const& bound) const;
+    void see(OrderedFact const& fact);
+    std::vector<kafka::StartedClient> started_clients() const;
+    std::vector<kafka::ReceiptResult> active_group_receipts() const;
+
+    Journal::Facts& facts_;
+    kafka::Scenario const& scenario_;
+    kafka::Names const& names_;
+    ClusterOnDisk& disks_;
+    EndOfRun const& how_;
+    kafka::check::Judges judges_;
+    kafka::check::ClusterEnd end_;
+    kafka::Figures figures_;
+    ConsumerTracker readers_;
+    ClientResults clients_;
+    RealMetrics metrics_;
+    std::optional<TierChecker> tiers_;
+    std::optional<kafka::share::GroupMonitor> share_groups_;
+    StorageResults storage_{scenario_, disks_, end_};
+    kafka::RunResult result_;
+};
+
+void RunEvaluator::describe_end()
+{
+    Offset metadata_end{0};
+    for (Journal::Facts::TimedFact const& one : facts_.stated)
+        if (auto const* committed = get_if<kafka::MetadataCommitted>(&one.is);
+            committed != nullptr && one.at <= how_.at)
+            metadata_end = std::max(metadata_end, committed->to);
+    disks_.rewind_to(metadata_end);
+    end_.time = how_.at;
+    end_.settled_for = how_.settled_for;
+    end_.controller = disks_.controller();
+    for (ServerFolder const& server : disks_.servers()) {
+        kafka::check::NodeEnd& node = end_.nodes.emplace_back();
+        node.name = server.name;
+        node.running = std::count(how_.running.begin(), how_.running.end(), server.name) != 0;
+        node.image = disks_.image();
+        if (auto const id = node_id_of(server.path))
+            if (auto const* broker = disks_.image().broker(kafka::BrokerId{*id})) {
+                node.broker = broker->id;
+                node.state = broker->fenced ? "is fenced" : "is not fenced";
+            }
+    }
+    disks_.image().for_each_partition(
+        [&](TopicPartition id, kafka::PartitionRegistration const& partition) {
+            end_.partitions.push_back({id, partition.leader, partition.leader_epoch,
+                                       partition.replicas, partition.isr, partition.elr});
+        });
+    end_.replicas = disks_.replicas(facts_.records, how_.at);
+    for (kafka::check::ReplicaEnd& replica : end_.replicas)
+        for (kafka::check::NodeEnd const& node : end_.nodes)
+            replica.running |= node.running && node.broker == replica.broker;
+}
+
+// Brokers write their log start offsets to disk only once a minute. One that has not restarted
+// since a confirmed deletion has the new start in memory.
+void RunEvaluator::raise_log_starts()
+{
+    std::map<kafka::BrokerId, sim::Instant> registered;
+    for (Journal::Facts::TimedFact const& one : facts_.stated)
+        if (auto const* broker = get_if<kafka::BrokerRegistered>(&one.is))
+            registered[broker->broker] = one.at;
+    for (Journal::Facts::TimedFact const& one : facts_.stated)
+        if (auto const* deleted = get_if<kafka::RecordsDeleted>(&one.is))
+            for (kafka::check::ReplicaEnd& log : end_.replicas)
+                if (log.partition == deleted->partition && registered[log.broker] < one.at &&
+                    deleted->low_watermark <= log.high_watermark)
+                    log.log_start = std::max(log.log_start, deleted->low_watermark);
+}
+
+// A broker does not report that it compacts, and the policy may come from any level of its
+// configuration. A compacted log has fewer records than offsets.
+void RunEvaluator::announce_compaction()
+{
+    for (kafka::check::ReplicaEnd const& log : end_.replicas) {
+        auto const policy = scenario_.cluster.config.find("log.cleanup.policy");
+        bool const by_default = policy != scenario_.cluster.config.end() &&
+                                policy->second.find("compact") != std::string::npos;
+        if ((by_default || facts_.compacted_topics.contains(log.partition.topic) ||
+             facts_.brokers_compact) &&
+            static_cast<std::int64_t>(log.batches.size()) < log.log_end - log.log_start) {
+            kafka::Observation const fact{
+                kafka::LogCompacted{log.broker, log.partition, {}, {}, {}, {}, {}, {}}};
+            judges_.see({how_.at, 0, nullptr, fact}, names_);
+        }
+    }
+}
+
+void RunEvaluator::add_feature_checkers()
+{
+    if (kafka::uses_tiered_storage(scenario_))
+        tiers_.emplace(scenario_, names_, judges_, disks_.zero_ms());
+    // This reason excuses no record in the account; the TierChecker decides that.
+    for (ClusterOnDisk::StartIncrease const& one : disks_.start_increases())
+        facts_.stated.push_back(
+            {one.at, one.at,
+             kafka::LogStartRaised{one.broker, one.partition, kafka::no_epoch,
+                                   kafka::LogStartReason::leader_offset_incremented,
+                                   kafka::Offset{0}, one.to, one.to}});
+    if (kafka::uses_share_groups(scenario_)) {
+        share_groups_.emplace(scenario_);
+        add_share_states(disks_, facts_);
+    }
+    if (kafka::uses_replica_moves(scenario_))
+        judges_.verdicts().enable(kafka::Law::Judged::with_replica_moves);
+}
+
+void RunEvaluator::finish_checkers()
+{
+    if (tiers_)
+        tiers_->finish(end_);
+    judges_.finish(end_, names_);
+    if (share_groups_)
+        share_groups_->finish(end_, names_, judges_.verdicts());
+}
+
+std::optional<std::int64_t> RunEvaluator::feature_metric(kafka::MetricBound const& bound) const
+{
+    if (!kafka::share::GroupMonitor::has_metric(bound.metric))
+        return storage_.metric(bound.metric, bound.labels);
+    kafka::Labels labels = bound.labels;
+    if (!bound.workload.empty())
+        labels["workload"] = bound.workload;
+    return share_groups_ ? share_groups_->metric(bound.metric, labels, names_) : std::nullopt;
+}
+
+void RunEvaluator::see(OrderedFact const& fact)
+{
+    if (tiers_ && !tiers_->see(fact.at, fact.is))
+        return;
+    if (share_groups_)
+        share_groups_->see({fact.at, fact.event, nullptr, fact.is}, names_, judges_.verdicts());
+    metrics_.see(fact.at, fact.is);
+    figures_.see(fact.at, fact.is, result_);
+    // What ZooKeeper keeps is in no metadata log.
+    auto const* const committed = get_if<kafka::MetadataCommitted>(&fact.is);
+    if (committed == nullptr || committed->epoch != kafka::no_epoch)
+        judges_.see({fact.at, fact.event, nullptr, fact.is}, names_);
+    readers_.see(fact.is);
+    clients_.see(fact.at, fact.is);
+}
+
+std::vector<kafka::StartedClient> RunEvaluator::started_clients() const
+{
+    std::vector<kafka::StartedClient> started;
+    std::uint32_t number = 0;
+    for (kafka::Workload const& workload : scenario_.workloads)
+        for (std::int32_t i = 0; i < workload.count + workload.later; ++i, ++number)
+            if (i < workload.count || clients_.has_done_anything(number))
+                started.push_back({number, &workload, names_.client(number)});
+    return started;
+}
+
+// A group is active unless the scenario has stopped or killed all of its members.
+std::vector<kafka::ReceiptResult> RunEvaluator::active_group_receipts() const
+{
+    std::set<std::string> active;
+    for (kafka::StartedClient const& client : started_clients())
+        if (readers_.owned().contains(client.number) ||
+            (how_.failed_clients.contains(client.name) && !client.workload->stop))
+            active.insert(kafka::group_of(*client.workload));
+    std::vector<kafka::ReceiptResult> receipts = result_.receipts;
+    std::erase_if(receipts, [&](kafka::ReceiptResult const& receipt) {
+        return !receipt.group || !active.contains(receipt.name);
+    });
+    return receipts;
+}
+
+Evaluation RunEvaluator::evaluate()
+{
+    judges_.keep_history();
+    describe_end();
+    raise_log_starts();
+    add_feature_checkers();
+    auto gone = facts_.gone.begin();
+    for (OrderedFact const& fact : facts_in_order(std::exchange(facts_.stated, {}),
+                                                  facts_.epoch_starts, facts_.records, how_.at)) {
+        for (; gone != facts_.gone.end() && gone->first <= fact.at; ++gone) {
+            figures_.gone(gone->first, gone->second);
+            clients_.killed(gone->first, gone->second);
+            readers_.gone(gone->second);
+            if (share_groups_)
+                share_groups_->stopped(gone->second);
+        }
+        see(fact);
+    }
+    for (; gone != facts_.gone.end(); ++gone)
+        clients_.killed(gone->first, gone->second);
+    announce_compaction();
+    bool const ended = how_.interrupted.empty();
+    if (ended)
+        finish_checkers();
+    else
+        result_.inconclusive_because = how_.interrupted;
+    result_.scenario = scenario_.name;
+    result_.variant = scenario_.variant;
+    result_.end = how_.at;
+    result_.violations = judges_.violations();
+    result_.properties = judges_.properties();
+    for (sim::Property& property : result_.properties)
+        if (!is_checked_in_real_runs(property.name))
+            property.exercised = property.violated = 0;
+    result_.groups = figures_.groups().results(how_.at);
+    for (kafka::GroupResult& group : result_.groups)
+        group.delivery = judges_.delivery(group.name, group.delivery);
+    result_.clients = clients_.results();
+    result_.client_errors = figures_.failures().results(result_.clients);
+    result_.partitions = kafka::partition_results(end_, names_);
+    if (ended) {
+        result_.records = kafka::record_account(judges_, result_.clients);
+        result_.receipts = kafka::receipt_results(figures_.receipts(), judges_, end_,
+                                                  started_clients(), disks_.image());
+        result_.notices =
+            kafka::notices_of_records({scenario_, names_, disks_.image(), judges_}, result_);
+        report_silent_producers(scenario_, result_);
+        storage_.report(result_);
+        if (share_groups_)
+            share_groups_->report(scenario_, names_, result_);
+        kafka::weigh(result_.notices, scenario_.expect);
+    }
+    result_.process_crashes = facts_.crashes;
+    result_.process_halts = facts_.halts;
+    std::vector<std::uint64_t> seen = how_.sometimes;
+    seen.resize(scenario_.expect.sometimes.size());
+    RealState const state(scenario_, names_, disks_, readers_, end_, active_group_receipts());
+    kafka::judge_expectations(scenario_, names_, seen, metrics_.judge(how_.at), end_, state,
+                              judges_, result_);
+    // What a real cluster does not show may well have been reached.
+    std::erase_if(result_.expectations, [&](kafka::ExpectationResult const& one) {
+        return one.kind == kafka::ExpectationResult::Kind::sometimes &&
+               std::any_of(scenario_.expect.sometimes.begin(), scenario_.expect.sometimes.end(),
+                           [&](kafka::Sometimes const& sometimes) {
+                               return sometimes.name == one.name &&
+                                      !first_unobservable(sometimes.when).empty();
+                           });
+    });
+    Evaluation evaluation;
+    evaluation.history = judges_.history(end_, names_);
+    evaluation.metadata_end = disks_.image().end_offset();
+    evaluation.record.result = std::move(result_);
+    name_outcome(scenario_, names_, evaluation.record);
+    if (!ended)
+        evaluation.record.outcome = Outcome::interrupted;
+    return evaluation;
+}
+
+Evaluation evaluate_run(Journal& journal, ClusterOnDisk& disks, EndOfRun const& end)
+{
+    return RunEvaluator(journal.facts(), disks, end).evaluate();
+}
+
+}  // namespace odradek::cli

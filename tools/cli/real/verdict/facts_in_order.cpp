@@ -1,0 +1,169 @@
+#include "tools/cli/real/verdict/facts_in_order.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::BrokerId;
+using kafka::Offset;
+using kafka::TopicPartition;
+using TimedFact = Journal::Facts::TimedFact;
+
+// At one moment: what the metadata say, what was in logs, what clients did and were told.
+enum class Rank : std::uint8_t { metadata, logs, leaders, clients };
+
+struct Placed {
+    sim::Instant at;
+    Rank rank{Rank::clients};
+    std::size_t place{0};
+};
+
+struct Acknowledged {
+    sim::Instant at;
+    bool by_all{false};
+};
+
+struct LeadershipStart {
+    sim::Instant from;
+    Offset log_end;
+};
+
+class Order {
+public:
+    Order(std::vector<TimedFact>& stated,
+          std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts)
+        : stated_(stated), epoch_starts_(epoch_starts)
+    {
+        std::size_t const count = stated.size();
+        for (std::size_t i = 0; i < count; ++i) {
+            if (auto const* told = get_if<kafka::RecordsAcknowledged>(&stated[i].is))
+                acknowledged_.insert_or_assign({told->partition, told->base_offset},
+                                               Acknowledged{stated[i].at, told->acks == -1});
+            else if (auto const* change = get_if<kafka::PartitionChanged>(&stated[i].is))
+                find_reign(*change, stated[i].at);
+        }
+        std::move(leaders_.begin(), leaders_.end(), std::back_inserter(stated));
+    }
+
+    std::vector<Placed> places() const
+    {
+        std::vector<Placed> all;
+        for (std::size_t i = 0; i < stated_.size(); ++i)
+            all.push_back(place(i));
+        std::stable_sort(all.begin(), all.end(), [](Placed const& a, Placed const& b) {
+            return std::pair(a.at, a.rank) < std::pair(b.at, b.rank);
+        });
+        return all;
+    }
+
+private:
+    void find_reign(kafka::PartitionChanged const& change, sim::Instant at)
+    {
+        if (change.leader == kafka::no_broker)
+            return;
+        auto const begin =
+            epoch_starts_.find({change.leader, change.partition, change.leader_epoch.value});
+        if (begin == epoch_starts_.end() ||
+            !known_.insert({change.partition, change.leader_epoch}).second)
+            return;
+        Offset const log_end{begin->second};
+        reigned_[{change.leader, change.partition}].push_back({at, log_end});
+        leaders_.push_back(
+            {at, at,
+             kafka::BecameLeader{change.leader, change.partition, change.leader_epoch,
+                                 change.partition_epoch, log_end, log_end, Offset{0}},
+             0});
+    }
+    Placed place(std::size_t i) const
+    {
+        TimedFact const& one = stated_[i];
+        if (one.change != 0)
+            return {one.at, Rank::metadata, i};
+        if (holds_alternative<kafka::BecameLeader>(one.is))
+            return {one.at, Rank::leaders, i};
+        if (auto const* appended = get_if<kafka::RecordsAppended>(&one.is))
+            return {appended_at(one, *appended), Rank::logs, i};
+        if (auto const* cut = get_if<kafka::LogTruncated>(&one.is))
+            return {before_reign(one, cut->broker, cut->partition, cut->to), Rank::logs, i};
+        return {one.at, Rank::clients, i};
+    }
+    sim::Instant appended_at(TimedFact const& one, kafka::RecordsAppended const& fact) const
+    {
+        Offset const offset = fact.batch->base_offset;
+        sim::Instant at = before_reign(one, fact.broker, fact.partition, offset);
+        auto const told = acknowledged_.find({fact.partition, offset});
+        if (told != acknowledged_.end() && told->second.at > one.since && told->second.at < at &&
+            (fact.as_leader || told->second.by_all))
+            at = told->second.at;
+        return at;
+    }
+    // What it has when it begins to lead it had before.
+    sim::Instant before_reign(TimedFact const& one, BrokerId broker, TopicPartition partition,
+                              Offset offset) const
+    {
+        auto const epoch_starts = reigned_.find({broker, partition});
+        if (epoch_starts != reigned_.end())
+            for (LeadershipStart const& reign : epoch_starts->second)
+                if (reign.from > one.since && reign.from < one.at && offset < reign.log_end)
+                    return reign.from;
+        return one.at;
+    }
+
+    std::vector<TimedFact> const& stated_;
+    std::vector<TimedFact> leaders_;
+    std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts_;
+    std::map<std::pair<TopicPartition, Offset>, Acknowledged> acknowledged_;
+    std::map<std::pair<BrokerId, TopicPartition>, std::vector<LeadershipStart>> reigned_;
+    std::set<std::pair<TopicPartition, kafka::Epoch>> known_;
+};
+
+// What clients were given, with the epochs of the logs that it came from.
+void give_epochs(kafka::RecordsConsumed& consumed, RecordsOnDisk const& records, kafka::Epoch epoch)
+{
+    for (kafka::BatchRef& batch : consumed.batches) {
+        kafka::BatchRef const* const known = records.find(consumed.partition, batch->base_offset);
+        bool const same = known != nullptr && (*known)->client == batch->client &&
+                          (*known)->first_number == batch->first_number;
+        batch = same ? *known : batch->stamped(batch->base_offset, epoch);
+    }
+}
+
+}  // namespace
+
+std::vector<OrderedFact>
+facts_in_order(std::vector<TimedFact> stated,
+               std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
+               RecordsOnDisk const& records, sim::Instant end)
+{
+    std::vector<Placed> const places = Order(stated, epoch_starts).places();
+    std::vector<OrderedFact> facts;
+    std::map<TopicPartition, kafka::Epoch> epochs;
+    GroupMembers members;
+    std::uint64_t change = 0;
+    std::uint64_t event = 0;
+    for (Placed const& placed : places) {
+        if (placed.at > end)
+            break;
+        TimedFact& one = stated[placed.place];
+        if (one.change == 0 || one.change != change)
+            ++event;
+        change = one.change;
+        if (auto const* partition = get_if<kafka::PartitionChanged>(&one.is))
+            epochs[partition->partition] = partition->leader_epoch;
+        else if (auto* consumed = get_if<kafka::RecordsConsumed>(&one.is))
+            give_epochs(*consumed, records, epochs[consumed->partition]);
+        else if (auto* committed = get_if<kafka::OffsetCommitted>(&one.is))
+            members.name(*committed);
+        members.see(one.is);
+        facts.push_back({placed.at, event, std::move(one.is)});
+    }
+    return facts;
+}
+
+}  // namespace odradek::cli

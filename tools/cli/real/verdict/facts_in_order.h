@@ -1,0 +1,25 @@
+// Sorts the observations of a real run by time for the checkers. An append is only known to lie
+// between two polls of the log; acknowledgements and leader elections narrow that interval.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/time.h"
+#include "tools/cli/real/verdict/journal_facts.h"
+
+namespace odradek::cli {
+
+struct OrderedFact {
+    sim::Instant at;
+    std::uint64_t event{0};  // From 1; the same for all that is said at once.
+    kafka::Observation is;
+};
+
+// Until `end`. Adds who became leader, and where its log ended then.
+std::vector<OrderedFact>
+facts_in_order(std::vector<Journal::Facts::TimedFact> stated,
+               std::map<Journal::Facts::ReplicaEpoch, std::int64_t> const& epoch_starts,
+               RecordsOnDisk const& records, sim::Instant end);
+
+}  // namespace odradek::cli

@@ -1,0 +1,56 @@
+// Reconstructs group coordinator observations from __consumer_offsets and the members' reports.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/base/observations/any.h"
+#include "model/base/record_bytes/batch_reader.h"
+#include "model/kafka/group/offset_store.h"
+#include "tools/cli/real/workloads/client_facts.h"
+
+namespace odradek::cli {
+
+class GroupFacts {
+public:
+    // A member has said that; what follows of its group is added to `also`.
+    void see(kafka::Observation const& fact, std::vector<kafka::Observation>& also);
+    void gone(std::uint32_t client);  // Without having said so.
+    // What counts as committed now that its coordinator has written this batch.
+    std::vector<kafka::Observation> committed(kafka::BrokerId coordinator,
+                                              kafka::BatchInFile const& batch,
+                                              ClientFacts const& clients);
+
+private:
+    struct Group {
+        std::int32_t generation{-1};
+        bool rebalances{false};
+        std::set<std::uint32_t> members;
+    };
+    static kafka::OffsetCommitted commit(kafka::BrokerId coordinator, std::string const& group,
+                                         kafka::TopicPartition partition, kafka::Offset offset);
+    static kafka::GroupStateChanged change(std::string const& name, Group const& group,
+                                           kafka::GroupState from, kafka::GroupState to);
+
+    std::map<std::string, Group> groups_;
+    std::map<std::uint32_t, std::string> of_client_;
+    kafka::OffsetStore offsets_;  // Those of open transactions wait in it.
+    std::uint64_t position_{0};
+};
+
+// Who is in a group, as time goes by. A log does not say who has committed what: while there is
+// nobody, it was an operator.
+class GroupMembers {
+public:
+    void see(kafka::Observation const& fact);
+    void name(kafka::OffsetCommitted& commit) const;
+
+private:
+    std::map<std::uint32_t, std::string> of_client_;
+    std::map<std::string, std::map<std::uint32_t, std::int32_t>> members_;  // And generations.
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,93 @@
+// The state of a Journal, exposed to the code that evaluates the run.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "model/base/observations/any.h"
+#include "tools/cli/real/logs/records_in_file.h"
+#include "tools/cli/real/logs/replica_tails.h"
+#include "tools/cli/real/verdict/group_facts.h"
+#include "tools/cli/real/verdict/journal.h"
+#include "tools/cli/real/verdict/transaction_facts.h"
+#include "tools/cli/real/workloads/client_facts.h"
+
+namespace odradek::cli {
+
+struct Journal::Facts {
+    // An observation, and when it was. What is read from a log on a disk was there when it was
+    // looked at, and not at the look before: that is all that is known of it.
+    struct TimedFact {
+        sim::Instant at;
+        sim::Instant since;  // The same, but for a log's.
+        kafka::Observation is;
+        std::uint64_t change{0};  // Of the metadata, from 1: what one batch says is said at once.
+    };
+
+    Facts(std::shared_ptr<kafka::Scenario const> of, std::vector<ServerFolder> brokers);
+    Facts(Facts const&) = delete;
+    Facts& operator=(Facts const&) = delete;
+    ~Facts();
+
+    std::shared_ptr<kafka::Scenario const> scenario;
+    ClientFacts clients;
+    RecordsOnDisk records;
+    ReplicaTails tails;
+    std::vector<TimedFact> stated;  // As it became known.
+    std::vector<Line> lines;
+    Listener listener;
+    std::uint64_t changes{0};  // Of the metadata.
+    std::uint64_t crashes{0};  // Of servers.
+    std::set<kafka::TopicId> compacted_topics;
+    bool brokers_compact{false};  // A step has altered log.cleanup.policy.
+    std::uint64_t halts{0};
+    std::vector<std::pair<sim::Instant, std::uint32_t>> gone;  // Clients that were killed.
+
+    // What a log got between two looks.
+    struct ReplicaChanges {
+        sim::Instant since;
+        sim::Instant seen;
+        ReplicaTails::Changes is;
+    };
+
+    // Of topics that the metadata, as far as they were read, do not have yet.
+    std::vector<nlohmann::json> waiting;
+    std::deque<ReplicaChanges> waiting_news;
+    std::map<std::pair<kafka::BrokerId, std::string>, kafka::TopicId> replicas;  // "orders-0"
+    sim::Instant looked;
+    std::map<kafka::TopicPartition, kafka::BrokerId> leaders;
+    std::map<kafka::TopicPartition, std::size_t> isr_sizes;
+    std::map<std::uint32_t, std::uint64_t> transactions;  // That are open, by client.
+    // Where an epoch begins, by the word of that broker.
+    struct ReplicaEpoch {
+        kafka::BrokerId broker;
+        kafka::TopicPartition partition;
+        std::int32_t epoch{0};
+        auto operator<=>(ReplicaEpoch const&) const = default;
+    };
+    std::map<ReplicaEpoch, std::int64_t> epoch_starts;
+    GroupFacts groups;
+    TransactionFacts coordinators;
+
+    void state(sim::Instant at, sim::Instant since, kafka::Observation is,
+               std::uint64_t change = 0);
+    // False: its topic is not known yet.
+    bool tell(ReplicaChanges const& of_replica);
+    bool tell(nlohmann::json const& fact);
+    void follow(kafka::RecordsAcknowledged const& told);
+    std::optional<kafka::TopicId> topic_of(ReplicaChanges const& news);
+    void compacts(sim::Instant at, kafka::Observation const& fact);
+    // A leader says it too, once the controller has committed it.
+    void change_isr(sim::Instant at, kafka::Observation const& fact);
+};
+
+}  // namespace odradek::cli

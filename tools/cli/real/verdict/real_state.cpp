@@ -1,0 +1,145 @@
+#include "tools/cli/real/verdict/real_state.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/check/transactions/fates.h"
+#include "model/cluster/outcome/results.h"
+
+namespace odradek::cli {
+
+using kafka::Offset;
+using kafka::TopicPartition;
+
+void ConsumerTracker::see(kafka::Observation const& fact)
+{
+    if (auto const* given = get_if<kafka::RecordsConsumed>(&fact))
+        positions_[{given->client, given->partition}] = given->to;
+    else if (auto const* reset = get_if<kafka::OffsetReset>(&fact))
+        positions_[{reset->client, reset->partition}] = reset->to;
+    else if (auto const* moved = get_if<kafka::PositionMoved>(&fact))
+        positions_[{moved->client, moved->partition}] = moved->to;
+    else if (auto const* committed = get_if<kafka::PositionFromCommitted>(&fact))
+        positions_[{committed->client, committed->partition}] = committed->offset;
+    else if (auto const* got = get_if<kafka::PartitionsAssigned>(&fact))
+        owned_[got->client] = {got->group, got->owned};
+    else if (auto const* revoked = get_if<kafka::PartitionsRevoked>(&fact))
+        revoke(revoked->client, revoked->partitions);
+    else if (auto const* lost = get_if<kafka::PartitionsLost>(&fact))
+        revoke(lost->client, lost->partitions);
+    else if (auto const* done = get_if<kafka::ClientFinished>(&fact))
+        gone(done->client);
+}
+
+// Markers of transactions, and what was aborted, nobody is given: a client does not say that it has
+// got past them.
+static std::int64_t records_from(Offset position, kafka::check::ReplicaEnd const& leader)
+{
+    auto const fates = kafka::check::fates_of(leader);
+    return std::count_if(fates.begin(), fates.end(), [&](auto const& one) {
+        return one.batch->base_offset >= position && one.fate == kafka::check::Fate::committed;
+    });
+}
+
+std::vector<ConsumerTracker::PartitionLag>
+ConsumerTracker::behind(kafka::check::ClusterEnd const& end) const
+{
+    std::vector<PartitionLag> all;
+    for (auto const& [reader, position] : positions_)
+        for (kafka::check::PartitionEnd const& partition : end.partitions)
+            if (partition.partition == reader.second)
+                if (auto const* leader = end.replica(reader.second, partition.leader))
+                    all.push_back({reader.first, reader.second, records_from(position, *leader)});
+    return all;
+}
+
+void ConsumerTracker::revoke(std::uint32_t client, std::vector<TopicPartition> const& partitions)
+{
+    auto& owned = owned_[client].partitions;
+    for (TopicPartition const partition : partitions) {
+        std::erase(owned, partition);
+        positions_.erase({client, partition});
+    }
+}
+
+RealState::RealState(kafka::Scenario const& scenario, kafka::Names const& names,
+                     ClusterOnDisk const& disks, ConsumerTracker const& readers,
+                     kafka::check::ClusterEnd const& end,
+                     std::vector<kafka::ReceiptResult> const& active_groups)
+    : scenario_(scenario), names_(names), disks_(disks), readers_(readers), end_(end)
+{
+    for (kafka::ReceiptResult const& group : active_groups) {
+        auto const unread = group.missed.find(kafka::ReceiptResult::Why::not_yet);
+        if (unread == group.missed.end())
+            continue;
+        if (std::optional<Lack> lack = ownership_problem(group.name)) {
+            lack->what = fmt::format("group {} has not read {} of {} records; {}", group.name,
+                                     unread->second, group.acknowledged, lack->what);
+            stalled_ = Stalled{static_cast<std::int64_t>(unread->second), *std::move(lack)};
+        }
+    }
+}
+
+bool RealState::has_topic(std::string const& name) const
+{
+    return names_.topic_id(name) != kafka::metadata_topic;
+}
+
+std::optional<std::int64_t> RealState::lag() const
+{
+    if (stalled_)
+        return stalled_->unread;
+    std::optional<std::int64_t> sum;
+    for (ConsumerTracker::PartitionLag const& one : readers_.behind(end_))
+        sum = sum.value_or(0) + one.records;
+    return sum;
+}
+
+RealState::Lack RealState::furthest_behind() const
+{
+    if (stalled_)
+        return stalled_->lack;
+    std::vector<ConsumerTracker::PartitionLag> const all = readers_.behind(end_);
+    auto const most = std::max_element(
+        all.begin(), all.end(), [](auto const& a, auto const& b) { return a.records < b.records; });
+    std::string const partition = names_.partition(most->partition);
+    return {fmt::format("total consumer lag is {} records; the largest lag is {}, for {} on {}",
+                        lag().value_or(0), most->records, names_.client(most->client), partition),
+            partition};
+}
+
+std::optional<kafka::FinalState::Lack> RealState::ownership_problem(std::string const& only) const
+{
+    std::map<std::string, std::vector<std::string>> topics;
+    for (kafka::Workload const& workload : scenario_.workloads)
+        if (std::vector<std::string> const* const read = kafka::topics_of_group(workload)) {
+            auto& all = topics[kafka::group_of(workload)];
+            all.insert(all.end(), read->begin(), read->end());
+        }
+    for (auto& [group, names] : topics) {
+        if (!only.empty() && group != only)
+            continue;
+        std::vector<TopicPartition> owned;
+        for (auto const& [client, has] : readers_.owned())
+            if (has.group == group)
+                owned.insert(owned.end(), has.partitions.begin(), has.partitions.end());
+        std::sort(names.begin(), names.end());
+        names.erase(std::unique(names.begin(), names.end()), names.end());
+        for (std::string const& name : names)
+            if (auto const topic = image().topic(std::string_view(name)))
+                for (std::int32_t p = 0; p < topic->partition_count(); ++p) {
+                    auto const owners =
+                        std::count(owned.begin(), owned.end(), TopicPartition{topic->id(), p});
+                    if (owners != 1)
+                        return Lack{
+                            fmt::format("{}-{} has {} owners in group {}", name, p, owners, group),
+                            fmt::format("{}-{}", name, p)};
+                }
+    }
+    return std::nullopt;
+}
+
+}  // namespace odradek::cli

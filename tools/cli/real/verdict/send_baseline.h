@@ -1,0 +1,15 @@
+// Detects real producers that sent almost none of their records. Steps, quotas and faults limit
+// the records that a producer can send, so simulated runs provide the expected number.
+#pragma once
+
+#include <vector>
+
+#include "tools/cli/real/comparison/seed_range.h"
+
+namespace odradek::cli {
+
+// Makes a passing run inconclusive if a producer sent under a tenth of its records in every
+// simulated run.
+void check_records_sent(RunRecord& real, std::vector<SimulatedRun> const& simulated);
+
+}  // namespace odradek::cli

@@ -1,0 +1,102 @@
+#include "tools/cli/real/workloads/client_results.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/share_consumer.h"
+
+namespace odradek::cli {
+
+ClientResults::ClientResults(kafka::Scenario const& scenario)
+{
+    for (kafka::Workload const& workload : scenario.workloads)
+        for (std::int32_t i = 0; i < workload.count + workload.later; ++i) {
+            kafka::ClientResult& result = clients_.emplace_back().result;
+            result.name = fmt::format("{}[{}]", workload.name, i);
+            result.workload = workload.name;
+            bool const transforms = std::holds_alternative<kafka::TransformWorkload>(workload.is);
+            result.producer =
+                transforms || std::holds_alternative<kafka::ProducerWorkload>(workload.is);
+            result.consumer =
+                transforms || std::holds_alternative<kafka::ReaderWorkload>(workload.is);
+        }
+}
+
+ClientResults::Client* ClientResults::of(std::uint32_t client)
+{
+    if (client >= clients_.size())
+        return nullptr;  // The admin.
+    clients_[client].active = true;
+    return &clients_[client];
+}
+
+void ClientResults::see(sim::Instant at, kafka::Observation const& fact)
+{
+    if (auto const* sent = get_if<kafka::RecordsSent>(&fact)) {
+        if (Client* const client = of(sent->client)) {
+            ++client->result.records_sent;
+            client->sent[sent->batch->first_number] = at;
+        }
+    } else if (auto const* told = get_if<kafka::RecordsAcknowledged>(&fact)) {
+        if (Client* const client = of(told->client)) {
+            ++client->result.records_acknowledged;
+            auto const one = client->sent.extract(told->batch->first_number);
+            sim::Instant const had = told->batch->base_timestamp;
+            if (one)
+                client->latency.record(at - (had.ns != 0 ? had : one.mapped()));
+        }
+    } else if (auto const* failed = get_if<kafka::RecordsFailed>(&fact)) {
+        if (Client* const client = of(failed->client)) {
+            // Some fail before they are sent.
+            client->result.records_sent +=
+                client->sent.erase(failed->batch->first_number) == 0 ? 1 : 0;
+            ++(failed->definite ? client->result.records_failed : client->result.records_unknown);
+        }
+    } else if (auto const* given = get_if<kafka::RecordsConsumed>(&fact)) {
+        if (Client* const client = of(given->client))
+            client->result.records_consumed += given->batches.size();
+    } else if (auto const* shared = get_if<kafka::ShareConsumerEvent>(&fact)) {
+        if (Client* const client = of(shared->client);
+            client != nullptr && shared->kind == kafka::ShareConsumerEvent::Kind::delivered)
+            ++client->result.records_consumed;
+    } else if (auto const* assigned = get_if<kafka::PartitionsAssigned>(&fact)) {
+        of(assigned->client);
+    }
+}
+
+std::uint64_t ClientResults::abandoned(std::uint32_t client) const
+{
+    return static_cast<std::uint64_t>(
+        std::ranges::count_if(clients_[client].sent, [&](auto const& record) {
+            return record.second < clients_[client].killed_at;
+        }));
+}
+
+std::vector<kafka::ClientResult> ClientResults::results() const
+{
+    std::vector<kafka::ClientResult> results;
+    for (Client const& client : clients_) {
+        kafka::ClientResult result = client.result;
+        result.records_abandoned = abandoned(static_cast<std::uint32_t>(results.size()));
+        result.records_unknown += result.records_abandoned;
+        result.records_unsettled = client.sent.size() - result.records_abandoned;
+        kafka::LatencyHistogram const& latency = client.latency;
+        auto const percentile = [&](std::uint64_t numerator, std::uint64_t denominator) {
+            return static_cast<std::int64_t>(latency.percentile_us({numerator, denominator}));
+        };
+        if (latency.count() != 0)
+            result.latency_avg_us = static_cast<std::int64_t>(latency.sum_us() / latency.count());
+        result.latency_p50_us = percentile(50, 100);
+        result.latency_p95_us = percentile(95, 100);
+        result.latency_p99_us = percentile(99, 100);
+        result.latency_p999_us = percentile(999, 1000);
+        result.latency_max_us = static_cast<std::int64_t>(latency.max_us());
+        results.push_back(std::move(result));
+    }
+    return results;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,159 @@
+#include "tools/cli/real/workloads/clients.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+#include <unistd.h>
+
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/real/host/kafka_home.h"
+#include "tools/cli/real/host/real_clock.h"
+#include "tools/cli/real/workloads/client_program.h"
+
+namespace odradek::cli {
+
+using nlohmann::json;
+
+namespace {
+
+constexpr std::size_t log_excerpt_bytes = 2000;
+
+}  // namespace
+
+Clients::Clients(KafkaHome const& home, std::string const& bootstrap, std::string const& folder,
+                 std::vector<std::string> const& pausable)
+    : log_(folder + "/clients.log")
+{
+    std::vector<std::string> const command{home.java,
+                                           "-XX:+UseSerialGC",
+                                           "-XX:TieredStopAtLevel=1",
+                                           "-Xshare:auto",
+                                           "-Xss512k",
+                                           "-Xmx512m",
+                                           "-cp",
+                                           client_program(home) + ":" + home.class_path,
+                                           "odradek.Main",
+                                           bootstrap};
+    for (std::size_t i = 0; i <= pausable.size(); ++i) {
+        processes_.push_back(Child({.command = command, .log = log_, .piped = true}));
+        if (i > 0)
+            pausable_.emplace(pausable[i - 1], i);
+        output_.add(processes_.back().out());
+    }
+}
+
+Clients::~Clients() = default;
+
+void Clients::begin(RealClock const& clock)
+{
+    for (Child& process : processes_)
+        write(process, {{"id", ++last_command_id_}, {"do", "begin"}, {"zero", clock.zero_ns()}});
+}
+
+Child& Clients::process_of(json const& command)
+{
+    auto const pausable = pausable_.find(command.value("client", std::string{}));
+    return processes_[pausable == pausable_.end() ? 0 : pausable->second];
+}
+
+// Ignores a dead process, which is_running() reports.
+void Clients::write(Child& to, json const& command)
+{
+    std::string const line = command.dump() + "\n";
+    for (std::size_t at = 0; at < line.size();) {
+        ssize_t const written = ::write(to.in(), line.data() + at, line.size() - at);
+        if (written < 0 && errno != EINTR)
+            return;
+        at += static_cast<std::size_t>(std::max<ssize_t>(written, 0));
+    }
+}
+
+std::int64_t Clients::send(json command)
+{
+    command["id"] = ++last_command_id_;
+    write(process_of(command), command);
+    return last_command_id_;
+}
+
+void Clients::wait_for_output(sim::Duration timeout)
+{
+    output_.read(timeout, [this](std::string_view line) { kept_.push_back(json::parse(line)); });
+}
+
+std::vector<json> Clients::take_output()
+{
+    wait_for_output({});
+    return std::exchange(kept_, {});
+}
+
+json Clients::request(json command, sim::Duration timeout)
+{
+    RealClock const since;
+    std::int64_t const number = send(std::move(command));
+    while (sim::Duration{since.now().ns} < timeout && is_running() && !interrupted_flag()) {
+        constexpr sim::Duration look_again{100'000'000};
+        wait_for_output(std::min(timeout, look_again));
+        auto const answer = std::find_if(kept_.begin(), kept_.end(), [&](json const& said) {
+            return said.value("answer", std::int64_t{0}) == number;
+        });
+        if (answer == kept_.end())
+            continue;
+        json found = std::move(*answer);
+        kept_.erase(answer);
+        return found;
+    }
+    return {{"answer", number}, {"error", "REQUEST_TIMED_OUT"}, {"message", "no response"}};
+}
+
+void Clients::catch_up(sim::Duration timeout)
+{
+    // A command for no client gets an immediate response, after all earlier output.
+    std::int64_t const first = last_command_id_ + 1;
+    for (Child& process : processes_)
+        write(process, {{"id", ++last_command_id_}, {"do", "seek"}, {"client", ""}});
+    auto const is_it = [&](json const& said) {
+        return said.value("answer", std::int64_t{0}) >= first;
+    };
+    RealClock const since;
+    std::size_t answered = 0;
+    while (answered < processes_.size() && sim::Duration{since.now().ns} < timeout &&
+           is_running() && !interrupted_flag()) {
+        constexpr sim::Duration look_again{100'000'000};
+        std::size_t const known = kept_.size();
+        wait_for_output(look_again);
+        auto const answers =
+            std::remove_if(kept_.begin() + static_cast<std::ptrdiff_t>(known), kept_.end(), is_it);
+        answered += static_cast<std::size_t>(kept_.end() - answers);
+        kept_.erase(answers, kept_.end());
+    }
+}
+
+void Clients::pause(std::string const& client)
+{
+    if (auto const pausable = pausable_.find(client); pausable != pausable_.end())
+        processes_[pausable->second].signal(SIGSTOP);
+}
+
+void Clients::resume(std::string const& client)
+{
+    if (auto const pausable = pausable_.find(client); pausable != pausable_.end())
+        processes_[pausable->second].signal(SIGCONT);
+}
+
+bool Clients::is_running()
+{
+    return std::all_of(processes_.begin(), processes_.end(),
+                       [](Child& process) { return process.is_running(); });
+}
+
+std::string Clients::log_excerpt() const
+{
+    std::string const log = read_file(log_);
+    return log.substr(log.size() - std::min(log.size(), log_excerpt_bytes));
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,179 @@
+#include "tools/cli/report/campaign/cause_summary.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/report/campaign/test_text.h"
+#include "tools/cli/runner/results/complaint.h"
+#include "tools/cli/runner/results/headline.h"
+#include "tools/cli/runner/results/violation_causes.h"
+#include "tools/cli/runner/results/words.h"
+
+namespace odradek::cli {
+
+namespace {
+
+RunRecord const& first_run_of(CauseCount const& count, std::vector<RunRecord const*> const& runs)
+{
+    auto const first = std::ranges::find(runs, count.first_seed, &RunRecord::seed);
+    return first != runs.end() ? **first : *runs.front();
+}
+
+std::string brief_cause_lines(kafka::explain::Attribution const* found, std::string const& name,
+                              bool in_detail)
+{
+    if (found != nullptr)
+        for (kafka::explain::Cause const& cause : found->causes())
+            if (cause.name == name)
+                return screen_lines(4, "cause: " + cause_title(cause)) +
+                       (in_detail ? screen_lines(4, cause.summary) : "") +
+                       "    to allow it, add to expect.allow: " + allow_text(cause) + "\n";
+    return "    cause: unknown\n";
+}
+
+// The numbers of a single run would be mistaken for totals, so frequent notices have a general
+// text.
+std::string general_notice_text(kafka::Notice const& notice)
+{
+    static std::map<std::string_view, std::string_view> const texts{
+        {"client-errors", "client calls returned errors"},
+        {"key-order", "retries or changed partitioning reordered a key"},
+        {"settle-extended", "the run continued until a Kafka timeout expired"},
+        {"sends-abandoned", "a producer was killed or closed with pending sends"},
+        {"no-outcome", "sends had no result when the run ended"},
+        {"not-received", "a consumer did not receive every record"},
+        {"repeated-work", "a group processed records more than once"},
+        {"lost-work", "a group committed records without processing them"},
+    };
+    auto const found = texts.find(notice.name);
+    return found != texts.end() ? std::string{found->second} : notice.what;
+}
+
+struct NoticeCount {
+    kafka::Notice first;
+    std::size_t run{0};  // In the campaign.
+    RunRecord const* last{nullptr};
+    std::uint64_t runs{0};
+};
+
+// By whether the run stays conclusive, and by name.
+std::map<std::pair<bool, std::string>, NoticeCount> count_notices(CampaignResult const& result)
+{
+    std::map<std::pair<bool, std::string>, NoticeCount> counts;
+    for (std::size_t part = 0; part < result.campaign->parts().size(); ++part)
+        for (RunRecord const* run : result.of_part(part)) {
+            std::vector<kafka::Notice> notices = run->result.notices;
+            if (!run->result.inconclusive_because.empty())
+                notices.push_back({"stopped early", "", run->result.inconclusive_because, true});
+            for (kafka::Notice const& notice : notices) {
+                NoticeCount& count = counts[{!notice.untried || notice.expected, notice.name}];
+                if (count.runs == 0)
+                    count = {notice, result.campaign->run_of(part, run->seed)};
+                count.runs += std::exchange(count.last, run) != run ? 1 : 0;
+            }
+        }
+    return counts;
+}
+
+}  // namespace
+
+std::vector<FailureKind> failures_by_harm(RunRecord const& run)
+{
+    std::vector<Complaint> by_harm = complaints_of(run);
+    report::sort_by_harm(by_harm);
+    std::vector<FailureKind> kinds = failure_kinds_by_cause(run);
+    std::ranges::stable_sort(kinds, {}, [&](FailureKind const& kind) {
+        return std::ranges::find(by_harm, kind.name, &Complaint::name);
+    });
+    return kinds;
+}
+
+void add_failure_entry(ScreenSection& section, RunRecord const& only, std::string const& cause,
+                       std::string const& title, std::string const& footer, Paint const& paint)
+{
+    constexpr std::size_t always_shown = 3;
+    bool const in_detail = section.entries.empty();
+    std::string text = explanation(only, title + ": ", paint);
+    if (only.result.violations.empty())
+        text = text.substr(0, text.size() - 1);  // Without the empty line.
+    else
+        text = text.substr(0, text.find('\n') + 1) +
+               (in_detail || cause.empty() ? screen_lines(4, only.result.violations.front().what)
+                                           : "") +
+               brief_cause_lines(find_cause(only, 0), cause, in_detail);
+    std::vector<FailureKind> const kinds = failure_kinds({&only});
+    section.entries.push_back({text + footer, section.entries.size() < always_shown,
+                               cause.empty() && !kinds.empty() ? kinds.front().name : cause});
+}
+
+ScreenSection sweep_failure_section(CampaignResult const& result, Paint const& paint)
+{
+    Campaign const& campaign = *result.campaign;
+    ScreenSection section{"failure"};
+    for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
+        std::vector<RunRecord const*> const runs = result.of_part(part);
+        for (CauseCount const& count : count_causes(runs)) {
+            std::vector<FailureKind> const kinds = failures_by_harm(first_run_of(count, runs));
+            auto const kind = std::ranges::find_if(kinds, [&](FailureKind const& each) {
+                return count.cause ? each.cause == count.name()
+                                   : each.cause->empty() && each.name == count.name();
+            });
+            if (count.accepted || kind == kinds.end())
+                continue;
+            std::size_t const number = campaign.run_of(part, count.first_seed);
+            add_failure_entry(section, only_of(*kind), *kind->cause, campaign.title(number),
+                              fmt::format("    in {} of {}; repeat: {}\n", count.runs,
+                                          counted(runs.size(), "run"), campaign.command(number)),
+                              paint);
+        }
+    }
+    return section;
+}
+
+ScreenSection sweep_notice_section(CampaignResult const& result)
+{
+    constexpr std::size_t max_length = 100;
+    Campaign const& campaign = *result.campaign;
+    bool const shows_all = campaign.parts().size() == 1 && !campaign.is_guided();
+    ScreenSection section{"notice"};
+    for (auto const& [key, count] : count_notices(result)) {
+        auto const& [conclusive, name] = key;
+        bool const essential = !conclusive || name == "protocol-differs" || name == "model-differs";
+        if (!essential && !shows_all)
+            continue;
+        std::string line = sim::one_line(fmt::format(
+            "  {}{} in {} of {} ({}): {}", conclusive ? "" : "inconclusive: ", name, count.runs,
+            campaign.count_text(result.records().size()),
+            campaign.parts().size() == 1 ? fmt::format("seed {}", campaign.seed_of(count.run))
+                                         : campaign.title(count.run),
+            essential ? count.first.what : general_notice_text(count.first)));
+        if (!essential && line.size() > max_length)
+            line = line.substr(0, line.rfind(' ', max_length - 4)) + " ...";
+        section.entries.push_back({line + "\n", essential, name});
+    }
+    return section;
+}
+
+std::string cause_command(CampaignResult const& result, std::size_t part, CauseCount const& count)
+{
+    RunRecord const& first = first_run_of(count, result.of_part(part));
+    std::size_t const number = result.campaign->run_of(part, first.seed);
+    for (SearchFinding const& finding : search_details(first).findings)
+        if (!count.accepted && finding.cause_name() == count.name())
+            return finding_command(*result.campaign, number, &finding);
+    return result.campaign->command(number);
+}
+
+std::string failed_run_headline(RunRecord const& run)
+{
+    if (!run.test && !run.divergence.empty())
+        return "not deterministic";
+    std::string const causes = failing_causes_text(run);
+    return (run.test ? test_headline(run) : remark(run)) + (causes.empty() ? "" : "; " + causes);
+}
+
+}  // namespace odradek::cli

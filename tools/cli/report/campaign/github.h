@@ -1,0 +1,12 @@
+// What GitHub Actions shows of a sweep beside its log, when it runs there.
+#pragma once
+
+#include "tools/cli/runner/campaign/result.h"
+
+namespace odradek::cli {
+
+// Where GITHUB_ACTIONS is "true": a line for each failure on stderr that becomes an annotation, and
+// the result as a table in the summary of the step (GITHUB_STEP_SUMMARY). Elsewhere nothing.
+void tell_github(CampaignResult const& result);
+
+}  // namespace odradek::cli

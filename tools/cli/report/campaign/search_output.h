@@ -1,0 +1,32 @@
+// The parts of a sweep's output that differ for a guided sweep.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "tools/cli/output/screen.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/campaign/result.h"
+#include "tools/cli/runner/options/report_files.h"
+#include "tools/cli/runner/results/variants_table.h"
+
+namespace odradek::cli {
+
+// "412 runs, 3 failed, up to 950 states per search"
+std::string search_counts_text(std::vector<RunRecord const*> const& searches);
+Table search_table(std::vector<VariantRuns> const& variants);
+
+// Each cause in each variant, from the search that needed the fewest steps.
+ScreenSection search_failure_section(CampaignResult const& result, Paint const& paint);
+std::string every_search_failure(CampaignResult const& result, Paint const& paint);
+
+void add_searches_json(nlohmann::ordered_json& json, CampaignResult const& result);
+std::string searches_csv(CampaignResult const& result);
+
+// The reports that show runs: HTML, Perfetto and ShiViz.
+void write_search_reports(std::vector<ReportFile> const& files, std::string const& title,
+                          CampaignResult const& result);
+
+}  // namespace odradek::cli

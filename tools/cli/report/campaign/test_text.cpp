@@ -1,0 +1,285 @@
+#include "tools/cli/report/campaign/test_text.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/campaign/test_details.h"
+#include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/words.h"
+
+namespace odradek::cli {
+
+namespace {
+
+struct TestProblem {
+    std::string name;
+    std::string message;
+    std::vector<std::string> evidence{};
+};
+
+// The most important first. Empty if the run has passed.
+std::vector<TestProblem> test_problems(RunRecord const& run)
+{
+    kafka::RunResult const& result = run.result;
+    std::vector<TestProblem> problems;
+    if (run.outcome == Outcome::broken)
+        problems.push_back({"internal error", run.error});
+    for (std::size_t i = 0; i < result.violations.size(); ++i)
+        if (auto const& violation = result.violations[i]; !result.expected[i])
+            problems.push_back({violation.name, violation.what, violation.because});
+    for (kafka::ExpectationResult const& each : result.expectations)
+        if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes)
+            problems.push_back({each.name, fmt::format("{}{}: {}", each.name, unmet_text(each.kind),
+                                                       each.detail)});
+    if (!run.divergence.empty())
+        problems.push_back(
+            {"not deterministic", run.divergence.substr(0, run.divergence.find('\n'))});
+    if (run.outcome == Outcome::inconclusive)
+        problems.push_back(
+            {"inconclusive", result.inconclusive_because.empty() && !result.notices.empty()
+                                 ? result.notices.front().what
+                                 : remark(run)});
+    if (!run.storage_failure.empty())
+        problems.push_back({"files incomplete", run.storage_failure});
+    return problems;
+}
+
+std::string rerun_phrase(TestDetails const& details)
+{
+    switch (details.repeat) {
+    case TestDetails::Repeat::exact:
+        return "repeated exactly";
+    case TestDetails::Repeat::same_violation:
+        return "failed again, but did not repeat exactly";
+    case TestDetails::Repeat::different:
+        return "did not repeat";
+    case TestDetails::Repeat::not_rerun:
+        break;
+    }
+    return "not rerun";
+}
+
+std::string problem_status(TestProblem const& problem, RunRecord const& run)
+{
+    return problem.name + (has_failed(run) ? "; " + rerun_phrase(test_details(run)) : "");
+}
+
+// The message up to its first colon or semicolon, apart from those in quoted text or after a label
+// such as "group billing".
+std::string_view first_clause(std::string_view message)
+{
+    bool is_quoted = false;
+    int words = 0;
+    for (std::size_t i = 0; i + 1 < message.size(); ++i) {
+        is_quoted = is_quoted != (message[i] == '`');
+        if (message[i + 1] == ' ' && ++words > 2 && !is_quoted &&
+            (message[i] == ':' || message[i] == ';'))
+            return message.substr(0, i);
+    }
+    return message;
+}
+
+// A message that quotes the end of a program's output has its lines joined by " | ".
+std::string wrapped_message(std::string_view lead, std::string_view message)
+{
+    constexpr std::string_view marker = " ends with: ";
+    constexpr std::string_view separator = " | ";
+    std::size_t const found = message.find(marker);
+    if (found == std::string_view::npos)
+        return message.empty() ? "" : paragraph(lead, lead.size(), message);
+    std::string text = paragraph(lead, lead.size(), message.substr(0, found + marker.size()));
+    for (std::size_t begin = found + marker.size(); begin < message.size();) {
+        std::size_t const end = std::min(message.find(separator, begin), message.size());
+        text += fmt::format("{:{}}  {}\n", "", lead.size(),
+                            sim::one_line(std::string{message.substr(begin, end - begin)}));
+        begin = end + separator.size();
+    }
+    return text;
+}
+
+std::string wrapped_evidence(TestProblem const& problem)
+{
+    std::string text;
+    for (std::string const& fact : problem.evidence)
+        text += paragraph("    ", 4, fact);
+    return text;
+}
+
+// The lines below the first clause of the first problem.
+std::string test_evidence_lines(RunRecord const& run, bool verbose)
+{
+    std::vector<TestProblem> const problems = test_problems(run);
+    TestProblem const& first = problems.front();
+    std::size_t const rest = std::min(first_clause(first.message).size() + 2, first.message.size());
+    std::string text = wrapped_message("  ", first.message.substr(rest)) + wrapped_evidence(first) +
+                       fmt::format("  result:  {}\n", sim::one_line(problem_status(first, run)));
+    std::set<std::string> shown{first.name};
+    for (auto other = problems.begin() + 1; other != problems.end(); ++other)
+        if (shown.insert(other->name).second || verbose)
+            text += wrapped_message("  also:    ", other->name + ": " + other->message) +
+                    (verbose ? wrapped_evidence(*other) : "");
+    TestDetails const& details = test_details(run);
+    for (std::string const& cause : details.causes)
+        text += fmt::format("  cause:   {}\n", sim::one_line(cause));
+    if (!details.rerun_outcome.empty())
+        text += fmt::format("  rerun:   {}\n", sim::one_line(details.rerun_outcome));
+    if (first.name == "program-failed" && !details.real_time)
+        text += "  note:    programs inherit few environment variables; add one with --env NAME\n";
+    return text;
+}
+
+std::string test_next_commands(RunRecord const& run, std::string const& repeat)
+{
+    TestDetails const& details = test_details(run);
+    std::string text = fmt::format("  repeat:  {}\n", repeat);
+    if (details.can_replay() && run.outcome == Outcome::violated)
+        text += fmt::format("  explain: odradek explain {0}\n"
+                            "  shrink:  odradek shrink {0} --allow-programs\n",
+                            shell_word(details.folder));
+    return text;
+}
+
+std::string flow_total_lines(std::vector<RunRecord const*> const& runs, std::string const& prefix)
+{
+    std::vector<TestDetails::FlowCount> totals;
+    for (RunRecord const* run : runs) {
+        auto const& flows = test_details(*run).flows;
+        totals.resize(std::max(totals.size(), flows.size()));
+        for (std::size_t i = 0; i < flows.size(); ++i) {
+            totals[i].name = flows[i].name;
+            totals[i].add(flows[i]);
+        }
+    }
+    // "0 missing" would mislead if a run ended before that check.
+    auto const if_any = [](std::uint64_t count, std::string_view what) {
+        return count == 0 ? "" : fmt::format(", {} {}", count, what);
+    };
+    std::string text;
+    for (TestDetails::FlowCount const& total : totals)
+        text +=
+            fmt::format("  {}flow \"{}\": {}, {}{}{}\n", prefix, sim::one_line(total.name),
+                        counted(total.inputs, "input"), counted(total.outputs, "output"),
+                        if_any(total.missing, "missing"), if_any(total.duplicated, "duplicated"));
+    return text;
+}
+
+std::string test_notice_lines(std::vector<RunRecord const*> const& runs, std::string const& prefix,
+                              bool with_coverage)
+{
+    std::string text;
+    for (NoticeKind const& kind : notice_kinds(runs)) {
+        if (kind.first.name == "not-checked" && !with_coverage)
+            continue;
+        std::string words = prefix + kind.first.what + (kind.first.expected ? " (expected)" : "");
+        if (runs.size() > 1 && kind.first.name != "not-checked")
+            words += fmt::format(" (seed {}; in {} of {} runs)", kind.seed, kind.runs, runs.size());
+        text += wrapped_message("  note:    ", words);
+    }
+    return text;
+}
+
+}  // namespace
+
+std::string test_headline(RunRecord const& run)
+{
+    std::vector<TestProblem> const problems = test_problems(run);
+    if (problems.empty())
+        return remark(run);
+    return sim::one_line(
+        fmt::format("{} ({})", problems.front().message, problem_status(problems.front(), run)));
+}
+
+std::string test_title(RunRecord const& run)
+{
+    std::vector<TestProblem> const problems = test_problems(run);
+    return problems.empty() ? remark(run)
+                            : sim::one_line(std::string{first_clause(problems.front().message)});
+}
+
+std::string test_log_lines(RunRecord const& run)
+{
+    std::string text;
+    if (TestDetails const& details = test_details(run); !details.folder.empty())
+        for (std::string const& log : details.logs)
+            text += fmt::format("  log:     {}\n", shell_word(details.folder + "/" + log));
+    return text;
+}
+
+std::string test_failures(CampaignResult const& result, bool verbose, Paint const& paint)
+{
+    constexpr std::size_t max_brief_lines = 20;
+    Campaign const& campaign = *result.campaign;
+    std::string failed;
+    std::string inconclusive;
+    std::string brief;
+    std::size_t brief_count = 0;
+    std::set<std::pair<std::size_t, std::string>> kinds;
+    for (std::size_t part = 0; part < campaign.parts().size(); ++part)
+        for (RunRecord const* run : result.of_part(part)) {
+            std::vector<TestProblem> const problems = test_problems(*run);
+            if (problems.empty())
+                continue;
+            std::size_t const number = campaign.run_of(part, run->seed);
+            std::string const title = campaign.parts().size() == 1
+                                          ? fmt::format("seed {}", run->seed)
+                                          : campaign.title(number);
+            std::string const line =
+                fmt::format("{}: {}", has_failed(*run) ? paint.bad(title) : paint.warning(title),
+                            test_title(*run));
+            if (kinds.emplace(part, problems.front().name).second || verbose)
+                (has_failed(*run) ? failed : inconclusive) +=
+                    line + "\n" + test_evidence_lines(*run, verbose) + test_log_lines(*run) +
+                    test_next_commands(*run, campaign.command(number)) + "\n";
+            else if (++brief_count <= max_brief_lines)
+                brief += fmt::format("{} ({})\n", line,
+                                     sim::one_line(problem_status(problems.front(), *run)));
+        }
+    if (brief_count > max_brief_lines)
+        brief += fmt::format("{} not shown (-v lists every run)\n",
+                             counted(brief_count - max_brief_lines, "more run"));
+    return failed + inconclusive + brief + (brief.empty() ? "" : "\n");
+}
+
+std::string test_coverage(CampaignResult const& result, bool verbose)
+{
+    Campaign const& campaign = *result.campaign;
+    std::string text;
+    for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
+        std::vector<RunRecord const*> const runs = result.of_part(part);
+        auto const complete = std::find_if(
+            runs.begin(), runs.end(), [](RunRecord const* run) { return run->test != nullptr; });
+        if (complete == runs.end())
+            continue;
+        Variant const& variant = campaign.variant_of(campaign.parts()[part]);
+        std::string const prefix = campaign.parts().size() == 1 ? "" : title_of(variant) + ": ";
+        text += flow_total_lines(runs, prefix);
+        RunRecord const& first = **complete;
+        bool const checks_results =
+            first.test->has_check || !variant.scenario->application.flows.empty();
+        if (first.test->has_check)
+            text += fmt::format("  {}the verdict includes the --check command\n", prefix);
+        else if (!checks_results)
+            text += fmt::format(
+                "  {}only the programs' requests and exit codes were checked; to check their\n"
+                "  results, declare application.flows in the scenario or pass --check\n",
+                prefix);
+        text += test_notice_lines(runs, prefix, verbose || !checks_results);
+        if (campaign.run_count() != 1)
+            continue;
+        if (test_problems(first).empty())
+            text += test_log_lines(first);
+        text +=
+            fmt::format("  digest:  {}{}\n", sim::one_line(first.result.digest),
+                        first.test->real_time ? " (in real time, only `replay` repeats it)" : "");
+    }
+    return text;
+}
+
+}  // namespace odradek::cli

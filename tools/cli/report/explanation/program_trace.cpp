@@ -1,0 +1,223 @@
+#include "tools/cli/report/explanation/program_trace.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/analysis/explain/chronicle.h"
+#include "model/analysis/explain/deed_words.h"
+#include "model/analysis/explain/planned_end.h"
+#include "model/base/observations/clients.h"
+#include "model/base/observations/groups.h"
+#include "model/base/observations/wire.h"
+#include "model/base/text/utf8.h"
+#include "model/causes/invariant_sets.h"
+#include "model/cluster/faults/request_faults.h"
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+
+namespace odradek::cli {
+
+namespace {
+
+class ProgramTracer {
+public:
+    ProgramTracer(kafka::Cluster const& cluster, Complaint const& violation, bool full)
+        : cluster_(cluster),
+          times_(decisive_times(violation, kafka::explain::planned_settle(cluster.scenario()))),
+          scale_(full ? 50 : 1),
+          shows_polling_(
+              full || kafka::explain::lists_name("group-stuck request-storm commit-past-unfetched",
+                                                 violation.name))
+    {
+    }
+
+    void on_program_event(kafka::ProgramEvent const& event)
+    {
+        using Kind = kafka::ProgramEvent::Kind;
+        if (event.kind == Kind::stdout_line || event.kind == Kind::stderr_line)
+            add("output", instance(event.client),
+                (event.kind == Kind::stdout_line ? "stdout: " : "stderr: ") + event.text);
+        else
+            add("lifecycle", instance(event.client), event.text);
+    }
+
+    void on_observation(kafka::check::Fact const& fact)
+    {
+        auto const partition = [&](auto const* of) {
+            return cluster_.names().partition(of->partition);
+        };
+        if (auto const* const request = get_if<kafka::ExternalRequest>(&fact.is)) {
+            if (!request->responded)
+                on_request(*request, *fact.process);
+        } else if (auto const* const written = get_if<kafka::RecordsAcknowledged>(&fact.is)) {
+            if (written->base_offset != kafka::no_offset)
+                add_request(written->client,
+                            fmt::format("write to {} is acknowledged at offset {}",
+                                        partition(written), written->base_offset.value));
+        } else if (auto const* const error = get_if<kafka::ProduceError>(&fact.is)) {
+            add_request(error->client, fmt::format("write to {} fails with {}", partition(error),
+                                                   to_string(error->error)));
+        } else if (auto const* const commit = get_if<kafka::OffsetCommitted>(&fact.is)) {
+            add("group", *fact.process,
+                fmt::format("group {} commits offset {} of {}{}", commit->group,
+                            commit->offset.value, partition(commit),
+                            commit->transactional ? " in a transaction" : ""));
+        } else if (auto const* const group = get_if<kafka::GroupStateChanged>(&fact.is)) {
+            add("group", *fact.process,
+                fmt::format("group {} becomes {}{}", group->group, name_of(group->to),
+                            group->reason.empty() ? "" : ": " + group->reason));
+        }
+    }
+
+    // The gateway notes dropped requests and responses at the instance's node.
+    void on_story_event(sim::StoryEvent const& event)
+    {
+        kafka::Engine const& engine = cluster_.engine();
+        if (!event.node.empty() && !kafka::explain::is_program_event(event) &&
+            engine.last().to_process &&
+            engine.process(engine.last().node).as<kafka::ExternalClient>() != nullptr)
+            for (std::string const& note : event.notes)
+                add("lifecycle", event.node, note);
+    }
+
+    ProgramTrace finish()
+    {
+        offer_trigger();
+        for (kafka::Deed deed : effective_actions(cluster_)) {
+            sim::Instant const end =
+                deed.undone.value_or(deed.action.lasts ? cluster_.heal_time() : deed.at);
+            if (deed.action.lasts)
+                deed.action.lasts = kafka::DurationSpec::constant(end - deed.at);
+            offer({"fault", deed.at, "", kafka::explain::words_of(deed, cluster_)}, end);
+        }
+        offer({"lifecycle", cluster_.heal_time(), "", "all faults are healed"},
+              cluster_.heal_time());
+        std::map<std::uint64_t, Entry> kept;
+        for (auto const& [kind, entries] : by_kind_)
+            kept.merge(entries.by_position());
+        ProgramTrace trace{{}, offered_ - kept.size()};
+        for (auto& [position, entry] : kept)
+            trace.entries.push_back(std::move(entry));
+        // A fault follows the request that triggered it, and precedes its effect on an instance.
+        auto const order = [](Entry const& entry) {
+            return std::pair{entry.time, entry.process.empty()       ? 1
+                                         : entry.kind == "lifecycle" ? 2
+                                                                     : 0};
+        };
+        std::stable_sort(trace.entries.begin(), trace.entries.end(),
+                         [&](Entry const& a, Entry const& b) { return order(a) < order(b); });
+        return trace;
+    }
+
+private:
+    using Entry = ProgramTrace::Entry;
+
+    std::string const& instance(std::uint32_t client) const
+    {
+        return cluster_.engine().name_of_node(cluster_.clients()[client]);
+    }
+
+    bool is_program(std::uint32_t client) const
+    {
+        kafka::Situation const layout = cluster_.situation();
+        return client < layout.roster.plans().size() &&
+               layout.program(layout.roster.plans()[client]) != nullptr;
+    }
+
+    void add_request(std::uint32_t sender, std::string_view text)
+    {
+        if (std::uint32_t const client = cluster_.names().process_of(sender); is_program(client))
+            add("request", instance(client), text);
+    }
+
+    void on_request(kafka::ExternalRequest const& request, std::string const& broker)
+    {
+        std::uint32_t const client = cluster_.names().process_of(request.client);
+        if (!is_program(client))
+            return;
+        offer_trigger();
+        Entry entry{"request", cluster_.now(), instance(client),
+                    fmt::format("{} request reaches {}", request.api, broker)};
+        if (shows_polling_ ||
+            !kafka::explain::lists_name(
+                "Fetch Heartbeat ConsumerGroupHeartbeat Metadata ApiVersions", request.api))
+            offer(std::move(entry), cluster_.now());
+        else
+            last_poll_ = std::move(entry);
+    }
+
+    // A polling request matters if it triggered a fault, which then follows within 1 ns.
+    void offer_trigger()
+    {
+        std::optional<Entry> const poll = std::exchange(last_poll_, std::nullopt);
+        auto const& deeds = cluster_.deeds();
+        for (auto deed = deeds.rbegin(); poll && deed != deeds.rend() && deed->at >= poll->time;
+             ++deed)
+            if ((deed->at - poll->time).ns <= 1)
+                return offer(*poll, poll->time);
+    }
+
+    void add(std::string_view kind, std::string const& process, std::string_view text)
+    {
+        offer({kind, cluster_.now(), process, abbreviated_line(text)}, cluster_.now());
+    }
+
+    // Each kind has its own limit, so that a verbose program cannot displace the faults.
+    void offer(Entry entry, sim::Instant end)
+    {
+        std::size_t const limit = entry.kind == "output" || entry.kind == "request" ? 6 : 4;
+        std::int64_t const distance = weighted_distance(times_, entry.time, end);
+        auto& entries = by_kind_.try_emplace(entry.kind, limit * scale_).first->second;
+        entries.offer(distance, offered_++, std::move(entry));
+    }
+
+    kafka::Cluster const& cluster_;
+    DecisiveTimes times_;
+    std::size_t scale_;
+    bool shows_polling_;
+    std::optional<Entry> last_poll_;
+    std::map<std::string_view, NearestItems<Entry>> by_kind_;
+    std::uint64_t offered_{0};
+};
+
+}  // namespace
+
+ProgramTrace trace_programs(kafka::Cluster& cluster, Complaint const& violation, bool full)
+{
+    ProgramTracer tracer(cluster, violation, full);
+    cluster.listen_to_programs(
+        [&](kafka::ProgramEvent const& event) { tracer.on_program_event(event); });
+    cluster.listen_to_facts([&](kafka::check::Fact const& fact) { tracer.on_observation(fact); });
+    cluster.listen([&](sim::StoryEvent const& event) { tracer.on_story_event(event); });
+    cluster.run_until(kafka::explain::planned_settle(cluster.scenario()));
+    cluster.listen({});
+    cluster.listen_to_facts({});
+    cluster.listen_to_programs({});
+    return tracer.finish();
+}
+
+std::vector<kafka::Deed> effective_actions(kafka::Cluster const& cluster)
+{
+    std::vector<kafka::Deed> actions;
+    std::uint32_t request_fault = 0;
+    for (kafka::Deed const& deed : cluster.deeds())
+        if (!std::holds_alternative<kafka::DropDetails>(deed.action.with) ||
+            cluster.request_faults().has_fired(request_fault++))
+            actions.push_back(deed);
+    return actions;
+}
+
+std::string abbreviated_line(std::string_view line)
+{
+    constexpr std::size_t limit = 400;
+    if (line.size() <= limit)
+        return std::string{line};
+    std::size_t const kept = kafka::utf8_until(line.substr(0, limit));
+    return fmt::format("{} ... [{} more bytes]", line.substr(0, kept), line.size() - kept);
+}
+
+}  // namespace odradek::cli

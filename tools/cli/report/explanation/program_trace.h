@@ -1,0 +1,36 @@
+// The faults, requests and program output around the violation of an application invariant. Causal
+// chains end at a program's sockets, so these events are selected by time.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+#include "tools/cli/report/explanation/decisive_times.h"
+
+namespace odradek::cli {
+
+struct ProgramTrace {
+    struct Entry {
+        std::string_view kind;  // "fault", "lifecycle", "output", "request" or "group"
+        sim::Instant time;
+        std::string process;  // Empty for a fault or a change of phase.
+        std::string text;
+    };
+
+    std::vector<Entry> entries;
+    std::uint64_t omitted{0};
+};
+
+// Replays a new cluster until its programs have finished. `full` keeps many more entries.
+ProgramTrace trace_programs(kafka::Cluster& cluster, Complaint const& violation, bool full);
+
+// The actions so far, without the request faults that met no request.
+std::vector<kafka::Deed> effective_actions(kafka::Cluster const& cluster);
+
+// Cuts a long line at a character boundary, and says so.
+std::string abbreviated_line(std::string_view line);
+
+}  // namespace odradek::cli

@@ -1,0 +1,14 @@
+// From what went wrong to what is asked of a run: which events prove it, and what it is about.
+#pragma once
+
+#include "model/analysis/explain/chronicle.h"
+#include "model/analysis/explain/likelihood.h"
+#include "tools/cli/runner/results/complaint.h"
+
+namespace odradek::cli {
+
+// Repeats the run where the judge did not say what became of a record that he names.
+kafka::explain::Question question_about(Complaint const& complaint,
+                                        kafka::explain::Prospect const& run);
+
+}  // namespace odradek::cli

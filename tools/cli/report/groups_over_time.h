@@ -1,0 +1,51 @@
+// Consumer groups and transactions over time.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "model/base/observations/observation.h"
+#include "model/cluster/cluster.h"
+#include "tools/cli/report/partitions_over_time.h"
+#include "tools/cli/report/recorded_run.h"
+
+namespace odradek::report {
+
+class GroupsOverTime {
+public:
+    // `apart`: what changes within that time is told once, as it is in the end.
+    explicit GroupsOverTime(sim::Duration apart) : apart_(apart) {}
+
+    void see(kafka::Cluster const& cluster, kafka::Observation const& fact,
+             PartitionsOverTime& partitions);
+    // A member's process is no more: what it had nobody has.
+    void gone(sim::Instant now, Place process);
+    void finish(RecordedRun& run) &&;
+
+private:
+    using Owners = std::map<Place, Place>;  // By partition.
+    struct Group {
+        RecordedGroup recorded;
+        Owners owners;
+        sim::Instant changed;  // Who has what; it is told when nothing changes for a while.
+        bool is_told{true};
+    };
+    struct Transactions {
+        std::string state;
+        sim::Instant since;
+        RecordedTransactions recorded;
+    };
+
+    Group& group(std::string const& name);
+    // Before a change and behind it.
+    void tell_owners(sim::Instant now, Group& group) const;
+    static void note_change(sim::Instant now, Group& group);
+    void see_transaction(sim::Instant now, std::string const& id, std::string state);
+
+    sim::Duration apart_;
+    std::map<std::string, Group> groups_;
+    std::map<std::string, Transactions> transactions_;
+};
+
+}  // namespace odradek::report

@@ -1,0 +1,220 @@
+#include "tools/cli/report/logs_over_time.h"
+
+#include <algorithm>
+#include <type_traits>
+
+#include "model/base/observations/any.h"
+#include "model/cluster/process.h"
+
+namespace odradek::report {
+
+namespace {
+
+using kafka::BrokerId;
+using kafka::TopicPartition;
+
+struct HostedLog {
+    kafka::Log const* log{nullptr};
+    sim::Disk const* disk{nullptr};
+};
+
+HostedLog hosted_log(kafka::Cluster const& cluster,
+                     std::pair<TopicPartition, BrokerId> const& replica)
+{
+    std::optional<kafka::NodeId> const node = cluster.broker_node(replica.second);
+    auto const* const broker = node ? cluster.engine().process(*node).as<kafka::Broker>() : nullptr;
+    kafka::Partition const* const partition =
+        broker != nullptr ? broker->replicas().partition(replica.first) : nullptr;
+    if (partition == nullptr)
+        return {};
+    return {&partition->log(), &cluster.engine().disk(cluster.engine().host_of(*node))};
+}
+
+// Up to where the log would be there after a power loss.
+std::int64_t durable_end(HostedLog const& hosted, sim::Instant now)
+{
+    kafka::Log const& log = *hosted.log;
+    std::int64_t end = std::min(log.recovery_point(), log.end()).value;
+    for (kafka::LogSegment const& segment : log.segments()) {
+        if (segment.end().value <= end && !segment.empty())
+            continue;
+        std::uint64_t const durable = hosted.disk->durable_size(now, segment.file());
+        auto const& batches = segment.batches();
+        auto const behind = std::partition_point(
+            batches.begin(), batches.end(), [&](kafka::LogSegment::Stored const& stored) {
+                return stored.position + stored.batch->size_bytes <= durable;
+            });
+        if (behind != batches.begin())
+            end = std::max(end, std::prev(behind)->batch->end_offset().value);
+        if (behind != batches.end())
+            break;
+    }
+    return std::max(end, log.start().value);
+}
+
+std::vector<RecordedLog::Segment> segments_of(kafka::Log const& log)
+{
+    // Of a log with very many the last ones, which are at work.
+    constexpr std::size_t most = 32;
+    auto const& all = log.segments();
+    std::vector<RecordedLog::Segment> segments;
+    for (std::size_t i = all.size() - std::min(all.size(), most); i < all.size(); ++i)
+        segments.push_back({all[i].base().value, all[i].size_bytes()});
+    return segments;
+}
+
+// The latest epoch and the segments, if they are others than before.
+void note_parts(kafka::Log const& log, sim::Instant now, RecordedLog& to)
+{
+    if (!log.epochs().entries().empty()) {
+        kafka::EpochEntry const& epoch = log.epochs().entries().back();
+        to.epochs.set(now, {epoch.epoch.value, epoch.start.value});
+    }
+    if (to.segments.empty() ||
+        to.segments.last().back().base != log.segments().back().base().value ||
+        to.segments.last().front().base < log.segments().front().base().value)
+        to.segments.set(now, segments_of(log));
+}
+
+// Whose log a fact is about.
+template <class Fact>
+constexpr bool is_of_replica = requires(Fact const& fact)
+{
+    requires std::is_same_v<std::decay_t<decltype(fact.broker)>, BrokerId>;
+    requires std::is_same_v<std::decay_t<decltype(fact.partition)>, TopicPartition>;
+};
+
+}  // namespace
+
+void LogsOverTime::see(kafka::Cluster& cluster, std::uint8_t importance)
+{
+    if (importance != 0)
+        keep_held(cluster, importance);
+    touched_.clear();
+    for (kafka::Observation const& observation : cluster.engine().observations())
+        kafka::visit(
+            [&](auto const& fact) {
+                if constexpr (is_of_replica<std::decay_t<decltype(fact)>>)
+                    touched_.push_back({fact.partition, fact.broker});
+            },
+            observation);
+    std::sort(touched_.begin(), touched_.end());
+    touched_.erase(std::unique(touched_.begin(), touched_.end()), touched_.end());
+    for (Replica const& replica : touched_)
+        look(cluster, replica, importance);
+}
+
+// So that who looks at this moment sees what was just before.
+void LogsOverTime::keep_held(kafka::Cluster const& cluster, std::uint8_t importance)
+{
+    for (auto const& [replica, curve] : holding_) {
+        if (!curve->holds)
+            continue;
+        LogExtent& is = curve->held.is;
+        if (HostedLog const hosted = hosted_log(cluster, replica); hosted.log != nullptr)
+            is.flushed = std::min(is.end, durable_end(hosted, cluster.now()));
+        curve->log.samples.push_back(curve->held);
+        curve->holds = false;
+    }
+    holding_.clear();
+    if (!milestones_.empty() && milestones_.back().at == cluster.now())
+        milestones_.back().importance = std::max(milestones_.back().importance, importance);
+    else
+        milestones_.push_back({cluster.now(), importance});
+}
+
+void LogsOverTime::look(kafka::Cluster const& cluster, Replica const& replica,
+                        std::uint8_t importance)
+{
+    HostedLog const hosted = hosted_log(cluster, replica);
+    if (hosted.log == nullptr)
+        return;
+    kafka::Log const& log = *hosted.log;
+    Curve& curve = curves_[replica];
+    curve.log.broker = replica.second.value;
+    std::vector<RecordedLog::Sample>& samples = curve.log.samples;
+    sim::Instant const now = cluster.now();
+    RecordedLog::Sample sample{now,
+                               {log.start().value, log.high_watermark().value, log.end().value, 0}};
+    RecordedLog::Sample const* const before = curve.holds        ? &curve.held
+                                              : !samples.empty() ? &samples.back()
+                                                                 : nullptr;
+    // What was cut away is seen in any case.
+    bool const is_cut = before != nullptr && sample.is.end < before->is.end;
+    if (is_cut)
+        keep_held(cluster, 2);
+    note_parts(log, now, curve.log);
+    if (importance == 0 && !is_cut && !samples.empty() && now < samples.back().at + apart_) {
+        if (!curve.holds)
+            holding_.emplace_back(replica, &curve);
+        curve.held = sample;  // What of it is durable is found out if it is kept.
+        curve.holds = true;
+        return;
+    }
+    curve.holds = false;
+    sample.is.flushed = durable_end(hosted, now);
+    if (samples.empty() || !(samples.back().is == sample.is))
+        samples.push_back(sample);
+}
+
+std::map<TopicPartition, std::vector<RecordedLog>>
+LogsOverTime::finish(kafka::Cluster const& cluster, std::size_t most) &&
+{
+    keep_held(cluster, 1);
+    std::vector<RecordedLog*> logs;
+    std::map<TopicPartition, std::vector<RecordedLog>> all;
+    for (auto& [replica, curve] : curves_)
+        all[replica.first].push_back(std::move(curve.log));
+    for (auto& [partition, of_partition] : all)
+        for (RecordedLog& log : of_partition)
+            logs.push_back(&log);
+    thin_out(logs, milestones_, most);
+    return all;
+}
+
+// Without those that lie too close behind another one, and at no milestone.
+static void thin_out(RecordedLog& log, std::vector<sim::Instant> const& milestones,
+                     sim::Duration apart)
+{
+    std::vector<RecordedLog::Sample> kept;
+    auto milestone = milestones.begin();
+    for (std::size_t i = 0; i < log.samples.size(); ++i) {
+        RecordedLog::Sample const& sample = log.samples[i];
+        bool const is_last = i + 1 == log.samples.size();
+        while (milestone != milestones.end() && *milestone < sample.at)
+            ++milestone;
+        // It holds until the next: is there one from here up to that?
+        bool const is_seen =
+            milestone != milestones.end() && (is_last || *milestone <= log.samples[i + 1].at);
+        if (kept.empty() || is_last || is_seen || sample.at >= kept.back().at + apart)
+            kept.push_back(sample);
+    }
+    log.samples = std::move(kept);
+}
+
+void thin_out(std::vector<RecordedLog*> const& logs, std::vector<Milestone> const& milestones,
+              std::size_t most)
+{
+    sim::Instant end;
+    for (RecordedLog const* const log : logs)
+        if (!log->samples.empty())
+            end = std::max(end, log->samples.back().at);
+    // What does not matter goes first, then what matters less; what matters most stays.
+    for (std::uint8_t counts = 1; counts <= 3; ++counts) {
+        std::vector<sim::Instant> moments;
+        for (Milestone const& milestone : milestones)
+            if (milestone.importance >= counts)
+                moments.push_back(milestone.at);
+        for (std::int64_t parts = 4096; parts >= 64; parts /= 2) {
+            std::size_t count = 0;
+            for (RecordedLog const* const log : logs)
+                count += log->samples.size();
+            if (count <= most)
+                return;
+            for (RecordedLog* const log : logs)
+                thin_out(*log, moments, sim::Duration{(end - sim::Instant{}).ns / parts});
+        }
+    }
+}
+
+}  // namespace odradek::report

@@ -1,0 +1,90 @@
+#include "tools/cli/report/messages_around.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "model/cluster/process.h"
+
+namespace odradek::report {
+
+namespace {
+
+constexpr sim::Duration seen_before{50'000'000};
+constexpr sim::Duration seen_behind{100'000'000};
+constexpr std::size_t most_messages = 6000;
+constexpr std::size_t most_in_window = 400;
+constexpr std::uint8_t others_follow = 2;  // Of how much a step weighs.
+
+// "FetchRequest from broker-2", as the engine has it.
+std::optional<RecordedMessage> message_in(kafka::Cluster const& cluster,
+                                          ProcessesOverTime const& processes, sim::Instant sent)
+{
+    static std::string const from = " from ";
+    sim::Happening const& last = cluster.engine().last();
+    std::size_t const at = last.what.find(from);
+    if (!last.to_process || !last.is_message || at == std::string::npos)
+        return std::nullopt;
+    std::optional<Place> const sender = processes.place_of(last.what.substr(at + from.size()));
+    if (!sender)
+        return std::nullopt;
+    return RecordedMessage{sent, cluster.now(), *sender, last.node.value, last.what.substr(0, at)};
+}
+
+}  // namespace
+
+void MessagesAround::see(kafka::Cluster const& cluster, ProcessesOverTime const& processes,
+                         sim::Instant sent, std::uint8_t importance)
+{
+    sim::Instant const now = cluster.now();
+    if (importance >= others_follow) {
+        if (!windows_.empty() && now <= windows_.back().to) {
+            windows_.back().importance = std::max(windows_.back().importance, importance);
+        } else {
+            while (!recent_.empty() && recent_.front().received + seen_before < now)
+                recent_.pop_front();
+            sim::Instant const from =
+                now - sim::Instant{} < seen_before ? sim::Instant{} : now - seen_before;
+            windows_.push_back({from, now, importance, {recent_.begin(), recent_.end()}});
+            recent_.clear();
+        }
+        windows_.back().to = now + seen_behind;
+    }
+    std::optional<RecordedMessage> message = message_in(cluster, processes, sent);
+    if (!message)
+        return;
+    if (!windows_.empty() && now <= windows_.back().to) {
+        Window& window = windows_.back();
+        window.messages.push_back(std::move(*message));
+        if (window.messages.size() >= most_in_window)
+            window.to = now;
+        return;
+    }
+    recent_.push_back(std::move(*message));
+    while (recent_.front().received + seen_before < now)
+        recent_.pop_front();
+}
+
+void MessagesAround::finish(RecordedRun& run) &&
+{
+    std::vector<std::size_t> order;
+    for (std::size_t i = 0; i < windows_.size(); ++i)
+        order.push_back(i);
+    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
+        return windows_[a].importance > windows_[b].importance;
+    });
+    std::size_t count = 0;
+    std::size_t kept = 0;
+    while (kept < order.size() && (count += windows_[order[kept]].messages.size()) <= most_messages)
+        ++kept;
+    order.resize(kept);
+    std::sort(order.begin(), order.end());
+    for (std::size_t const i : order) {
+        Window& window = windows_[i];
+        run.message_windows.push_back({window.from, std::min(window.to, run.end)});
+        run.messages.insert(run.messages.end(), window.messages.begin(), window.messages.end());
+    }
+}
+
+}  // namespace odradek::report

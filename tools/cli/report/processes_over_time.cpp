@@ -1,0 +1,210 @@
+#include "tools/cli/report/processes_over_time.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "model/analysis/explain/deed_words.h"
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+
+namespace odradek::report {
+
+namespace {
+
+using kafka::Cluster;
+using kafka::NodeId;
+using kafka::Roster;
+using kafka::Verb;
+
+NodeId node_at(Place place) { return NodeId{static_cast<std::uint16_t>(place)}; }
+
+std::string kind_of_client(kafka::Workload const& workload)
+{
+    if (auto const* const external = std::get_if<kafka::ExternalWorkload>(&workload.is))
+        return external->is_program ? "program" : "external";
+    return std::holds_alternative<kafka::ProducerWorkload>(workload.is) ? "producer"
+           : std::holds_alternative<kafka::ReaderWorkload>(workload.is) ? "consumer"
+                                                                        : "transformer";
+}
+
+RecordedProcess process_at(Cluster const& cluster, Place place)
+{
+    kafka::Situation const now = cluster.situation();
+    NodeId const node = node_at(place);
+    RecordedProcess process;
+    process.name = cluster.engine().name_of_node(node);
+    process.rack = cluster.engine().network().rack_of(cluster.engine().host_of(node));
+    process.kind = node == now.roster.remote_store() ? "remote-store" : "admin";
+    if (auto const client = now.roster.client_number(node))
+        process.kind = kind_of_client(now.workload(now.roster.plans()[*client]));
+    for (auto const& [role, name] : {std::pair{Roster::Role::zookeeper, "zookeeper"},
+                                     std::pair{Roster::Role::controller, "controller"}})
+        if (auto const number = now.roster.number_of(role, node)) {
+            process.kind = name;
+            process.id = *number;
+        }
+    if (kafka::BrokerId const id = now.roster.broker_id(node); id != kafka::no_broker) {
+        process.kind = "broker";
+        process.id = id.value;
+    }
+    process.down.push_back({sim::Instant{}, {}});
+    return process;
+}
+
+// What kind of trouble it is, for who looks for one.
+std::string_view kind_of_verb(Verb verb)
+{
+    switch (verb) {
+    case Verb::crash:
+    case Verb::kill_client:
+        return "crash";
+    case Verb::shutdown:
+        return "shutdown";
+    case Verb::restart:
+    case Verb::clean_restart:
+    case Verb::rolling_restart:
+    case Verb::bounce:
+        return "restart";
+    case Verb::pause:
+    case Verb::resume:
+        return "pause";
+    case Verb::power_loss:
+        return "power";
+    case Verb::partition:
+    case Verb::isolate:
+    case Verb::hold:
+    case Verb::heal:
+    case Verb::link:
+    case Verb::drop_request:
+    case Verb::drop_response:
+        return "network";
+    case Verb::disk:
+    case Verb::disk_full:
+    case Verb::disk_corrupt:
+    case Verb::disk_fail:
+    case Verb::disk_wipe:
+    case Verb::remote_store:
+        return "disk";
+    case Verb::clock:
+        return "clock";
+    default:
+        return "admin";
+    }
+}
+
+// Does it go on until somebody ends it?
+bool goes_on(Verb verb)
+{
+    switch (verb) {
+    case Verb::crash:
+    case Verb::shutdown:
+    case Verb::pause:
+    case Verb::power_loss:
+    case Verb::partition:
+    case Verb::isolate:
+    case Verb::hold:
+    case Verb::link:
+    case Verb::disk:
+    case Verb::disk_full:
+    case Verb::disk_fail:
+    case Verb::remote_store:
+    case Verb::clock:
+        return true;
+    default:
+        return false;
+    }
+}
+
+}  // namespace
+
+ProcessesOverTime::ProcessesOverTime(Cluster const& cluster)
+{
+    for (Place place = 0; place < cluster.engine().node_count(); ++place) {
+        processes_.push_back(process_at(cluster, place));
+        places_.emplace(processes_.back().name, place);
+    }
+}
+
+std::vector<Place> ProcessesOverTime::see(Cluster const& cluster)
+{
+    std::vector<Place> gone;
+    sim::Happening const& last = cluster.engine().last();
+    auto const kind = static_cast<sim::EventKind>(last.event.kind);
+    // Whoever handles an input ends only himself; a fault may end any.
+    if (last.to_process) {
+        if (look(cluster, last.node.value))
+            gone.push_back(last.node.value);
+    }
+    if (kind == sim::EventKind::fault || kind == sim::EventKind::tick || !last.to_process)
+        for (Place place = 0; place < processes_.size(); ++place)
+            if (look(cluster, place))
+                gone.push_back(place);
+    if (!cluster.engine().observations().empty() || !last.to_process) {
+        std::optional<NodeId> const node = cluster.active_controller();
+        ControllerIs is;
+        if (node) {
+            kafka::Process const& process = cluster.engine().process(*node);
+            is.process = node->value;
+            if (auto const* const controller = process.as<kafka::Controller>())
+                is.epoch = controller->epoch().value;
+            else if (auto const* const with_zookeeper = process.as<kafka::KafkaController>())
+                is.epoch = with_zookeeper->epoch().value;
+        }
+        controller_.set(cluster.now(), is);
+    }
+    return gone;
+}
+
+// Has it gone?
+bool ProcessesOverTime::look(Cluster const& cluster, Place place)
+{
+    std::vector<Stretch>& down = processes_[place].down;
+    bool const was_down = !down.empty() && !down.back().to;
+    bool const is_down = !cluster.engine().running(node_at(place));
+    if (was_down == is_down)
+        return false;
+    if (!is_down) {
+        down.back().to = cluster.now();
+        if (down.back().to == down.back().from)
+            down.pop_back();
+        return false;
+    }
+    down.push_back({cluster.now(), {}});
+    return true;
+}
+
+std::optional<Place> ProcessesOverTime::place_of(std::string const& name) const
+{
+    auto const found = places_.find(name);
+    return found == places_.end() ? std::nullopt : std::optional{found->second};
+}
+
+void ProcessesOverTime::finish(Cluster const& cluster, RecordedRun& run) &&
+{
+    run.faults = faults_of(cluster, *this);
+    run.processes = std::move(processes_);
+    run.controller = std::move(controller_);
+}
+
+std::vector<RecordedFault> faults_of(Cluster const& cluster, ProcessesOverTime const& processes)
+{
+    sim::Instant const mended = cluster.heal_time();
+    std::vector<RecordedFault> faults;
+    for (kafka::Deed const& deed : cluster.deeds()) {
+        RecordedFault fault;
+        fault.when.from = deed.at;
+        fault.when.to = deed.undone                 ? *deed.undone
+                        : goes_on(deed.action.verb) ? std::max(mended, deed.at)
+                                                    : deed.at;
+        fault.kind = kind_of_verb(deed.action.verb);
+        fault.what = kafka::explain::words_of(deed, cluster);
+        for (std::string const& name : kafka::explain::processes_of(deed, cluster))
+            if (std::optional<Place> const place = processes.place_of(name))
+                fault.on.push_back(*place);
+        faults.push_back(std::move(fault));
+    }
+    return faults;
+}
+
+}  // namespace odradek::report

@@ -1,0 +1,168 @@
+#include "tools/cli/report/recording.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/analysis/explain/chronicle.h"
+#include "model/analysis/explain/planned_end.h"
+#include "model/base/observations/controller.h"
+#include "model/base/versions/version.h"
+#include "model/cluster/process.h"
+#include "tools/cli/report/charts.h"
+#include "tools/cli/report/groups_over_time.h"
+#include "tools/cli/report/logs_over_time.h"
+#include "tools/cli/report/messages_around.h"
+#include "tools/cli/report/partitions_over_time.h"
+#include "tools/cli/report/processes_over_time.h"
+#include "tools/cli/report/program_output.h"
+#include "tools/cli/report/steps_of_run.h"
+#include "tools/cli/report/trimmed.h"
+#include "tools/cli/runner/results/complaint.h"
+#include "tools/cli/runner/results/headline.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::report {
+
+namespace {
+
+using kafka::Cluster;
+using kafka::explain::Chronicle;
+
+constexpr std::size_t most_partitions = 500;
+constexpr std::size_t most_owners = 40'000;
+
+// Looks at everything behind each event.
+class Recorder {
+public:
+    explicit Recorder(Cluster& cluster)
+        : cluster_(cluster),
+          processes_(cluster),
+          logs_(sim::Duration{kafka::explain::planned_end(cluster.scenario()).ns / 4096}),
+          groups_(sim::Duration{kafka::explain::planned_end(cluster.scenario()).ns / 1024}),
+          charts_(cluster)
+    {
+    }
+
+    void see(Chronicle const& chronicle)
+    {
+        std::uint8_t importance = 0;
+        for (; steps_ < chronicle.steps().size(); ++steps_)
+            importance = std::max(importance, weight_of(chronicle.steps()[steps_]));
+        std::vector<Place> const all_gone = processes_.see(cluster_);
+        for (Place const gone : all_gone)
+            groups_.gone(cluster_.now(), gone);
+        logs_.see(cluster_, importance);
+        bool const to_process = cluster_.engine().last().to_process;
+        if (to_process)
+            for (kafka::Observation const& fact : cluster_.engine().observations()) {
+                partitions_.see(cluster_, fact);
+                charts_.see(fact);
+                groups_.see(cluster_, fact, partitions_);
+                if (auto const* const changed = get_if<kafka::PartitionChanged>(&fact);
+                    changed != nullptr && changed->leader_changed &&
+                    changed->leader_epoch.value > 0)
+                    elections_.insert(cluster_.engine().last().event.seq);
+            }
+        messages_.see(cluster_, processes_, chronicle.last_was_sent(), importance);
+        charts_.see(cluster_);
+    }
+
+    void finish(kafka::RunResult const& result, std::size_t moments, RecordedRun& run)
+    {
+        std::move(partitions_).finish(cluster_, std::move(logs_).finish(cluster_, moments), run);
+        std::move(groups_).finish(run);
+        std::move(charts_).finish(result, run);
+        run.sections = result.sections;
+        std::move(messages_).finish(run);
+        std::move(processes_).finish(cluster_, run);
+    }
+    ProcessesOverTime const& processes() const { return processes_; }
+    std::set<std::uint64_t> const& elections() const { return elections_; }
+
+private:
+    Cluster& cluster_;
+    ProcessesOverTime processes_;
+    PartitionsOverTime partitions_;
+    LogsOverTime logs_;
+    GroupsOverTime groups_;
+    Charts charts_;
+    MessagesAround messages_;
+    std::size_t steps_{0};  // That were looked at.
+    std::set<std::uint64_t> elections_;
+};
+
+std::string verdict_of(cli::RunRecord const& record)
+{
+    switch (record.outcome) {
+    case cli::Outcome::held:
+        return "held";
+    case cli::Outcome::expected:
+        return "expected";
+    case cli::Outcome::violated:
+        return "violated";
+    default:
+        return "inconclusive";
+    }
+}
+
+// What a run has come to is known before it is written down why.
+cli::RunRecord find_out(RunToRecord const& run, std::atomic<bool> const& interrupted)
+{
+    cli::RunRequest request;
+    request.scenario = run.scenario;
+    request.seed = run.seed;
+    request.until = run.until;
+    cli::Watch watch{interrupted};
+    return cli::run_one(request, watch);
+}
+
+}  // namespace
+
+RecordedRun record_run(RunToRecord const& run, std::atomic<bool> const& interrupted)
+{
+    cli::RunRecord record = run.known != nullptr ? *run.known : find_out(run, interrupted);
+    cli::name_causes(record, {run.scenario, run.seed, run.until});
+    std::vector<cli::Complaint> complaints = cli::complaints_of(record);
+    sort_by_harm(complaints);
+    Cluster cluster(run.scenario, run.seed);
+    Recorder recorder(cluster);
+    std::optional<Chronicle> chronicle;
+    // What has broken it before breaks it again, and is in the record; what was before is seen.
+    cli::RunRecord again;
+    cli::keep_failure(again, [&] {
+        chronicle.emplace(cluster, question_about(complaints), [&](Chronicle const& so_far) {
+            recorder.see(so_far);
+            return !interrupted && (!run.until || cluster.next_event_time() <= *run.until);
+        });
+    });
+    RecordedRun recorded;
+    recorded.name = run.scenario->name;
+    recorded.variant = run.scenario->variant;
+    recorded.seed = run.seed;
+    recorded.kafka = kafka::to_string(run.scenario->run.kafka);
+    recorded.digest = cluster.digest();
+    recorded.end = cluster.now();
+    recorded.settling = cluster.settle_begin();
+    recorded.verdict = verdict_of(record);
+    recorded.summary = summary_of(record, complaints);
+    if (chronicle)
+        add_steps(*chronicle, complaints, record, recorder.elections(), run.found_out,
+                  recorder.processes(), recorded);
+    recorder.finish(record.result, run.moments, recorded);
+    if (run.scenario->external && run.scenario->has_program_workload()) {
+        recorded.draining = cluster.heal_time();
+        recorded.output = record_program_output(run, recorded, interrupted);
+        attach_nearest_faults(recorded);
+    }
+    keep_partitions(recorded, most_partitions);
+    for (RecordedGroup& group : recorded.groups)
+        thin_out_owners(group, most_owners / recorded.groups.size());
+    return recorded;
+}
+
+}  // namespace odradek::report

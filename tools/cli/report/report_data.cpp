@@ -1,0 +1,362 @@
+#include "tools/cli/report/report_data.h"
+
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "model/causes/invariant_sets.h"
+#include "tools/cli/host/build_version.h"
+#include "tools/cli/runner/results/section_output.h"
+
+namespace odradek::report {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+std::int64_t us(sim::Instant time) { return time.ns / 1000; }
+Json us(std::optional<sim::Instant> const& time) { return time ? Json(us(*time)) : Json(); }
+Json place(std::optional<Place> const& place) { return place ? Json(*place) : Json(-1); }
+
+Json stretches(std::vector<Stretch> const& all)
+{
+    Json list = Json::array();
+    for (Stretch const& one : all)
+        list.push_back({us(one.from), us(one.to)});
+    return list;
+}
+
+// [[t, ...], ...]: `add` puts the value behind the time.
+template <class Value, class Add>
+Json changes(OverTime<Value> const& all, Add&& add)
+{
+    Json list = Json::array();
+    for (auto const& change : all.changes()) {
+        Json one = Json::array({us(change.at)});
+        add(one, change.is);
+        list.push_back(std::move(one));
+    }
+    return list;
+}
+
+template <class Value>
+Json plain(OverTime<Value> const& all)
+{
+    return changes(all, [](Json& to, Value const& is) { to.push_back(is); });
+}
+
+Json processes(std::vector<RecordedProcess> const& all)
+{
+    Json list = Json::array();
+    for (RecordedProcess const& process : all)
+        list.push_back({{"name", process.name},
+                        {"kind", process.kind},
+                        {"id", process.id},
+                        {"rack", process.rack},
+                        {"down", stretches(process.down)}});
+    return list;
+}
+
+Json faults(std::vector<RecordedFault> const& all)
+{
+    Json list = Json::array();
+    for (RecordedFault const& fault : all)
+        list.push_back({{"from", us(fault.when.from)},
+                        {"to", us(fault.when.to)},
+                        {"kind", fault.kind},
+                        {"what", fault.what},
+                        {"on", fault.on}});
+    return list;
+}
+
+Json log(RecordedLog const& log)
+{
+    Json times = Json::array();
+    Json starts = Json::array();
+    Json watermarks = Json::array();
+    Json ends = Json::array();
+    Json flushed = Json::array();
+    for (RecordedLog::Sample const& sample : log.samples) {
+        times.push_back(us(sample.at));
+        starts.push_back(sample.is.start);
+        watermarks.push_back(sample.is.watermark);
+        ends.push_back(sample.is.end);
+        flushed.push_back(sample.is.flushed);
+    }
+    Json segments = changes(log.segments, [](Json& to, auto const& is) {
+        Json list = Json::array();
+        for (RecordedLog::Segment const& segment : is)
+            list.push_back({segment.base, segment.bytes});
+        to.push_back(std::move(list));
+    });
+    return {{"broker", log.broker},
+            {"t", std::move(times)},
+            {"start", std::move(starts)},
+            {"watermark", std::move(watermarks)},
+            {"end", std::move(ends)},
+            {"flushed", std::move(flushed)},
+            {"epochs", changes(log.epochs,
+                               [](Json& to, RecordedLog::Epoch const& is) {
+                                   to.push_back(is.epoch);
+                                   to.push_back(is.start);
+                               })},
+            {"segments", std::move(segments)}};
+}
+
+Json partitions(std::vector<RecordedPartition> const& all)
+{
+    Json list = Json::array();
+    for (RecordedPartition const& partition : all) {
+        Json logs = Json::array();
+        for (RecordedLog const& one : partition.logs)
+            logs.push_back(log(one));
+        list.push_back({{"name", partition.name},
+                        {"topic", partition.topic},
+                        {"replicas", plain(partition.replicas)},
+                        {"leader", changes(partition.leader,
+                                           [](Json& to, LeaderIs const& is) {
+                                               to.push_back(is.broker);
+                                               to.push_back(is.epoch);
+                                           })},
+                        {"isr", plain(partition.isr)},
+                        {"logs", std::move(logs)}});
+    }
+    return list;
+}
+
+Json groups(std::vector<RecordedGroup> const& all)
+{
+    Json list = Json::array();
+    for (RecordedGroup const& group : all) {
+        Json commits = Json::array();
+        for (auto const& [partition, of_partition] : group.commits) {
+            Json times = Json::array();
+            Json offsets = Json::array();
+            for (RecordedGroup::Commit const& commit : of_partition) {
+                times.push_back(us(commit.at));
+                offsets.push_back(commit.offset);
+            }
+            commits.push_back({{"partition", partition},
+                               {"t", std::move(times)},
+                               {"offset", std::move(offsets)}});
+        }
+        list.push_back(
+            {{"name", group.name},
+             {"protocol", group.consumer_protocol ? "consumer" : "classic"},
+             {"state", changes(group.state,
+                               [](Json& to, GroupStateIs const& is) {
+                                   to.push_back(is.state);
+                                   to.push_back(is.generation);
+                               })},
+             {"owners", changes(group.owners,
+                                [](Json& to, auto const& is) {
+                                    Json owners = Json::array();
+                                    for (RecordedGroup::Owner const& owner : is)
+                                        owners.push_back({owner.partition, owner.process});
+                                    to.push_back(std::move(owners));
+                                })},
+             {"commits", std::move(commits)}});
+    }
+    return list;
+}
+
+Json transactions(std::vector<RecordedTransactions> const& all)
+{
+    Json list = Json::array();
+    for (RecordedTransactions const& of_id : all) {
+        Json spans = Json::array();
+        for (RecordedTransactions::Span const& span : of_id.spans)
+            spans.push_back({us(span.when.from), us(span.when.to), span.state});
+        list.push_back({{"id", of_id.id}, {"spans", std::move(spans)}});
+    }
+    return list;
+}
+
+Json charts(RecordedRun const& run)
+{
+    Json list = Json::array();
+    for (Chart const& chart : run.charts) {
+        Json series = Json::array();
+        for (Chart::Series const& one : chart.series) {
+            Json values = Json::array();
+            for (std::optional<std::int64_t> const& value : one.values)
+                values.push_back(value ? Json(*value) : Json());
+            series.push_back({{"name", one.name}, {"values", std::move(values)}});
+        }
+        list.push_back({{"name", chart.name},
+                        {"unit", chart.unit},
+                        {"step", run.chart_step.ns / 1000},
+                        {"series", std::move(series)}});
+    }
+    return list;
+}
+
+Json steps(std::vector<RecordedStep> const& all)
+{
+    Json list = Json::array();
+    for (RecordedStep const& step : all)
+        list.push_back({{"t", us(step.at)},
+                        {"event", step.event},
+                        {"process", place(step.process)},
+                        {"what", step.what},
+                        {"notes", step.notes},
+                        {"input", step.input},
+                        {"weight", step.weight},
+                        {"about", step.about},
+                        {"causes", step.causes}});
+    return list;
+}
+
+Json findings(std::vector<RecordedFinding> const& all)
+{
+    Json list = Json::array();
+    for (RecordedFinding const& finding : all)
+        list.push_back({{"law", finding.law},
+                        {"about", finding.about},
+                        {"promise", finding.promise},
+                        {"text", finding.text},
+                        {"because", finding.because},
+                        {"count", finding.count},
+                        {"unit", finding.unit},
+                        {"expected", finding.expected},
+                        {"t", us(finding.at)},
+                        {"application", kafka::explain::is_application_invariant(finding.law)},
+                        {"steps", finding.steps},
+                        {"needed", finding.needed},
+                        {"turn", finding.turn ? Json(*finding.turn) : Json()}});
+    return list;
+}
+
+Json messages(RecordedRun const& run)
+{
+    Json names = Json::array();
+    Json rows = Json::array();
+    std::map<std::string, std::size_t> numbers;
+    for (RecordedMessage const& message : run.messages) {
+        auto const [number, is_new] = numbers.try_emplace(message.name, numbers.size());
+        if (is_new)
+            names.push_back(message.name);
+        rows.push_back(
+            {us(message.sent), us(message.received), message.from, message.to, number->second});
+    }
+    return {{"names", std::move(names)},
+            {"rows", std::move(rows)},
+            {"windows", stretches(run.message_windows)}};
+}
+
+Json outages(std::vector<RecordedOutage> const& all)
+{
+    Json list = Json::array();
+    for (RecordedOutage const& outage : all)
+        list.push_back({outage.partition, us(outage.from), us(outage.to), outage.kind});
+    return list;
+}
+
+Json program_output_json(RecordedOutput const& output)
+{
+    Json lines = Json::array();
+    for (RecordedOutput::Line const& line : output.lines)
+        lines.push_back(
+            {us(line.at), line.process, line.is_stderr ? "stderr" : "stdout", line.text});
+    return {{"lines", std::move(lines)}, {"omitted", output.omitted}};
+}
+
+Json feature_sections(std::vector<kafka::ResultSection> const& sections)
+{
+    Json list = Json::array();
+    for (kafka::ResultSection const& section : sections) {
+        Json tables = Json::array();
+        for (kafka::ResultTable const& source : section.tables)
+            if (cli::Table const table = cli::section_table(source, 200); !table.rows.empty())
+                tables.push_back(table_json(table));
+        list.push_back({{"title", section.title},
+                        {"summary", section.summary},
+                        {"tables", std::move(tables)}});
+    }
+    return list;
+}
+
+Json run_of(RecordedRun const& run)
+{
+    Json topics = Json::array();
+    for (RecordedTopic const& topic : run.topics)
+        topics.push_back({{"name", topic.name}, {"config", topic.config}});
+    return {{"name", run.name},
+            {"variant", run.variant},
+            {"seed", std::to_string(run.seed)},
+            {"kafka", run.kafka},
+            {"digest", run.digest},
+            {"end", us(run.end)},
+            {"settling", us(run.settling)},
+            {"verdict", run.verdict},
+            {"summary", run.summary},
+            {"processes", processes(run.processes)},
+            {"faults", faults(run.faults)},
+            {"controller", changes(run.controller,
+                                   [](Json& to, ControllerIs const& is) {
+                                       to.push_back(place(is.process));
+                                       to.push_back(is.epoch);
+                                   })},
+            {"topics", std::move(topics)},
+            {"partitions", partitions(run.partitions)},
+            {"outages", outages(run.outages)},
+            {"groups", groups(run.groups)},
+            {"transactions", transactions(run.transactions)},
+            {"charts", charts(run)},
+            {"steps", steps(run.steps)},
+            {"findings", findings(run.findings)},
+            {"messages", messages(run)}};
+}
+
+Json lesson_beside(LessonBeside const& lesson)
+{
+    Json settings = Json::array();
+    for (LessonBeside::Setting const& setting : lesson.settings)
+        settings.push_back({{"name", setting.name},
+                            {"label", setting.label},
+                            {"value", setting.value},
+                            {"help", setting.help}});
+    Json scenarios = Json::array();
+    for (LessonBeside::Scenario const& scenario : lesson.scenarios)
+        scenarios.push_back({{"name", scenario.name},
+                             {"address", scenario.address},
+                             {"isShown", scenario.is_shown}});
+    return {{"title", lesson.title},
+            {"html", lesson.html},
+            {"action", lesson.action},
+            {"settings", std::move(settings)},
+            {"scenarios", std::move(scenarios)}};
+}
+
+}  // namespace
+
+std::string report_json(ReportData const& data)
+{
+    Json runs = Json::array();
+    for (RecordedRun const& run : data.runs) {
+        runs.push_back(run_of(run));
+        if (!run.sections.empty())
+            runs.back()["sections"] = feature_sections(run.sections);
+        if (run.output) {
+            runs.back()["draining"] = us(run.draining);
+            runs.back()["output"] = program_output_json(*run.output);
+        }
+    }
+    Json tables = Json::array();
+    for (cli::Table const& table : data.tables)
+        tables.push_back(table_json(table));
+    Json json{{"schema", "odradek/report/1"},
+              {"kind", data.kind},
+              {"title", data.title},
+              {"command", data.command},
+              {"program", std::string(cli::version) + " (" + cli::build + ")"},
+              {"text", data.text},
+              {"summary", data.summary},
+              {"tables", std::move(tables)},
+              {"runs", std::move(runs)}};
+    if (data.lesson)
+        json["lesson"] = lesson_beside(*data.lesson);
+    return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace odradek::report

@@ -1,0 +1,182 @@
+#include "tools/cli/report/reports_of_runs.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/output/table.h"
+#include "tools/cli/report/campaign/test_table.h"
+#include "tools/cli/report/written_reports.h"
+#include "tools/cli/runner/results/client_sum.h"
+#include "tools/cli/runner/results/variants_table.h"
+
+namespace odradek::report {
+
+namespace {
+
+constexpr std::size_t most_runs = 4;
+constexpr std::size_t most_rows = 1000;
+
+using cli::Table;
+using Is = cli::TableColumn::Is;
+using Better = cli::TableColumn::Better;
+
+bool is_test_of_programs(std::vector<Candidate> const& all)
+{
+    return std::any_of(all.begin(), all.end(),
+                       [](Candidate const& one) { return one.record->test != nullptr; });
+}
+
+cli::TableRow row_of(Candidate const& candidate)
+{
+    cli::RunRecord const& run = *candidate.record;
+    cli::ClientSum sum;
+    for (kafka::ClientResult const& client : run.result.clients)
+        sum.add(client);
+    cli::TableRow row;
+    row.cells = {candidate.group,
+                 std::to_string(run.seed),
+                 std::string(to_string(run.outcome)),
+                 static_cast<std::int64_t>(sum.acknowledged),
+                 static_cast<std::int64_t>(sum.failed + sum.unknown),
+                 static_cast<std::int64_t>(sum.consumed)};
+    return row;
+}
+
+// One row for each. Of a very large sweep not all have room: then those that failed come first.
+Table table_of_runs(std::vector<Candidate> const& all, std::vector<std::size_t> const& shown)
+{
+    Table table;
+    table.title = shown.size() == all.size()
+                      ? fmt::format("{} runs", all.size())
+                      : fmt::format("{} runs; {} shown in detail, failed runs first", all.size(),
+                                    shown.size());
+    table.columns = {
+        {"variant", "variant", Is::text},
+        {"seed", "seed", Is::text},
+        {"outcome", "outcome", Is::text},
+        {"acknowledged", "acknowledged", Is::count, Better::more},
+        {is_test_of_programs(all) ? "failed writes" : "failed", "failed", Is::count, Better::less},
+        {"read", "read"}};
+    std::vector<std::size_t> order;
+    for (bool const failed : {true, false})
+        for (std::size_t i = 0; i < all.size() && order.size() < most_rows; ++i)
+            if (cli::has_failed(*all[i].record) == failed)
+                order.push_back(i);
+    if (all.size() <= most_rows)
+        std::sort(order.begin(), order.end());
+    for (std::size_t const i : order) {
+        table.rows.push_back(row_of(all[i]));
+        auto const place = std::find(shown.begin(), shown.end(), i);
+        if (place != shown.end())
+            table.rows.back().run = static_cast<Place>(place - shown.begin());
+    }
+    return table;
+}
+
+// One row for each group, side by side.
+Table table_of_groups(std::vector<Candidate> const& all, std::vector<std::size_t> const& shown)
+{
+    std::vector<cli::VariantRuns> groups;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        auto group = std::find_if(groups.begin(), groups.end(), [&](cli::VariantRuns const& one) {
+            return one.name == all[i].group;
+        });
+        if (group == groups.end()) {
+            group = groups.insert(groups.end(), cli::VariantRuns{});
+            group->name = all[i].group;
+        }
+        group->runs.push_back(all[i].record);
+        auto const place = std::find(shown.begin(), shown.end(), i);
+        if (place != shown.end() && !group->run)
+            group->run = static_cast<Place>(place - shown.begin());
+    }
+    if (groups.size() < 2)
+        return {};
+    return is_test_of_programs(all) ? cli::test_table(groups) : cli::variants_table(groups);
+}
+
+// What many runs show together.
+std::vector<std::string> summary_of_all(std::vector<Candidate> const& all)
+{
+    std::size_t failed = 0;
+    std::string groups;
+    std::set<std::string> named;
+    for (Candidate const& candidate : all) {
+        if (!cli::has_failed(*candidate.record))
+            continue;
+        ++failed;
+        if (!candidate.group.empty() && named.insert(candidate.group).second && named.size() <= 5)
+            groups += (groups.empty() ? "" : ", ") + candidate.group;
+    }
+    if (failed == 0)
+        return {all.size() == 2 ? "Neither run failed."
+                                : fmt::format("None of the {} runs failed.", all.size())};
+    std::string const more = named.size() > 5 ? " and others" : "";
+    return {fmt::format("{} of {} runs failed{}{}.", failed, all.size(),
+                        groups.empty() ? "" : ": " + groups, more)};
+}
+
+}  // namespace
+
+std::vector<Candidate> candidates_in(cli::Report const& report, std::optional<sim::Instant> until)
+{
+    std::vector<Candidate> all;
+    for (cli::RunRecord const& run : report.runs) {
+        cli::Variant const& variant = report.sweep->variants[run.variant];
+        all.push_back({variant.scenario, cli::variant_text(variant), &run, until});
+    }
+    return all;
+}
+
+std::vector<std::size_t> runs_to_show(std::vector<Candidate> const& all, std::size_t most)
+{
+    std::vector<std::size_t> shown;
+    std::set<std::size_t> is_shown;
+    for (bool const failed_only : {true, false}) {
+        std::set<std::string> groups;
+        for (bool const of_new_group : {true, false})
+            for (std::size_t i = 0; i < all.size() && shown.size() < most; ++i)
+                if ((!failed_only || cli::has_failed(*all[i].record)) && !is_shown.contains(i) &&
+                    all[i].scenario != nullptr &&
+                    (groups.insert(all[i].group).second || !of_new_group)) {
+                    is_shown.insert(i);
+                    shown.push_back(i);
+                }
+    }
+    return shown;
+}
+
+std::vector<RunToRecord> describe_runs(ReportData& data, std::vector<Candidate> const& all)
+{
+    std::vector<std::size_t> const shown = runs_to_show(all, most_runs);
+    std::vector<RunToRecord> runs;
+    for (std::size_t const place : shown) {
+        Candidate const& candidate = all[place];
+        runs.push_back({.scenario = candidate.scenario,
+                        .seed = candidate.record->seed,
+                        .until = candidate.until,
+                        .known = candidate.is_whole ? candidate.record : nullptr});
+    }
+    if (Table groups = table_of_groups(all, shown); !groups.rows.empty())
+        data.tables.push_back(std::move(groups));
+    if (all.size() > 1) {
+        data.tables.push_back(table_of_runs(all, shown));
+        data.summary = summary_of_all(all);
+    }
+    return runs;
+}
+
+void write_reports_of(std::vector<cli::ReportFile> const& files, ReportData data,
+                      std::vector<Candidate> const& all)
+{
+    if (files.empty())
+        return;
+    std::vector<RunToRecord> runs = describe_runs(data, all);
+    write_reports(files, std::move(data), std::move(runs));
+}
+
+}  // namespace odradek::report

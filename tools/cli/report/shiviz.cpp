@@ -1,0 +1,82 @@
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "tools/cli/report/traces.h"
+
+namespace odradek::report {
+
+namespace {
+
+// It draws every event as an element of the page.
+constexpr std::size_t most_events = 3000;
+
+using VectorClock = std::map<Place, std::uint64_t>;
+
+// One line, and no blank where `in_one_word`.
+std::string in_a_line(std::string text, bool in_one_word)
+{
+    for (char& c : text)
+        if (static_cast<unsigned char>(c) < ' ' || (in_one_word && c == ' '))
+            c = in_one_word ? '_' : ' ';
+    return text;
+}
+
+// Its host, and how often it has been heard of each host, itself included, when a step was taken.
+// Clocks count only what is written, or ShiViz would miss the others.
+void add_run(RecordedRun const& run, std::string& log)
+{
+    Place const world = run.processes.size();
+    std::vector<std::string> hosts;
+    for (RecordedProcess const& process : run.processes)
+        hosts.push_back(in_a_line(process.name, true));
+    hosts.emplace_back("world");
+    std::uint8_t least = 0;
+    auto const weighs_enough = [&](RecordedStep const& step) { return step.weight >= least; };
+    while (least < 3 && static_cast<std::size_t>(std::count_if(run.steps.begin(), run.steps.end(),
+                                                               weighs_enough)) > most_events)
+        ++least;
+    std::vector<VectorClock> last(hosts.size());
+    std::vector<VectorClock> clocks;  // By step; of one that is not written, of what led to it.
+    std::size_t written = 0;
+    for (RecordedStep const& step : run.steps) {
+        Place const host = step.process.value_or(world);
+        bool const is_written = weighs_enough(step) && written < most_events;
+        VectorClock clock = is_written ? last[host] : VectorClock{};
+        for (Place const cause : step.causes)
+            for (auto const& [of, count] : clocks[cause])
+                clock[of] = std::max(clock[of], count);
+        if (is_written) {
+            ++written;
+            ++clock[host];
+            last[host] = clock;
+            nlohmann::ordered_json json = nlohmann::ordered_json::object();
+            for (auto const& [of, count] : clock)
+                json[hosts[of]] = count;
+            log += fmt::format(
+                "{} {}\n{} {}\n", sim::to_string(step.at), in_a_line(step.what, false), hosts[host],
+                json.dump(-1, ' ', true, nlohmann::ordered_json::error_handler_t::replace));
+        }
+        clocks.push_back(std::move(clock));
+    }
+}
+
+}  // namespace
+
+std::string shiviz_log(std::vector<RecordedRun> const& runs)
+{
+    // A file that is opened there says in its first lines how it is to be read: its events as
+    // usual, and how runs are told apart.
+    std::string log = "\n=== (?<trace>.*) ===\n";
+    for (RecordedRun const& run : runs) {
+        log +=
+            fmt::format("=== {}{}{} seed {} ===\n", in_a_line(run.name, false),
+                        run.variant.empty() ? "" : ", ", in_a_line(run.variant, false), run.seed);
+        add_run(run, log);
+    }
+    return log;
+}
+
+}  // namespace odradek::report

@@ -1,0 +1,349 @@
+#include "tools/cli/report/steps_of_run.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/base/text/utf8.h"
+#include "model/base/words/matter.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::report {
+
+namespace {
+
+using kafka::explain::CausalGraph;
+using kafka::explain::Chronicle;
+using kafka::explain::Question;
+using kafka::explain::Weight;
+using Number = CausalGraph::Step;
+
+// So many steps a page can show and a person may want to go through; those that weigh little go
+// first.
+constexpr std::size_t most_steps = 4000;
+// What led to a finding, the weightiest and nearest of it.
+constexpr std::size_t most_that_led_there = 16;
+constexpr std::size_t most_findings = 40;
+
+// Which steps are shown, and what led to each of them: over those that are not shown, too.
+class Selection {
+public:
+    Selection(Chronicle const& chronicle, std::set<Number> const& needed)
+        : places_(chronicle.steps().size())
+    {
+        std::uint8_t least = 0;
+        while (count(chronicle, needed, least) > most_steps && least < 3)
+            ++least;
+        for (Number number = 0; number < chronicle.effect(); ++number)
+            if (is_shown(chronicle, needed, number, least)) {
+                places_[number] = shown_.size();
+                shown_.push_back(number);
+            }
+    }
+
+    std::vector<Number> const& shown() const { return shown_; }
+    std::optional<Place> place_of(Number number) const { return places_[number]; }
+
+    // By place, the latest of each.
+    std::vector<std::vector<Place>> causes(CausalGraph const& graph) const
+    {
+        constexpr std::size_t most_causes = 6;
+        // Over a step that is not shown, as the commit of much metadata is, only the last ones lead
+        // on: else everything would come from everything.
+        constexpr std::size_t most_behind_hidden = 2;
+        std::vector<std::vector<Place>> behind(places_.size());
+        auto const keep_latest = [&](Number effect) {
+            std::vector<Place>& causes = behind[effect];
+            std::sort(causes.begin(), causes.end());
+            causes.erase(std::unique(causes.begin(), causes.end()), causes.end());
+            std::size_t const most = places_[effect] ? most_causes : most_behind_hidden;
+            if (causes.size() > most)
+                causes.erase(causes.begin(), causes.end() - static_cast<std::ptrdiff_t>(most));
+        };
+        std::vector<CausalGraph::Edge> const& edges = graph.edges();
+        for (std::size_t i = 0; i < edges.size(); ++i) {
+            auto const& [cause, effect] = edges[i];
+            if (places_[cause])
+                behind[effect].push_back(*places_[cause]);
+            else
+                behind[effect].insert(behind[effect].end(), behind[cause].begin(),
+                                      behind[cause].end());
+            if (i + 1 == edges.size() || edges[i + 1].effect != effect)
+                keep_latest(effect);
+        }
+        std::vector<std::vector<Place>> of_shown;
+        for (Number const number : shown_)
+            of_shown.push_back(std::move(behind[number]));
+        return of_shown;
+    }
+
+private:
+    static bool is_shown(Chronicle const& chronicle, std::set<Number> const& needed, Number number,
+                         std::uint8_t least)
+    {
+        kafka::explain::Step const& step = chronicle.steps()[number];
+        bool const says_that_it_is_late = step.sent && step.notes.size() == 1;
+        return needed.contains(number) || (weight_of(step) >= least && !says_that_it_is_late &&
+                                           (!step.notes.empty() || step.process.empty()));
+    }
+    static std::size_t count(Chronicle const& chronicle, std::set<Number> const& needed,
+                             std::uint8_t least)
+    {
+        std::size_t shown = 0;
+        for (Number number = 0; number < chronicle.effect(); ++number)
+            shown += is_shown(chronicle, needed, number, least);
+        return shown;
+    }
+
+    std::vector<std::optional<Place>> places_;
+    std::vector<Number> shown_;
+};
+
+// The steps that prove it, and of what has led there the weightiest and nearest.
+std::vector<Number> steps_behind(Chronicle const& chronicle, cli::Complaint const& complaint)
+{
+    std::vector<std::optional<std::uint32_t>> distances(chronicle.graph().size());
+    std::vector<Number> steps;
+    for (Number number = 0; number < chronicle.effect(); ++number) {
+        if (std::find(complaint.events.begin(), complaint.events.end(),
+                      chronicle.steps()[number].event) == complaint.events.end())
+            continue;
+        steps.push_back(number);
+        std::vector<std::optional<std::uint32_t>> const to_this =
+            chronicle.graph().distances_to(number);
+        for (std::size_t i = 0; i < to_this.size(); ++i)
+            if (to_this[i])
+                distances[i] = std::min(distances[i].value_or(UINT32_MAX), *to_this[i]);
+    }
+    std::vector<std::pair<std::int64_t, Number>> candidates;
+    for (Number number = 0; number < chronicle.effect(); ++number) {
+        kafka::explain::Step const& step = chronicle.steps()[number];
+        if (!distances[number] || *distances[number] == 0 || weight_of(step) == 0 ||
+            (step.notes.empty() && !step.process.empty()))
+            continue;
+        candidates.emplace_back(
+            4 * static_cast<std::int64_t>(step.weight) - std::int64_t{*distances[number]}, number);
+    }
+    std::sort(candidates.rbegin(), candidates.rend());
+    for (auto const& [merit, number] : candidates)
+        if (steps.size() < most_that_led_there)
+            steps.push_back(number);
+    std::sort(steps.begin(), steps.end());
+    return steps;
+}
+
+std::string promise_of(cli::RunRecord const& record, std::string const& law)
+{
+    for (sim::Property const& property : record.result.properties)
+        if (property.name == law)
+            return std::string(property.law);
+    return {};
+}
+
+RecordedFinding finding_of(cli::Complaint const& complaint, cli::RunRecord const& record)
+{
+    RecordedFinding finding;
+    finding.law = complaint.name;
+    finding.about = complaint.partition.empty() ? complaint.lacking_in : complaint.partition;
+    finding.promise = promise_of(record, complaint.name);
+    finding.text = complaint.what;
+    if (auto const* const found =
+            record.causes ? cli::find_cause(*record.causes, complaint.name, complaint.partition)
+                          : nullptr)
+        finding.text += ". " + cli::cause_sentences(*found, complaint.expected);
+    finding.because = complaint.because;
+    finding.count = complaint.count;
+    finding.unit = complaint.unit;
+    finding.expected = complaint.expected;
+    finding.at = complaint.time;
+    return finding;
+}
+
+// Which of them says what the step was: the last that is no case of many, as a leader is that is
+// elected for one of a hundred partitions.
+std::size_t main_one(std::vector<kafka::explain::Saying> const& notes)
+{
+    for (std::size_t i = notes.size(); i-- > 0;)
+        if (std::count_if(notes.begin(), notes.end(), [&](kafka::explain::Saying const& other) {
+                return other.gist == notes[i].gist;
+            }) == 1)
+            return i;
+    return 0;
+}
+
+// Of a text that lists a thousand partitions the beginning.
+std::string in_short(std::string text)
+{
+    constexpr std::size_t most = 400;
+    if (text.size() <= most)
+        return text;
+    std::size_t end = text.rfind(' ', most);
+    if (end == std::string::npos)
+        end = kafka::utf8_until(std::string_view(text).substr(0, most));
+    return text.substr(0, end) + " ...";
+}
+
+bool has_lane(sim::Subject const& about)
+{
+    auto const kind = static_cast<kafka::Matter::Kind>(about.kind);
+    return !about.name.empty() &&
+           (kind == kafka::Matter::Kind::partition || kind == kafka::Matter::Kind::group ||
+            kind == kafka::Matter::Kind::transaction);
+}
+
+RecordedStep recorded(kafka::explain::Step const& step, ProcessesOverTime const& processes)
+{
+    // A broker may have something to say of each of its thousand partitions.
+    constexpr std::size_t most_notes = 20;
+    RecordedStep recorded;
+    recorded.at = step.time;
+    recorded.event = step.event;
+    recorded.process = processes.place_of(step.process);
+    recorded.weight = weight_of(step);
+    std::size_t const what = main_one(step.notes);
+    bool const is_deed = step.process.empty();
+    recorded.what = in_short(is_deed || step.notes.empty() ? step.what : step.notes[what].words);
+    if (!is_deed)
+        recorded.input = step.what;
+    for (std::size_t i = 0; i < step.notes.size(); ++i) {
+        if ((is_deed || i != what) && recorded.notes.size() < most_notes)
+            recorded.notes.push_back(in_short(step.notes[i].words));
+        for (sim::Subject const& about : step.notes[i].about)
+            if (has_lane(about) && recorded.about.size() < most_notes &&
+                std::find(recorded.about.begin(), recorded.about.end(), about.name) ==
+                    recorded.about.end())
+                recorded.about.push_back(about.name);
+    }
+    if (std::size_t const told = recorded.notes.size() + (is_deed ? 0 : 1);
+        told < step.notes.size())
+        recorded.notes.push_back(fmt::format("and {} more", step.notes.size() - told));
+    return recorded;
+}
+
+// Of those that somebody has named: where something was said or done, if at all.
+std::map<std::uint64_t, Number> steps_of_events(Chronicle const& chronicle,
+                                                std::vector<FoundOut> const& found_out)
+{
+    std::set<std::uint64_t> events;
+    for (FoundOut const& found : found_out)
+        for (FoundOut::Led const& led : found.events)
+            events.insert(led.event);
+    std::map<std::uint64_t, Number> steps;
+    for (Number number = 0; number < chronicle.effect(); ++number) {
+        kafka::explain::Step const& step = chronicle.steps()[number];
+        if (!events.contains(step.event))
+            continue;
+        auto const [known, is_new] = steps.try_emplace(step.event, number);
+        if (!is_new && chronicle.steps()[known->second].notes.empty())
+            known->second = number;
+    }
+    return steps;
+}
+
+// The finding that it explains, or one of its own.
+RecordedFinding& finding_about(FoundOut const& found, std::vector<RecordedFinding>& findings)
+{
+    auto const known =
+        std::find_if(findings.begin(), findings.end(), [&](RecordedFinding const& one) {
+            return one.law == found.law && one.about == found.about;
+        });
+    if (known != findings.end())
+        return *known;
+    RecordedFinding finding;
+    finding.law = found.law;
+    finding.about = found.about;
+    finding.text = found.text;
+    finding.at = found.at;
+    finding.expected = true;
+    return *findings.insert(findings.begin(), std::move(finding));
+}
+
+}  // namespace
+
+std::uint8_t weight_of(kafka::explain::Step const& step)
+{
+    // That it came late explains much, but where the network is bad every message does.
+    bool const is_only_late = step.sent && step.weight == Weight::decision;
+    switch (is_only_late ? step.if_in_time : step.weight) {
+    case Weight::routine:
+    case Weight::minor:
+        return 0;
+    case Weight::change:
+        return 1;
+    case Weight::decision:
+        return 2;
+    case Weight::turn:
+    case Weight::deed:
+        return 3;
+    }
+    return 0;
+}
+
+Question question_about(std::vector<cli::Complaint> const& complaints)
+{
+    Question question;
+    question.to_the_end = true;
+    for (cli::Complaint const& complaint : complaints) {
+        if (!complaint.partition.empty())
+            question.about.insert(
+                kafka::subject(kafka::Matter::Kind::partition, complaint.partition));
+        for (std::size_t i = 0; i < complaint.events.size(); ++i) {
+            std::string const words = complaint.has_life() ? complaint.facts[i] : "";
+            question.proof.push_back({complaint.events[i], words, words.empty()});
+        }
+    }
+    return question;
+}
+
+void add_steps(Chronicle const& chronicle, std::vector<cli::Complaint> const& complaints,
+               cli::RunRecord const& record, std::set<std::uint64_t> const& elections,
+               std::vector<FoundOut> const& found_out, ProcessesOverTime const& processes,
+               RecordedRun& run)
+{
+    std::vector<std::vector<Number>> behind;
+    std::set<Number> needed;
+    for (cli::Complaint const& complaint : complaints) {
+        if (behind.size() == most_findings)
+            break;
+        behind.push_back(steps_behind(chronicle, complaint));
+        needed.insert(behind.back().begin(), behind.back().end());
+    }
+    std::map<std::uint64_t, Number> const by_event = steps_of_events(chronicle, found_out);
+    for (auto const& [event, number] : by_event)
+        needed.insert(number);
+    Selection const selection(chronicle, needed);
+    std::vector<std::vector<Place>> causes = selection.causes(chronicle.graph());
+    for (Number const number : selection.shown()) {
+        run.steps.push_back(recorded(chronicle.steps()[number], processes));
+        run.steps.back().causes = std::move(causes[run.steps.size() - 1]);
+        if (elections.contains(run.steps.back().event))
+            run.steps.back().weight = 3;
+    }
+    for (std::size_t i = 0; i < behind.size(); ++i) {
+        RecordedFinding finding = finding_of(complaints[i], record);
+        for (Number const number : behind[i])
+            finding.steps.push_back(*selection.place_of(number));
+        run.findings.push_back(std::move(finding));
+    }
+    for (FoundOut const& found : found_out) {
+        RecordedFinding& finding = finding_about(found, run.findings);
+        finding.steps.clear();
+        for (FoundOut::Led const& led : found.events) {
+            auto const number = by_event.find(led.event);
+            if (number == by_event.end())
+                continue;
+            Place const place = *selection.place_of(number->second);
+            finding.steps.push_back(place);
+            if (led.needed)
+                finding.needed.push_back(place);
+            if (led.turn)
+                finding.turn = place;
+        }
+    }
+}
+
+}  // namespace odradek::report

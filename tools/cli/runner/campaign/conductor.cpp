@@ -1,0 +1,325 @@
+#include "tools/cli/runner/campaign/conductor.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "tools/cli/host/signals.h"
+#include "tools/cli/report/campaign/search_output.h"
+#include "tools/cli/runner/campaign/guided/search_details.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// An order is "run 12" or "rerun 12".
+std::size_t run_in(std::string const& order)
+{
+    return std::stoul(order.substr(order.find(' ') + 1));
+}
+
+// A worker responds with a run's line, which is a JSON object, or with a UserError as an array.
+std::string worker_response(RunExecutor const& executor, Campaign const& campaign,
+                            std::string const& order)
+{
+    set_exit_code_for_want_of_memory(static_cast<int>(ExitCode::memory));
+    RunLine line;
+    line.run = run_in(order);
+    try {
+        keep_failure(line.record, [&] {
+            line.record =
+                order.starts_with("rerun") ? executor.rerun(line.run) : executor.execute(line.run);
+        });
+    } catch (UserError const& error) {
+        return nlohmann::ordered_json::array(
+                   {error.code, error.file, error.message, error.suggestion})
+            .dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+    }
+    line.record.seed = campaign.seed_of(line.run);
+    line.laws = laws_of(line.record);
+    keep_little(line.record);
+    return write_run_line(line, Cost::told);
+}
+
+std::optional<UserError> worker_error(Processes::Done const& done)
+{
+    if (!done.answer.starts_with('['))
+        return std::nullopt;
+    auto const fields = nlohmann::ordered_json::parse(done.answer);
+    return UserError{fields.at(0).get<ExitCode>(), fields.at(1), fields.at(2), fields.at(3)};
+}
+
+// What a sanitizer or an assertion said in one line that does not depend on addresses; or nothing.
+std::string gist_of(std::string const& last_words)
+{
+    for (std::string_view const sign :
+         {"SUMMARY: ", "runtime error: ", "what():  ", "Assertion "}) {
+        std::size_t const at = last_words.find(sign);
+        if (at == std::string::npos)
+            continue;
+        std::size_t const end = std::min(last_words.find('\n', at), last_words.size());
+        return ": " + last_words.substr(at, end - at);
+    }
+    return {};
+}
+
+}  // namespace
+
+void send_partial_result(std::size_t run, RunRecord record)
+{
+    LawsSeen laws = laws_of(record);
+    Processes::send_partial(write_run_line({run, std::move(record), std::move(laws)}, Cost::told));
+}
+
+Conductor::Conductor(Campaign const& campaign, SweepOptions const& options,
+                     RunExecutor const& executor, SweepFolder* folder)
+    : campaign_(campaign),
+      options_(options),
+      executor_(executor),
+      folder_(folder),
+      progress_(!options.quiet)
+{
+}
+
+Processes Conductor::make_workers() const
+{
+    return {options_.jobs, [this](std::string const& order) {
+                return worker_response(executor_, campaign_, order);
+            }};
+}
+
+void Conductor::take_up(std::vector<RunLine> lines)
+{
+    for (RunLine& line : lines) {
+        if (line.record.outcome == Outcome::broken)
+            continue;
+        SearchDetails const& search = search_details(line.record);
+        if (search.cut_short ||
+            (options_.keep_going && search.counts.runs < campaign_.runs_per_search())) {
+            // The search starts again, and this result stands until the search gets further.
+            done_.laws.add(campaign_.part_of(line.run), campaign_.turn_of(line.run), line.laws);
+            take_partial(std::move(line));
+        } else {
+            if (has_failed(line.record))
+                stop_behind(campaign_.turn_of(line.run));
+            done_.add(campaign_, std::move(line));
+        }
+    }
+    std::erase_if(partial_, [&](auto const& each) { return done_.records.contains(each.first); });
+    taken_up_ = done_.records.size();
+}
+
+RunsDone Conductor::perform()
+{
+    catch_interrupts();
+    std::size_t mine = 0;
+    for (std::size_t turn = 0; turn < campaign_.run_count(); ++turn)
+        mine += campaign_.is_in(options_.shard, turn);
+    shown_.runs = mine - taken_up_;
+    run_all();
+    for (auto& [run, line] : partial_)
+        if (campaign_.turn_of(run) < stop_)
+            add_result(std::move(line));
+    done_.cut_behind(campaign_, stop_);
+    for (std::size_t turn = 0; turn < next_turn_; ++turn)
+        if (std::size_t const run = campaign_.run_at(turn);
+            campaign_.is_in(options_.shard, turn) && turn != stop_ && !done_.records.contains(run))
+            executor_.discard(run);
+    if (error_ && error_turn_ == stop_)
+        throw UserError{*error_};
+    if (folder_failure_.empty())
+        rerun_failures();
+    progress_.clear();
+    return std::move(done_);
+}
+
+bool Conductor::out_of_time() const
+{
+    return options_.budget_ms && watch_.milliseconds() >= *options_.budget_ms;
+}
+
+void Conductor::run_all()
+{
+    Processes processes = make_workers();
+    while (!interrupted_flag() && !out_of_time()) {
+        while (processes.has_room() && give_next(processes)) {
+        }
+        if (!is_waiting(processes))
+            break;
+        for (Processes::Done const& done : processes.wait(200))
+            if (done.is_partial)
+                take_partial(read_run_line(done.answer, campaign_));
+            else
+                take(done);
+        show_progress();
+    }
+}
+
+void Conductor::show_progress()
+{
+    if (!campaign_.is_guided()) {
+        progress_.show(shown_);
+        return;
+    }
+    std::vector<RunRecord const*> searches;
+    for (auto const& [run, record] : done_.records)
+        searches.push_back(&record);
+    for (auto const& [run, line] : partial_)
+        searches.push_back(&line.record);
+    progress_.say(fmt::format("{}/{} searches, {}", done_.records.size(), taken_up_ + shown_.runs,
+                              search_counts_text(searches)));
+}
+
+void Conductor::stop_behind(std::size_t turn)
+{
+    if (!options_.keep_going)
+        stop_ = std::min(stop_, turn);
+}
+
+bool Conductor::give_next(Processes& processes)
+{
+    while (next_turn_ < campaign_.run_count() && next_turn_ < stop_) {
+        std::size_t const turn = next_turn_++;
+        std::size_t const run = campaign_.run_at(turn);
+        if (!campaign_.is_in(options_.shard, turn) || done_.records.contains(run))
+            continue;
+        processes.give(fmt::format("run {}", run));
+        return true;
+    }
+    return false;
+}
+
+bool Conductor::is_waiting(Processes const& processes) const
+{
+    std::vector<std::string> const orders = processes.orders();
+    return std::any_of(orders.begin(), orders.end(), [&](std::string const& order) {
+        return campaign_.turn_of(run_in(order)) < stop_;
+    });
+}
+
+bool Conductor::took_too_long(Processes::Done const& done) const
+{
+    return options_.run_limit_s && done.death.ends_with("SIGXCPU");
+}
+
+RunLine Conductor::line_of(Processes::Done const& done)
+{
+    if (done.death.empty())
+        return read_run_line(done.answer, campaign_);
+    RunLine line;
+    line.run = run_in(done.order);
+    if (auto const partial = partial_.find(line.run); partial != partial_.end()) {
+        line = partial->second;  // Keeps the findings from before the worker died.
+        set_cut_short(line.record, false);
+    }
+    std::size_t const part = campaign_.part_of(line.run);
+    line.record.variant = campaign_.parts()[part].variant;
+    line.record.seed = line.record.result.seed = campaign_.seed_of(line.run);
+    line.record.outcome = Outcome::broken;
+    line.record.error =
+        took_too_long(done)
+            ? fmt::format("the run exceeded the limit of {} s of CPU time", *options_.run_limit_s)
+        : done.death.ends_with(fmt::format(" {}", static_cast<int>(ExitCode::memory)))
+            ? too_little_memory
+        : done.death.ends_with("SIGKILL") && done.last_words.empty()
+            ? "the worker process was killed by SIGKILL, possibly because memory ran out; try "
+              "fewer --jobs"
+            : "the worker process " + done.death + gist_of(done.last_words);
+    if (!done.last_words.empty() && !options_.quiet) {
+        progress_.clear();
+        fmt::print(stderr, "odradek: {}: the worker process {}:\n{}\n", campaign_.title(line.run),
+                   done.death, done.last_words);
+    }
+    return line;
+}
+
+void Conductor::take(Processes::Done const& done)
+{
+    std::size_t const turn = campaign_.turn_of(run_in(done.order));
+    if (std::optional<UserError> error = worker_error(done)) {
+        if (turn < stop_) {
+            if (error->file.empty())
+                error->file = campaign_.title(run_in(done.order));
+            error_ = std::move(error);
+            stop_ = error_turn_ = turn;
+        }
+        return;
+    }
+    RunLine line = line_of(done);
+    RunRecord const& record = line.record;
+    ++shown_.runs_done;
+    shown_.events += record.result.events;
+    shown_.virtual_ns += record.result.end.ns;
+    cpu_us_ += record.cpu_us;
+    if (has_failed(record))
+        ++shown_.failed;
+    partial_.erase(line.run);
+    add_result(std::move(line));
+}
+
+void Conductor::take_partial(RunLine line)
+{
+    set_cut_short(line.record, true);
+    if (!has_failed(line.record))
+        line.record.outcome = Outcome::inconclusive;
+    RunLine& known = partial_[line.run];
+    if (search_details(line.record).counts.runs >= search_details(known.record).counts.runs)
+        known = std::move(line);
+}
+
+void Conductor::add_result(RunLine line)
+{
+    std::size_t const turn = campaign_.turn_of(line.run);
+    if (has_failed(line.record))
+        stop_behind(turn);
+    line.laws = done_.laws.add(campaign_.part_of(line.run), turn, line.laws);
+    keep(line);
+    done_.records.insert_or_assign(line.run, std::move(line.record));
+}
+
+void Conductor::keep(RunLine const& line)
+{
+    if (folder_ == nullptr || !folder_failure_.empty())
+        return;
+    try {
+        folder_->add(write_run_line(line, Cost::left_out));
+    } catch (UserError const& error) {
+        folder_failure_ = error.file + ": " + error.message;
+    }
+}
+
+void Conductor::rerun_failures()
+{
+    std::vector<std::size_t> runs = executor_.choose_reruns(done_);
+    std::reverse(runs.begin(), runs.end());
+    Processes processes = make_workers();
+    while (!interrupted_flag() && (!runs.empty() || processes.at_work())) {
+        while (processes.has_room() && !runs.empty()) {
+            processes.give(fmt::format("rerun {}", runs.back()));
+            runs.pop_back();
+        }
+        for (Processes::Done const& done : processes.wait(200))
+            compare(done);
+    }
+}
+
+void Conductor::compare(Processes::Done const& done)
+{
+    if (std::optional<UserError> const error = worker_error(done)) {
+        folder_failure_ = error->file + ": " + error->message;
+        return;
+    }
+    RunRecord& first = done_.records.at(run_in(done.order));
+    if (!done.death.empty()) {
+        // With its story a run takes longer: that it was too long now says nothing of it.
+        if (first.outcome != Outcome::broken && !took_too_long(done))
+            first.divergence = fmt::format("a rerun {}\n", done.death);
+        return;
+    }
+    executor_.compare(first, read_run_line(done.answer, campaign_).record);
+}
+
+}  // namespace odradek::cli

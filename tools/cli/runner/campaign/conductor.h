@@ -1,0 +1,75 @@
+// Distributes the runs of a campaign to worker processes, collects the results and reruns failures.
+// The death of a worker is a failure of the seed that it was running.
+#pragma once
+
+#include <limits>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/cli/host/processes.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/campaign/folder.h"
+#include "tools/cli/runner/campaign/run_executor.h"
+
+namespace odradek::cli {
+
+// Called in a worker, with the result of a search so far. It is reported if the search is cut
+// short.
+void send_partial_result(std::size_t run, RunRecord record);
+
+class Conductor {
+public:
+    Conductor(Campaign const& campaign, SweepOptions const& options, RunExecutor const& executor,
+              SweepFolder* folder);
+
+    // Adopts the results of an earlier start. A run with an internal error is tried again, because
+    // the machine may have been short of memory.
+    void take_up(std::vector<RunLine> lines);
+    // Throws the UserError of the earliest run that has one, unless a failure ends the sweep first.
+    RunsDone perform();
+
+    bool out_of_time() const;
+    std::size_t taken_up() const { return taken_up_; }
+    std::string const& folder_failure() const { return folder_failure_; }  // Or empty.
+    Progress const& shown() const { return shown_; }
+    std::int64_t cpu_us() const { return cpu_us_; }
+    std::int64_t milliseconds() const { return watch_.milliseconds(); }
+
+private:
+    Processes make_workers() const;
+    void run_all();
+    void stop_behind(std::size_t turn);
+    bool give_next(Processes& processes);
+    bool is_waiting(Processes const& processes) const;  // For a run that still counts.
+    bool took_too_long(Processes::Done const& done) const;
+    RunLine line_of(Processes::Done const& done);
+    void take(Processes::Done const& done);
+    void add_result(RunLine line);
+    void take_partial(RunLine line);
+    void show_progress();
+    void keep(RunLine const& line);  // A full disk ends the saving, but not the sweep.
+    void rerun_failures();
+    void compare(Processes::Done const& done);
+
+    Campaign const& campaign_;
+    SweepOptions const& options_;
+    RunExecutor const& executor_;
+    SweepFolder* folder_;
+    ProgressLine progress_;
+    Progress shown_;
+    Stopwatch watch_;
+    RunsDone done_;
+    std::map<std::size_t, RunLine> partial_;  // Unfinished searches.
+    std::size_t taken_up_{0};
+    std::size_t next_turn_{0};
+    std::string folder_failure_;
+    std::size_t stop_{std::numeric_limits<std::size_t>::max()};  // The turn that ends the sweep.
+    std::optional<UserError> error_;
+    std::size_t error_turn_{0};
+    std::int64_t cpu_us_{0};
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,73 @@
+#include "tools/cli/runner/campaign/guided/search_details.h"
+
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli {
+
+SearchDetails const& search_details(RunRecord const& record)
+{
+    static SearchDetails const none;
+    return record.search ? *record.search : none;
+}
+
+void set_search_details(RunRecord& record, SearchDetails details)
+{
+    record.search = std::make_shared<SearchDetails const>(std::move(details));
+}
+
+void set_cut_short(RunRecord& record, bool cut_short)
+{
+    SearchDetails details = search_details(record);
+    details.cut_short = cut_short;
+    set_search_details(record, std::move(details));
+}
+
+nlohmann::ordered_json search_counts_json(SearchCounts const& counts)
+{
+    return {{"runs", counts.runs},
+            {"failedRuns", counts.failed_runs},
+            {"inconclusiveRuns", counts.inconclusive_runs},
+            {"states", counts.states}};
+}
+
+nlohmann::ordered_json search_details_json(SearchDetails const& details)
+{
+    nlohmann::ordered_json json = search_counts_json(details.counts);
+    json["cutShort"] = details.cut_short;
+    json["findings"] = nlohmann::ordered_json::array();
+    for (SearchFinding const& finding : details.findings) {
+        json["findings"].push_back({{"name", finding.name},
+                                    {"error", finding.error},
+                                    {"run", finding.run},
+                                    {"steps", finding.steps},
+                                    {"digest", finding.digest},
+                                    {"scenario", finding.scenario}});
+        if (finding.cause)
+            json["findings"].back()["cause"] = cause_json(*finding.cause);
+    }
+    json["causes"] = cause_counts_json(details.causes);
+    return json;
+}
+
+SearchDetails read_search_details(nlohmann::ordered_json const& json)
+{
+    SearchDetails details;
+    details.counts = {json.at("runs"), json.at("failedRuns"), json.at("inconclusiveRuns"),
+                      json.at("states")};
+    details.cut_short = json.at("cutShort");
+    for (auto const& each : json.at("findings")) {
+        details.findings.push_back({each.at("name"), each.at("error"), each.at("run"),
+                                    each.at("steps"), each.at("digest"), each.at("scenario")});
+        if (each.contains("cause"))
+            details.findings.back().cause = read_cause(each["cause"]).cause;
+    }
+    if (json.contains("causes"))
+        details.causes = read_cause_counts(json["causes"]);
+    return details;
+}
+
+}  // namespace odradek::cli

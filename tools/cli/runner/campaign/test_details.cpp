@@ -1,0 +1,117 @@
+#include "tools/cli/runner/campaign/test_details.h"
+
+#include "tools/cli/runner/results/violation_causes.h"
+
+#include <array>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+namespace odradek::cli {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+constexpr std::array repeat_names{"", "exact", "same-violation", "different"};
+
+Json flow_counts_json(TestDetails const& details)
+{
+    Json flows = Json::array();
+    for (TestDetails::FlowCount const& flow : details.flows)
+        flows.push_back({{"name", flow.name},
+                         {"inputs", flow.inputs},
+                         {"outputs", flow.outputs},
+                         {"missing", flow.missing},
+                         {"duplicated", flow.duplicated}});
+    return flows;
+}
+
+}  // namespace
+
+void TestDetails::FlowCount::add(FlowCount const& other)
+{
+    inputs += other.inputs;
+    outputs += other.outputs;
+    missing += other.missing;
+    duplicated += other.duplicated;
+}
+
+TestDetails const& test_details(RunRecord const& record)
+{
+    static TestDetails const defaults;
+    return record.test ? *record.test : defaults;
+}
+
+void set_test_details(RunRecord& record, TestDetails details)
+{
+    record.test = std::make_shared<TestDetails const>(std::move(details));
+}
+
+std::string repeat_name(TestDetails::Repeat repeat)
+{
+    return repeat_names.at(static_cast<std::size_t>(repeat));
+}
+
+Json test_details_json(TestDetails const& details)
+{
+    return {{"repeat", repeat_name(details.repeat)},
+            {"rerunOutcome", details.rerun_outcome},
+            {"folder", details.folder},
+            {"logs", details.logs},
+            {"recorded", details.is_recorded},
+            {"realTime", details.real_time},
+            {"check", details.has_check},
+            {"finishedNs", details.programs_finished.ns},
+            {"flows", flow_counts_json(details)},
+            {"causes", details.causes}};
+}
+
+TestDetails read_test_details(Json const& json)
+{
+    TestDetails details;
+    for (std::size_t i = 0; i < repeat_names.size(); ++i)
+        if (json.at("repeat") == repeat_names[i])
+            details.repeat = static_cast<TestDetails::Repeat>(i);
+    json.at("rerunOutcome").get_to(details.rerun_outcome);
+    json.at("folder").get_to(details.folder);
+    json.at("logs").get_to(details.logs);
+    json.at("recorded").get_to(details.is_recorded);
+    json.at("realTime").get_to(details.real_time);
+    json.at("check").get_to(details.has_check);
+    json.at("finishedNs").get_to(details.programs_finished.ns);
+    for (Json const& flow : json.at("flows"))
+        details.flows.push_back({flow.at("name"), flow.at("inputs"), flow.at("outputs"),
+                                 flow.at("missing"), flow.at("duplicated")});
+    json.at("causes").get_to(details.causes);
+    return details;
+}
+
+Json test_result_json(kafka::Scenario const& scenario, RunRecord const& record)
+{
+    auto const or_null = [](std::string const& text) { return text.empty() ? Json() : Json(text); };
+    TestDetails const& details = test_details(record);
+    Json violations = Json::array();
+    for (std::size_t i = 0; i < record.result.violations.size(); ++i) {
+        violations.push_back({{"name", record.result.violations[i].name},
+                              {"message", record.result.violations[i].what},
+                              {"expected", bool{record.result.expected[i]}}});
+        if (auto const* const found = find_cause(record, i))
+            violations.back()["cause"] = cause_json(*found);
+    }
+    return {{"scenario", scenario.name},
+            {"variant", scenario.variant},
+            {"seed", std::to_string(record.seed)},
+            {"outcome", to_string(record.outcome)},
+            {"digest", record.result.digest},
+            {"violations", violations},
+            {"inconclusiveBecause", or_null(record.result.inconclusive_because)},
+            {"flows", flow_counts_json(details)},
+            {"repeat", or_null(repeat_name(details.repeat))},
+            {"folder", or_null(details.folder)},
+            {"storageFailure", or_null(record.storage_failure)},
+            {"virtualSeconds", static_cast<double>(details.programs_finished.ns) / 1e9},
+            {"cpuSeconds", static_cast<double>(record.cpu_us) / 1e6}};
+}
+
+}  // namespace odradek::cli

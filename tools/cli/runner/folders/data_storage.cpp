@@ -1,0 +1,158 @@
+#include "tools/cli/runner/folders/data_storage.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+#include <sys/resource.h>
+
+#include "model/base/config/server_config.h"
+#include "model/base/config/values.h"
+#include "sim/storage/plugin_backend.h"
+#include "sim/storage/posix_backend.h"
+#include "tools/cli/host/build_version.h"
+#include "tools/cli/host/path_part.h"
+#include "tools/cli/host/user_error.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr std::string_view plugin_prefix = "plugin:";
+
+UserError user_error(sim::StorageError const& error)
+{
+    return {ExitCode::io, error.path, error.message, error.suggestion};
+}
+
+// "sim" and "file" are other names.
+std::string canonical(std::string const& name)
+{
+    if (name == "sim")
+        return "memory";
+    return name == "file" ? "posix" : name;
+}
+
+bool stays_below(std::string_view directory)
+{
+    for (std::string_view const part : kafka::split(directory, '/'))
+        if (part == "." || part == ".." || (part.empty() && !directory.empty()))
+            return false;
+    return true;
+}
+
+// A node's files are kept below its own folder: what leads out of it has no place there.
+void check_log_dirs(kafka::Scenario const& scenario, std::string const& file)
+{
+    auto const check = [&](std::string const& node, kafka::ConfigMap const& server) {
+        kafka::BrokerConfig const config = kafka::resolve_broker_config(scenario.run.kafka, server);
+        std::vector<std::string> directories = config.log_dirs;
+        directories.push_back(config.metadata_log_dir);
+        for (std::string const& directory : directories)
+            if (!stays_below(directory))
+                throw UserError{ExitCode::invalid, file,
+                                fmt::format("log.dirs of {}: \"{}\" cannot be stored under --data",
+                                            node, directory),
+                                "use a path without . or .. components, such as /var/lib/kafka"};
+    };
+    for (std::int32_t i = 0; i < scenario.cluster.brokers.count; ++i) {
+        std::int32_t const id = scenario.cluster.brokers.first_id + i;
+        check(fmt::format("broker {}", id), scenario.cluster.config_of_broker(id));
+    }
+    for (std::int32_t i = 0; i < scenario.cluster.controllers.count; ++i)
+        check(fmt::format("controller {}", i), scenario.cluster.config_of_controller(i));
+}
+
+// Of a run: what the system allows this process, shared among those that run at the same time.
+std::size_t descriptors_for(unsigned jobs)
+{
+    rlimit limit{};
+    std::size_t all = 1024;
+    if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
+        all = static_cast<std::size_t>(limit.rlim_cur);
+    return std::clamp<std::size_t>(all / 2 / std::max(jobs, 1U), 4, 512);
+}
+
+}  // namespace
+
+DataPlan plan_data(RunArguments const& arguments, Sweep const& sweep, unsigned jobs)
+{
+    DataPlan plan;
+    plan.backend = canonical(arguments.backend);
+    bool const typed = !plan.backend.empty();
+    for (Variant const& variant : sweep.variants) {
+        std::string const& asked = variant.scenario->storage.backend;
+        if (plan.backend.empty())
+            plan.backend = asked;
+        else if (!typed && plan.backend != asked)
+            throw usage_error("the variants use different storage backends",
+                              "choose one with --backend");
+    }
+    plan.directory = arguments.data;
+    plan.sync = !arguments.no_fsync;
+    plan.several = sweep.run_count() > 1;
+    plan.jobs = jobs;
+    bool const plugin = plan.backend.starts_with(plugin_prefix);
+    if (plan.backend != "memory" && plan.backend != "posix" && !plugin)
+        throw usage_error(fmt::format("--backend: unknown storage backend \"{}\"", plan.backend),
+                          "use memory, posix or plugin:PATH/TO/LIB.so");
+    if (plan.backend == "memory") {
+        if (!plan.directory.empty())
+            throw usage_error("--data: the memory backend writes no files",
+                              "add --backend posix, or remove --data");
+        if (arguments.no_fsync)
+            throw usage_error("--no-fsync: the memory backend writes no files",
+                              "add --backend posix --data DIR, or remove --no-fsync");
+        return plan;
+    }
+    for (Variant const& variant : sweep.variants)
+        check_log_dirs(*variant.scenario, sweep.file);
+    if (plan.directory.empty())
+        throw usage_error(fmt::format("the storage backend {} needs a directory{}", plan.backend,
+                                      typed ? "" : " (the scenario selects this backend)"),
+                          typed ? "add --data DIR" : "add --data DIR, or use --backend memory");
+    if (plugin) {
+        try {
+            static_cast<void>(sim::load_backend(plan.backend.substr(plugin_prefix.size())));
+        } catch (sim::StorageError const& error) {
+            throw user_error(error);
+        }
+    }
+    if (plan.several &&
+        std::filesystem::exists(std::filesystem::path(plan.directory) / sim::data_marker))
+        throw io_error(plan.directory,
+                       "already contains the files of a single run, and several runs need one "
+                       "subdirectory each; choose another --data directory");
+    return plan;
+}
+
+std::unique_ptr<sim::Storage> open_data(DataPlan const& plan, kafka::Scenario const& scenario,
+                                        std::uint64_t seed)
+{
+    if (plan.backend == "memory")
+        return nullptr;
+    std::filesystem::path path(plan.directory);
+    if (plan.several)
+        path = path / path_part(scenario.variant) / std::to_string(seed);
+    try {
+        bool const plugin = plan.backend.starts_with(plugin_prefix);
+        odradek_backend const* const library =
+            plugin ? &sim::load_backend(plan.backend.substr(plugin_prefix.size())) : nullptr;
+        sim::DataDirectory directory =
+            sim::DataDirectory::create(path.string(), {{"backend", plan.backend},
+                                                       {"scenario", scenario.name},
+                                                       {"variant", scenario.variant},
+                                                       {"seed", std::to_string(seed)},
+                                                       {"build", build}});
+        if (plugin)
+            return std::make_unique<sim::PluginStorage>(*library, std::move(directory), plan.sync);
+        sim::PosixStorage::Options options;
+        options.sync = plan.sync;
+        options.descriptors_max = descriptors_for(plan.jobs);
+        return std::make_unique<sim::PosixStorage>(std::move(directory), options);
+    } catch (sim::StorageError const& error) {
+        throw user_error(error);
+    }
+}
+
+}  // namespace odradek::cli

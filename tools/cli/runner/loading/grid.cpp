@@ -1,0 +1,303 @@
+#include "tools/cli/runner/loading/grid.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string_view>
+#include <variant>
+
+#include <fmt/format.h>
+
+#include "model/base/config/keys.h"
+#include "tools/cli/host/user_error.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::Scope;
+
+// What is no key of Kafka's, and where each of them stands.
+struct KnobWord {
+    std::string_view name;
+    std::string_view place;  // "*" is each topic that is written to, or each producer.
+};
+constexpr std::array knob_words{
+    KnobWord{"partitions", "/topics/*/partitions"},
+    KnobWord{"replicationFactor", "/topics/*/replicationFactor"},
+    KnobWord{"rate", "/workloads/*/rate"},
+    KnobWord{"producers", "/workloads/*/count"},
+    KnobWord{"brokers", "/cluster/brokers/count"},
+    KnobWord{"racks", "/cluster/brokers/racks"},
+    KnobWord{"cores", "/cluster/brokers/machine/cores"},
+    KnobWord{"memory", "/cluster/brokers/machine/memory"},
+    KnobWord{"heap", "/cluster/brokers/machine/heap"},
+    KnobWord{"gc", "/cluster/brokers/machine/gc"},
+};
+
+// A name as a step of a JSON pointer.
+std::string pointer_step(std::string_view name)
+{
+    std::string step;
+    for (char const c : name)
+        step += c == '~' ? std::string{"~0"} : c == '/' ? std::string{"~1"} : std::string{c};
+    return step;
+}
+
+std::vector<std::string> producers_of(kafka::Scenario const& scenario)
+{
+    std::vector<std::string> names;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (std::holds_alternative<kafka::ProducerWorkload>(workload.is))
+            names.push_back(workload.name);
+    return names;
+}
+
+bool writes_to(kafka::Workload const& workload, std::string const& topic)
+{
+    auto const* const producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+    auto const* const transform = std::get_if<kafka::TransformWorkload>(&workload.is);
+    if (producer == nullptr && transform == nullptr)
+        return false;
+    std::vector<std::string> const& topics = producer != nullptr ? producer->topics : transform->to;
+    return std::find(topics.begin(), topics.end(), topic) != topics.end();
+}
+
+bool is_written(kafka::Topic const& topic, kafka::Scenario const& scenario)
+{
+    return std::any_of(
+        scenario.workloads.begin(), scenario.workloads.end(),
+        [&](kafka::Workload const& workload) { return writes_to(workload, topic.name); });
+}
+
+// Where each topic that is written to stands; several may be described as one, "t-[0-3]".
+template <class IsMeant>
+std::vector<std::string> places_of_topics(kafka::Scenario const& scenario, std::string_view field,
+                                          IsMeant const& is_meant)
+{
+    std::vector<std::string> places;
+    for (kafka::Topic const& topic : scenario.topics) {
+        if (!is_written(topic, scenario) || !is_meant(topic))
+            continue;
+        std::string const topic_place = topic.source.pointer.empty()
+                                            ? "/topics/" + pointer_step(topic.name)
+                                            : topic.source.pointer;
+        std::string place = fmt::format("{}{}", topic_place, field);
+        if (std::find(places.begin(), places.end(), place) == places.end())
+            places.push_back(std::move(place));
+    }
+    return places;
+}
+
+std::vector<std::string> places_of(KnobWord const& word, kafka::Scenario const& scenario)
+{
+    std::size_t const star = word.place.find('*');
+    if (star == std::string_view::npos)
+        return {std::string{word.place}};
+    std::vector<std::string> places;
+    // Where partitions are listed there is nothing to count.
+    if (word.place.starts_with("/topics"))
+        return places_of_topics(scenario, word.place.substr(star + 1),
+                                [](auto const& topic) { return topic.assignment.empty(); });
+    for (std::string const& name : producers_of(scenario))
+        places.push_back(fmt::format("{}{}{}", word.place.substr(0, star), pointer_step(name),
+                                     word.place.substr(star + 1)));
+    return places;
+}
+
+// Clients come first: most keys that both have are tuned there.
+std::vector<std::string> places_of_key(std::string const& key, kafka::Scenario const& scenario)
+{
+    std::vector<std::string> places;
+    auto const add = [&](kafka::Workload const& workload, char const* config) {
+        places.push_back(fmt::format("/workloads/{}/{}/{}", pointer_step(workload.name), config,
+                                     pointer_step(key)));
+    };
+    bool const of_producers = kafka::find_key(key, Scope::producer) != nullptr;
+    bool const of_consumers = kafka::find_key(key, Scope::consumer) != nullptr;
+    for (kafka::Workload const& workload : scenario.workloads) {
+        bool const transforms = std::holds_alternative<kafka::TransformWorkload>(workload.is);
+        if (of_producers &&
+            (transforms || std::holds_alternative<kafka::ProducerWorkload>(workload.is)))
+            add(workload, transforms ? "producerConfig" : "config");
+        if (of_consumers &&
+            (transforms || std::holds_alternative<kafka::ReaderWorkload>(workload.is)))
+            add(workload, transforms ? "consumerConfig" : "config");
+    }
+    if (!places.empty())
+        return places;
+    bool const of_brokers = kafka::find_key(key, Scope::broker) != nullptr;
+    // A topic that has its own does not ask the brokers.
+    if (kafka::find_key(key, Scope::topic) != nullptr)
+        places = places_of_topics(scenario, "/config/" + pointer_step(key), [&](auto const& topic) {
+            return !of_brokers || topic.config.contains(key);
+        });
+    if (of_brokers)
+        places.push_back("/cluster/config/" + pointer_step(key));
+    return places;
+}
+
+std::vector<std::string> places_of(std::string const& key, kafka::Scenario const& scenario)
+{
+    if (key.starts_with('/'))
+        return {key};
+    auto const* const word = std::find_if(knob_words.begin(), knob_words.end(),
+                                          [&](KnobWord const& one) { return one.name == key; });
+    return word != knob_words.end() ? places_of(*word, scenario) : places_of_key(key, scenario);
+}
+
+[[noreturn]] void refuse_knob(std::string const& key, kafka::Scenario const& scenario)
+{
+    bool const is_known = !kafka::find_key(key).empty() ||
+                          std::any_of(knob_words.begin(), knob_words.end(),
+                                      [&](KnobWord const& one) { return one.name == key; });
+    if (is_known)
+        throw usage_error(fmt::format("--try {}: this setting does not apply to anything in {}",
+                                      key, scenario.name));
+    std::vector<std::string_view> const similar = kafka::suggest_keys(key);
+    throw usage_error(fmt::format("--try: unknown setting \"{}\"", key),
+                      similar.empty()
+                          ? "use a Kafka configuration key, as in linger.ms=0,5; one of "
+                            "partitions, replicationFactor, rate, producers, brokers, racks, "
+                            "cores, memory, heap or gc; or a JSON pointer, as in /run/duration=10s"
+                          : fmt::format("did you mean {}?", similar.front()));
+}
+
+// A comma inside of braces, brackets or quotes is part of a value.
+std::vector<std::string> values_in(std::string const& list)
+{
+    std::vector<std::string> values(1);
+    int depth = 0;
+    bool quoted = false;
+    for (char const c : list) {
+        quoted = quoted != (c == '"');
+        if (!quoted)
+            depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
+        if (c == ',' && depth == 0 && !quoted)
+            values.emplace_back();
+        else
+            values.back() += c;
+    }
+    return values;
+}
+
+void set_knob(Trial& trial, std::size_t knob, std::string const& value,
+              std::vector<std::string> const& places)
+{
+    trial.values[knob] = value;
+    for (std::string const& place : places)
+        trial.sets.push_back(place + "=" + value);
+}
+
+// What the first who has it works with; nothing: it has to be tried.
+std::optional<std::string> present_value(std::string const& key, kafka::Scenario const& scenario)
+{
+    auto const written =
+        std::find_if(scenario.topics.begin(), scenario.topics.end(),
+                     [&](kafka::Topic const& topic) { return is_written(topic, scenario); });
+    bool const has_topic = written != scenario.topics.end();
+    if (key == "partitions" || key == "replicationFactor") {
+        if (!has_topic)
+            return {};
+        return std::to_string(key == "partitions" ? written->partitions
+                                                  : written->replication_factor);
+    }
+    bool const of_producers = kafka::find_key(key, Scope::producer) != nullptr;
+    if (has_topic && !of_producers && kafka::find_key(key, Scope::topic) != nullptr)
+        if (auto const said = written->config.find(key); said != written->config.end())
+            return said->second;
+    kafka::ConfigKey const* const known =
+        kafka::find_key(key, of_producers ? Scope::producer : Scope::broker);
+    kafka::ConfigMap const* config = of_producers ? nullptr : &scenario.cluster.config;
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (auto const* producer = std::get_if<kafka::ProducerWorkload>(&workload.is);
+            of_producers && config == nullptr && producer != nullptr)
+            config = &producer->config;
+    if (config == nullptr || known == nullptr)
+        return {};
+    auto const said = config->find(key);
+    std::optional<std::string> value =
+        said != config->end() ? said->second : known->default_in(scenario.run.kafka);
+    return key == "acks" && value == "-1" ? "all" : value;
+}
+
+}  // namespace
+
+Knob read_knob(std::string const& text, kafka::Scenario const& scenario)
+{
+    std::size_t const equals = text.find('=');
+    if (equals == std::string::npos || equals == 0 || equals + 1 == text.size())
+        throw usage_error(fmt::format("--try {}: no values given", text),
+                          "list the values, as in --try linger.ms=0,5,50");
+    Knob knob{text.substr(0, equals), values_in(text.substr(equals + 1))};
+    if (places_of(knob.key, scenario).empty() ||
+        (!knob.key.starts_with('/') && kafka::find_key(knob.key).empty() &&
+         std::none_of(knob_words.begin(), knob_words.end(),
+                      [&](KnobWord const& one) { return one.name == knob.key; })))
+        refuse_knob(knob.key, scenario);
+    return knob;
+}
+
+Grid every_combination(std::vector<Knob> const& knobs, kafka::Scenario const& scenario)
+{
+    constexpr std::size_t most = 1'000;
+    Grid grid;
+    grid.trials.push_back({std::vector<std::string>(knobs.size()), {}});
+    for (Knob const& knob : knobs) {
+        if (grid.trials.size() * knob.values.size() > most)
+            throw usage_error(fmt::format("--try: the limit is {} combinations", most),
+                              "try fewer values");
+        std::vector<std::string> const places = places_of(knob.key, scenario);
+        std::vector<Trial> longer;
+        for (Trial const& head : grid.trials)
+            for (std::string const& value : knob.values)
+                set_knob(longer.emplace_back(head), grid.keys.size(), value, places);
+        grid.trials = std::move(longer);
+        grid.keys.push_back(knob.key);
+    }
+    return grid;
+}
+
+Grid usual_changes(kafka::Scenario const& scenario)
+{
+    static std::vector<Knob> const usual{
+        {"acks", {"1", "all"}},
+        {"linger.ms", {"0", "5", "50"}},
+        {"batch.size", {"16384", "262144"}},
+        {"compression.type", {"none", "lz4"}},
+        {"partitions", {"1", "12"}},
+        {"num.io.threads", {"2", "8"}},
+    };
+    return one_by_one(usual, scenario);
+}
+
+Grid one_by_one(std::vector<Knob> const& knobs, kafka::Scenario const& scenario)
+{
+    Grid grid;
+    grid.one_at_a_time = true;
+    for (Knob const& knob : knobs)
+        grid.keys.push_back(knob.key);
+    Trial const unchanged{std::vector<std::string>(knobs.size()), {}};
+    grid.trials.push_back(unchanged);
+    for (std::size_t i = 0; i < knobs.size(); ++i) {
+        std::vector<std::string> const places = places_of(knobs[i].key, scenario);
+        std::optional<std::string> const present = present_value(knobs[i].key, scenario);
+        for (std::string const& value : knobs[i].values)
+            if (value != present && !places.empty())
+                set_knob(grid.trials.emplace_back(unchanged), i, value, places);
+    }
+    return grid;
+}
+
+std::vector<std::string> machines_for_all(kafka::Scenario const& scenario)
+{
+    std::vector<std::string> sets;
+    if (!scenario.cluster.has_machines())
+        sets.emplace_back("/cluster/brokers/machine={}");
+    for (kafka::Workload const& workload : scenario.workloads)
+        if (!workload.machine)
+            sets.push_back(fmt::format("/workloads/{}/machine={{}}", pointer_step(workload.name)));
+    return sets;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,152 @@
+#include "tools/cli/runner/loading/java_properties.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include <fmt/format.h>
+
+#include "tools/cli/host/user_error.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr std::string_view java_blanks = " \t\f";
+
+void put_utf8(std::string& text, std::uint32_t code)
+{
+    auto const put = [&text](std::uint32_t byte) { text += static_cast<char>(byte); };
+    if (code < 0x80) {
+        put(code);
+    } else if (code < 0x800) {
+        put(0xc0 | code >> 6);
+        put(0x80 | (code & 0x3f));
+    } else if (code < 0x10000) {
+        put(0xe0 | code >> 12);
+        put(0x80 | (code >> 6 & 0x3f));
+        put(0x80 | (code & 0x3f));
+    } else {
+        put(0xf0 | code >> 18);
+        put(0x80 | (code >> 12 & 0x3f));
+        put(0x80 | (code >> 6 & 0x3f));
+        put(0x80 | (code & 0x3f));
+    }
+}
+
+bool is_low_surrogate(std::uint32_t code) { return code >= 0xdc00 && code < 0xe000; }
+
+class PropertiesReader {
+public:
+    PropertiesReader(std::string_view bytes, std::string const& file) : left_(bytes), file_(file) {}
+
+    std::vector<std::pair<std::string, std::string>> read()
+    {
+        std::vector<std::pair<std::string, std::string>> all;
+        while (!left_.empty()) {
+            std::string const line = logical_line();
+            if (line.empty())
+                continue;
+            std::size_t end = 0;
+            while (end < line.size() && java_blanks.find(line[end]) == std::string_view::npos &&
+                   line[end] != '=' && line[end] != ':')
+                end += line[end] == '\\' ? 2 : 1;
+            end = std::min(end, line.size());
+            // One = or : with blanks around it, or blanks alone.
+            std::size_t begin = std::min(line.find_first_not_of(java_blanks, end), line.size());
+            if (begin < line.size() && (line[begin] == '=' || line[begin] == ':'))
+                begin = std::min(line.find_first_not_of(java_blanks, begin + 1), line.size());
+            all.emplace_back(plain(line.substr(0, end)), plain(line.substr(begin)));
+        }
+        return all;
+    }
+
+private:
+    std::string_view take_line()
+    {
+        std::size_t const end = std::min(left_.find_first_of("\r\n"), left_.size());
+        std::string_view line = left_.substr(0, end);
+        bool const two = left_.substr(end).starts_with("\r\n");
+        left_.remove_prefix(std::min(left_.size(), end + (two ? 2 : 1)));
+        ++number_;
+        line.remove_prefix(std::min(line.find_first_not_of(java_blanks), line.size()));
+        return line;
+    }
+    // Empty: a comment, or nothing.
+    std::string logical_line()
+    {
+        std::string_view line = take_line();
+        if (line.empty() || line.front() == '#' || line.front() == '!')
+            return {};
+        std::string whole;
+        for (;;) {
+            std::size_t const last = line.find_last_not_of('\\');
+            std::size_t const slashes =
+                line.size() - (last == std::string_view::npos ? 0 : last + 1);
+            bool const goes_on = slashes % 2 == 1;
+            whole += line.substr(0, line.size() - (goes_on ? 1 : 0));
+            if (!goes_on || left_.empty())
+                return whole;
+            line = take_line();
+        }
+    }
+    std::uint32_t code_at(std::string const& text, std::size_t at) const
+    {
+        std::uint32_t code = 0;
+        for (std::size_t i = at; i < at + 4; ++i) {
+            char const c = i < text.size() ? text[i] : ' ';
+            std::size_t const digit =
+                std::string_view("0123456789abcdef")
+                    .find(c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c);
+            if (digit == std::string_view::npos)
+                throw UserError{ExitCode::invalid, fmt::format("{}:{}", file_, number_),
+                                "\\u must be followed by four hexadecimal digits",
+                                "for example, \\u00e9"};
+            code = code * 16 + static_cast<std::uint32_t>(digit);
+        }
+        return code;
+    }
+    std::string plain(std::string const& text) const
+    {
+        std::string result;
+        for (std::size_t i = 0; i < text.size(); ++i) {
+            if (text[i] != '\\') {
+                put_utf8(result, static_cast<unsigned char>(text[i]));
+                continue;
+            }
+            if (++i == text.size())
+                break;
+            if (text[i] == 'u') {
+                std::uint32_t code = code_at(text, i + 1);
+                i += 4;
+                bool const high = code >= 0xd800 && code < 0xdc00;
+                if (high && text.compare(i + 1, 2, "\\u") == 0 &&
+                    is_low_surrogate(code_at(text, i + 3))) {
+                    code = 0x10000 + ((code - 0xd800) << 10) + (code_at(text, i + 3) - 0xdc00);
+                    i += 6;
+                }
+                // Half a pair stands for nothing.
+                put_utf8(result, code >= 0xd800 && code < 0xe000 ? 0xfffd : code);
+                continue;
+            }
+            std::size_t const known = std::string_view("tnrf").find(text[i]);
+            put_utf8(result, static_cast<unsigned char>(known == std::string_view::npos
+                                                            ? text[i]
+                                                            : std::string_view("\t\n\r\f")[known]));
+        }
+        return result;
+    }
+
+    std::string_view left_;
+    std::string const& file_;
+    int number_{0};
+};
+
+}  // namespace
+
+std::vector<std::pair<std::string, std::string>> read_java_properties(std::string_view bytes,
+                                                                      std::string const& file)
+{
+    return PropertiesReader(bytes, file).read();
+}
+
+}  // namespace odradek::cli

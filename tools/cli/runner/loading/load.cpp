@@ -1,0 +1,146 @@
+#include "tools/cli/runner/loading/load.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <cstring>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/folders/folder_mark.h"
+#include "tools/cli/runner/loading/gallery.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// "scenarios/chaos/../base.json" as "scenarios/base.json".
+std::string without_dots(std::string const& path)
+{
+    std::vector<std::string> parts;
+    for (std::size_t begin = 0; begin <= path.size();) {
+        std::size_t const end = std::min(path.find('/', begin), path.size());
+        std::string part = path.substr(begin, end - begin);
+        if (part == ".." && !parts.empty())
+            parts.pop_back();
+        else if (part != ".")
+            parts.push_back(std::move(part));
+        begin = end + 1;
+    }
+    std::string text;
+    for (std::string const& part : parts)
+        text += (text.empty() ? "" : "/") + part;
+    return text;
+}
+
+}  // namespace
+
+ScenarioText find_scenario(std::string const& file)
+{
+    if (file == "-")
+        return {"<stdin>", read_stdin()};
+    if (is_of_saved_run(file + "/scenario.json"))
+        throw UserError{ExitCode::io, file, "is a run folder, not a scenario file",
+                        fmt::format("use `odradek replay {}` to repeat the run", shell_word(file))};
+    try {
+        return {file, read_file(file)};
+    } catch (UserError const& error) {
+        GalleryScenario const* const found = find_in_gallery(file);
+        if (found != nullptr)
+            return {path_of(*found), std::string{found->text}};
+        throw;
+    }
+}
+
+kafka::ReadResult read_text(ScenarioText const& scenario, kafka::ReadOptions options)
+{
+    options.read_file = [](std::string const& path) -> std::optional<std::string> {
+        try {
+            return read_file(path);
+        } catch (UserError const&) {
+            // The reader says so at the place that names the file.
+            GalleryScenario const* const found = find_in_gallery(without_dots(path));
+            return found == nullptr ? std::nullopt : std::optional{std::string{found->text}};
+        }
+    };
+    return kafka::read_scenario(scenario.text, scenario.name, options);
+}
+
+static bool needs_external_clients(kafka::ReadResult const& read)
+{
+    return std::any_of(read.variants.begin(), read.variants.end(),
+                       [](kafka::Scenario const& one) { return one.has_external_workload(); });
+}
+
+static bool needs_programs(kafka::ReadResult const& read)
+{
+    return !read.variants.empty() && read.variants.front().has_program_workload();
+}
+
+kafka::ReadResult refuse_external_workloads(kafka::ReadResult read, std::string const& file)
+{
+    if (!needs_external_clients(read))
+        return read;
+    bool const has_programs = needs_programs(read);
+    read.variants.clear();
+    read.diagnostics = {
+        {.file = file,
+         .pointer = "/workloads",
+         .message = has_programs ? "this command does not start programs"
+                                 : "an external workload needs real clients",
+         .suggestion = has_programs
+                           ? fmt::format("use `odradek test {} -- COMMAND`", shell_word(file))
+                           : fmt::format("use `odradek serve {}`", shell_word(file))}};
+    return read;
+}
+
+static kafka::ReadOptions load_options(std::string const& file, ScenarioArguments const& arguments)
+{
+    kafka::ReadOptions options;
+    options.of_saved_run = is_of_saved_run(file);
+    options.set = arguments.set;
+    options.exhibit = arguments.exhibit;
+    options.with_fix = arguments.with_fix;
+    options.lenient_config = arguments.lenient_config || options.of_saved_run;
+    options.with_programs = arguments.with_programs;
+    if (!arguments.instances.empty())
+        options.instances = read_count("--instances", arguments.instances);
+    return options;
+}
+
+kafka::ReadResult load(std::string const& file, ScenarioArguments const& arguments)
+{
+    kafka::ReadOptions const options = load_options(file, arguments);
+    kafka::ReadResult read = read_text(find_scenario(file), options);
+    if (options.of_saved_run || options.with_programs)
+        return read;
+    return refuse_external_workloads(std::move(read), file);
+}
+
+kafka::ReadResult load_for_validation(std::string const& file, ScenarioArguments const& arguments)
+{
+    ScenarioText const text = find_scenario(file);
+    kafka::ReadOptions options = load_options(file, arguments);
+    kafka::ReadResult read = read_text(text, options);
+    options.served = needs_external_clients(read) && !needs_programs(read);
+    return options.served ? read_text(text, options) : std::move(read);
+}
+
+void tell_version(std::string const& file, kafka::ReadResult const& read,
+                  ScenarioArguments const& arguments)
+{
+    if (!read.names_kafka && !arguments.quiet)
+        fmt::print(stderr,
+                   "odradek: {} does not set \"run\": {{ \"kafka\": ... }}, so Kafka {} is "
+                   "simulated; the latest version is \"{}\"\n",
+                   sim::one_line(file), to_string(kafka::default_version),
+                   to_string(kafka::simulated_versions().back()));
+}
+
+}  // namespace odradek::cli

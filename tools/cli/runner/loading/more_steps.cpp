@@ -1,0 +1,126 @@
+#include "tools/cli/runner/loading/more_steps.h"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "model/scenario/reader.h"
+#include "model/scenario/units.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/host/whole_file.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+constexpr char const* such_as = R"(such as {"do":"crash","target":"leader:orders-0"})";
+
+std::vector<Json> steps_of(std::string const& given, std::string_view option)
+{
+    std::size_t const first = given.find_first_not_of(" \t\n");
+    bool const is_json = first != std::string::npos && (given[first] == '{' || given[first] == '[');
+    std::string const name = is_json ? std::string{option} : given;
+    Json json;
+    try {
+        json = Json::parse(is_json ? given : read_file(given), nullptr, true, true);
+    } catch (Json::parse_error const& error) {
+        throw UserError{ExitCode::invalid, name, fmt::format("invalid JSON at byte {}", error.byte),
+                        such_as};
+    }
+    if (json.is_object() && json.contains("timeline"))
+        json = Json(json["timeline"]);
+    if (!json.is_array())
+        json = Json::array({json});
+    if (json.empty())
+        throw UserError{ExitCode::invalid, name, "has no steps", such_as};
+    return {json.begin(), json.end()};
+}
+
+bool has_trigger(Json const& step)
+{
+    constexpr std::array<char const*, 4> triggers{"at", "every", "when", "after"};
+    return !step.is_object() || std::any_of(triggers.begin(), triggers.end(),
+                                            [&](char const* name) { return step.contains(name); });
+}
+
+// The scenario with something put into it. Complaints name the place behind `prefix`.
+std::shared_ptr<kafka::Scenario const> read_with(kafka::Scenario const& scenario,
+                                                 std::vector<std::string> set,
+                                                 std::string_view prefix, std::string_view option,
+                                                 std::vector<std::string>* warnings = nullptr)
+{
+    kafka::ReadOptions options;
+    options.lenient_config = true;
+    options.set = std::move(set);
+    kafka::ReadResult read =
+        kafka::read_scenario(kafka::resolved_json(scenario), scenario.name, options);
+    std::string problems;
+    for (kafka::Diagnostic const& wrong : read.diagnostics) {
+        if (wrong.severity != kafka::Severity::error) {
+            if (warnings != nullptr && wrong.file != scenario.name)
+                warnings->push_back(wrong.message +
+                                    (wrong.suggestion.empty() ? "" : "; " + wrong.suggestion));
+            continue;
+        }
+        std::string const where =
+            wrong.pointer.starts_with(prefix) ? wrong.pointer.substr(prefix.size()) : "";
+        problems += fmt::format("{}{}{}{}{}{}", problems.empty() ? "" : "\n  ", where,
+                                where.empty() ? "" : ": ", wrong.message,
+                                wrong.suggestion.empty() ? "" : "; ", wrong.suggestion);
+    }
+    if (!problems.empty())
+        throw UserError{ExitCode::invalid, std::string{option}, problems};
+    return std::make_shared<kafka::Scenario const>(std::move(read.variants.front()));
+}
+
+}  // namespace
+
+std::vector<std::string> step_settings(std::string const& given, std::size_t number,
+                                       sim::Instant now, std::string_view option)
+{
+    std::vector<std::string> set;
+    for (Json& step : steps_of(given, option)) {
+        if (!has_trigger(step))
+            step["at"] = kafka::duration_text(now - sim::Instant{});
+        set.push_back(fmt::format("/timeline/{}={}", number++, step.dump()));
+    }
+    return set;
+}
+
+std::shared_ptr<kafka::Scenario const> with_more_steps(kafka::Scenario const& scenario,
+                                                       std::string const& given, sim::Instant now,
+                                                       std::string_view option,
+                                                       std::vector<std::string>* warnings)
+{
+    if (now >= sim::Instant{} + scenario.run.duration)
+        throw UserError{ExitCode::invalid, std::string{option},
+                        fmt::format("steps cannot be added after the run's duration of {}",
+                                    sim::to_string(scenario.run.duration)),
+                        "choose an earlier time"};
+    std::size_t const number = scenario.timeline.size();
+    std::string const first = fmt::format("/timeline/{}", number);
+    return read_with(scenario, step_settings(given, number, now, option), first, option, warnings);
+}
+
+std::shared_ptr<kafka::Condition const>
+read_condition(kafka::Scenario const& scenario, std::string const& given, std::string_view option)
+{
+    Json sometimes{{"name", "asked for"}, {"when", {{"event", given}}}};
+    if (given.starts_with('{')) {
+        sometimes["when"] = Json::parse(given, nullptr, false);
+        if (sometimes["when"].is_discarded())
+            throw UserError{ExitCode::invalid, std::string{option}, "invalid JSON",
+                            R"(such as {"event":"LeaderElected"})"};
+    }
+    std::string const place = fmt::format("/expect/sometimes/{}", scenario.expect.sometimes.size());
+    std::string const typed = place + (given.starts_with('{') ? "/when" : "/when/event");
+    auto const read = read_with(scenario, {place + "=" + sometimes.dump()}, typed, option);
+    return {read, &read->expect.sometimes.back().when};
+}
+
+}  // namespace odradek::cli

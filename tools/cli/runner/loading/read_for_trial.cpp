@@ -1,0 +1,38 @@
+#include "tools/cli/runner/loading/read_for_trial.h"
+
+#include <cstdio>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/output/error_text.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/results/result_json.h"
+
+namespace odradek::cli {
+
+std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
+                                              ScenarioArguments const& arguments,
+                                              std::vector<std::string> const& sets, Told told)
+{
+    kafka::ReadOptions options;
+    options.set = arguments.set;
+    options.set.insert(options.set.end(), sets.begin(), sets.end());
+    options.lenient_config = arguments.lenient_config;
+    kafka::ReadResult read = refuse_external_workloads(read_text(text, options), text.name);
+    bool const refuses = read.has_errors() && told != Told::nothing;
+    bool const warns = told == Told::warnings_too && !arguments.quiet;
+    if (refuses && arguments.format == "json")
+        fmt::print("{}", errors_json(read.diagnostics, ExitCode::invalid));
+    else if (refuses || warns)
+        fmt::print(stderr, "{}",
+                   paint_diagnostics(kafka::render(read.diagnostics),
+                                     Paint{shows_color(arguments.color, stderr)}));
+    if (read.has_errors())
+        return {};
+    if (warns && sets.empty())
+        tell_version(arguments.files.front(), read, arguments);
+    return std::move(read.variants.front());
+}
+
+}  // namespace odradek::cli

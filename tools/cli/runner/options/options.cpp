@@ -1,0 +1,86 @@
+#include "tools/cli/runner/options/options.h"
+
+#include <CLI/CLI.hpp>
+
+namespace odradek::cli {
+
+void Options::value(std::string const& names, std::string& value, std::string const& type,
+                    std::string const& doc)
+{
+    verb_.add_option(names, value, doc)->type_name(type);
+}
+
+void Options::value(std::string const& names, std::vector<std::string>& values,
+                    std::string const& type, std::string const& doc)
+{
+    CLI::Option* option = verb_.add_option(names, values, doc)->type_name(type);
+    if (!option->get_positional())
+        option->expected(1)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+}
+
+void Options::json_value(std::string const& names, std::vector<std::string>& values,
+                         std::string const& type, std::string const& doc)
+{
+    value(names, values, type, doc);
+    verb_.get_option(names)->allow_extra_args(false);  // An array is JSON, no list of CLI11's.
+}
+
+void Options::optional_value(std::string const& names, std::vector<std::string>& value,
+                             std::string const& type, std::string const& doc)
+{
+    verb_.add_option(names, value, doc)->type_name(type)->expected(0, 1);
+}
+
+void Options::several(std::string const& names, std::vector<std::string>& values,
+                      std::string const& type, std::string const& doc)
+{
+    verb_.add_option(names, values, doc)->type_name(type)->expected(1, 1000);
+}
+
+void Options::flag(std::string const& names, bool& value, std::string const& doc)
+{
+    verb_.add_flag(names, value, doc)->disable_flag_override();
+}
+
+void Options::format(OutputArguments& a, std::string const& forms)
+{
+    value("--format", a.format, forms, "Set the output format (default: text).");
+}
+
+void Options::quiet(OutputArguments& a, std::string const& what)
+{
+    flag("-q,--quiet", a.quiet, "Do not print " + what + " on stderr.");
+}
+
+void Options::color(OutputArguments& a)
+{
+    value("--color", a.color, "auto|always|never",
+          "Control colored output. The default, auto, uses color on a terminal and respects "
+          "NO_COLOR and CLICOLOR_FORCE.");
+}
+
+void Options::exit_code_style(OutputArguments& a)
+{
+    value("--exit-code-style", a.exit_code_style, "plain|meson|bisect",
+          "Use the exit codes that `meson test` or `git bisect run` expects (default: plain).");
+}
+
+void Options::variant(ScenarioArguments& a)
+{
+    value("--variant", a.variant, "N|NAME",
+          "Select a variant of the scenario's sweep by name or zero-based index.");
+}
+
+void Options::set(ScenarioArguments& a)
+{
+    value("--set", a.set, "/POINTER=VALUE",
+          "Override a scenario field, as in --set /run/duration=10s. May be repeated.");
+}
+
+void Options::lenient_config(ScenarioArguments& a)
+{
+    flag("--lenient-config", a.lenient_config,
+         "Warn about Kafka configuration keys that are not simulated, instead of rejecting them.");
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,37 @@
+// A command of the command line. The file that implements it provides its options and its function;
+// tools/cli/app/verbs.cpp adds its name, summary and component.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <utility>
+
+#include "tools/cli/app/components/component.h"
+#include "tools/cli/host/exit_code.h"
+#include "tools/cli/runner/options/options.h"
+
+namespace odradek::cli {
+
+struct Verb {
+    // What was typed, to be done.
+    using Deed = std::function<ExitCode()>;
+
+    template <class Arguments>
+    Verb(void (*options)(Options&, Arguments&), ExitCode (*perform)(Arguments const&))
+        : declare([options, perform](Options& behind) -> Deed {
+              auto const typed = std::make_shared<Arguments>();
+              options(behind, *typed);
+              return [perform, typed] { return perform(*typed); };
+          })
+    {
+    }
+
+    explicit Verb(std::function<Deed(Options&)> options) : declare(std::move(options)) {}
+
+    char const* name{""};
+    char const* doc{""};
+    Component component{Component::base};
+    std::function<Deed(Options&)> declare;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,111 @@
+#include "tools/cli/runner/results/cause_counts.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "tools/cli/output/counted.h"
+#include "tools/cli/runner/campaign/guided/search_details.h"
+#include "tools/cli/runner/results/failure_kinds.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli {
+
+namespace {
+
+std::vector<CauseCount> causes_in_run(RunRecord const& run)
+{
+    std::vector<CauseCount> counts;
+    auto const add = [&](std::optional<kafka::explain::Cause> const& cause,
+                         std::string const& failure) {
+        add_cause_counts(counts, {{cause, cause && cause->allowed, {failure}, 1, run.seed}});
+    };
+    for (kafka::explain::Attribution const& found : run.causes.value_or(Attributions{})) {
+        // A notice does not fail a run.
+        bool const fails = found.violation ? !run.result.expected[*found.violation]
+                                           : std::ranges::count(run.result.notices, found.invariant,
+                                                                &kafka::Notice::name) == 0;
+        for (kafka::explain::Cause const& cause : found.causes())
+            if (cause.allowed || fails)
+                add(cause, found.invariant);
+    }
+    for (FailureKind const& kind : failure_kinds_by_cause(run))
+        if (kind.cause->empty())
+            add(std::nullopt, kind.name);
+    for (CauseCount& each : counts)
+        each.runs = 1;
+    return counts;
+}
+
+}  // namespace
+
+void add_cause_counts(std::vector<CauseCount>& totals, std::vector<CauseCount> const& more)
+{
+    for (CauseCount const& each : more) {
+        auto const total = std::ranges::find_if(totals, [&](CauseCount const& known) {
+            return known.name() == each.name() && known.accepted == each.accepted &&
+                   known.cause.has_value() == each.cause.has_value();
+        });
+        if (total == totals.end()) {
+            totals.push_back(each);
+            continue;
+        }
+        total->runs += each.runs;
+        for (std::string const& failure : each.failures)
+            if (std::ranges::count(total->failures, failure) == 0)
+                total->failures.push_back(failure);
+    }
+}
+
+std::vector<CauseCount> count_causes(std::vector<RunRecord const*> const& runs)
+{
+    std::vector<CauseCount> totals;
+    for (RunRecord const* run : runs)
+        add_cause_counts(totals, run->search && !run->search->causes.empty() ? run->search->causes
+                                                                             : causes_in_run(*run));
+    return totals;
+}
+
+std::vector<std::string> accepted_cause_lines(std::vector<RunRecord const*> const& runs)
+{
+    std::vector<std::string> lines;
+    for (CauseCount const& each : count_causes(runs))
+        if (each.accepted)
+            lines.push_back(fmt::format("accepted in {}: {}", counted(each.runs, "run"),
+                                        each.cause->kind == kafka::explain::Cause::Kind::known_bug
+                                            ? "known Kafka bug " + each.name()
+                                            : cause_title(*each.cause)));
+    return lines;
+}
+
+nlohmann::ordered_json cause_counts_json(std::vector<CauseCount> const& counts)
+{
+    auto json = nlohmann::ordered_json::array();
+    for (CauseCount const& each : counts)
+        json.push_back({{"cause", each.cause ? cause_json(*each.cause) : nlohmann::ordered_json()},
+                        {"accepted", each.accepted},
+                        {"failures", each.failures},
+                        {"runs", each.runs},
+                        {"firstSeed", std::to_string(each.first_seed)}});
+    return json;
+}
+
+std::vector<CauseCount> read_cause_counts(nlohmann::ordered_json const& json)
+{
+    std::vector<CauseCount> counts;
+    for (auto const& each : json) {
+        CauseCount& count = counts.emplace_back();
+        if (!each.at("cause").is_null())
+            count.cause = read_cause(each.at("cause")).cause;
+        count.accepted = count.cause && count.cause->allowed;
+        count.failures = each.at("failures").get<std::vector<std::string>>();
+        count.runs = each.at("runs");
+        count.first_seed = std::stoull(each.at("firstSeed").get<std::string>());
+        if (count.failures.empty())
+            throw std::runtime_error("a cause has no failures");
+    }
+    return counts;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,276 @@
+#include "tools/cli/runner/results/headline.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "tools/cli/output/counted.h"
+#include "tools/cli/runner/results/client_sum.h"
+#include "tools/cli/runner/results/record_numbers.h"
+
+namespace odradek::report {
+
+namespace {
+
+// Two or three digits are enough: "8.2 s", "430 ms".
+std::string about(sim::Duration duration)
+{
+    std::int64_t unit = 1'000;
+    while (duration.ns / unit >= 1000)
+        unit *= 10;
+    // A tenth of a second, not a hundredth.
+    if (duration.ns >= 1'000'000'000)
+        unit = std::max<std::int64_t>(unit, 100'000'000);
+    return sim::to_string(sim::Duration{(duration.ns + unit / 2) / unit * unit});
+}
+
+// What users of a cluster lose when a law of theirs is broken, the worst first.
+struct Harm {
+    std::string_view law;
+    std::string_view of_one;   // "1 acknowledged record is lost"; empty: no count is shown.
+    std::string_view of_many;  // "190 acknowledged records are lost"
+};
+constexpr Harm harms[] = {
+    {"lost-write", "acknowledged record is lost", "acknowledged records are lost"},
+    {"unseen", "acknowledged record cannot be read", "acknowledged records cannot be read"},
+    {"program-failed", "", "A program failed."},
+    {"output-missing", "input has no output", "inputs have no output"},
+    {"output-duplicated", "output is duplicated", "outputs are duplicated"},
+    {"output-reordered", "output is out of order", "outputs are out of order"},
+    {"output-without-input", "output has no input", "outputs have no input"},
+    {"commit-past-unfetched", "record was committed without being fetched",
+     "records were committed without being fetched"},
+    {"request-storm", "", "A program repeats a request rapidly, without progress."},
+    {"group-stuck", "", "A consumer group is stuck."},
+    {"check-failed", "", "The check command failed."},
+    {"lost-processing", "record was committed without being processed first",
+     "records were committed without being processed first"},
+    {"share-record-skipped", "record was skipped by a share group",
+     "records were skipped by a share group"},
+    {"share-group-drains", "", "A share group is stalled."},
+    {"share-dead-letter-written", "dead letter was dropped", "dead letters were dropped"},
+    {"G1a", "record of an aborted transaction was read",
+     "records of aborted transactions were read"},
+    {"precommitted-read", "record was read before its transaction started to commit",
+     "records were read before their transactions started to commit"},
+    {"phantom-read", "record was read that no producer sent",
+     "records were read that no producer sent"},
+    {"txn-atomic", "record is visible without the rest of its transaction",
+     "records are visible without the rest of their transactions"},
+    {"duplicate", "record is duplicated in the log", "records are duplicated in the log"},
+    {"double-processing", "record was processed twice", "records were processed twice"},
+    {"poll-skip", "record was skipped by a consumer", "records were skipped by consumers"},
+    {"inconsistent-offsets", "offset has contained different records",
+     "offsets have contained different records"},
+    {"nonmonotonic-send", "record is stored out of order", "records are stored out of order"},
+};
+
+std::string sentence(std::string text)
+{
+    if (!text.empty())
+        text.front() = static_cast<char>(
+            text.front() >= 'a' && text.front() <= 'z' ? text.front() - 'a' + 'A' : text.front());
+    return text.ends_with('.') ? text : text + ".";
+}
+
+// From the account, so it does not depend on the invariants that the scenario checks.
+std::string loss_of(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
+{
+    if (!result.records || result.records->lost + result.records->unreadable == 0)
+        return {};
+    auto const records_are = [](std::uint64_t count) {
+        return cli::counted(count, "acknowledged record") + (count == 1 ? " is" : " are");
+    };
+    std::string text;
+    if (result.records->lost != 0)
+        text = records_are(result.records->lost) + " lost.";
+    if (result.records->unreadable != 0)
+        text += (text.empty() ? "" : " ") + records_are(result.records->unreadable) +
+                " in a log but cannot be read.";
+    bool const reported = std::any_of(complaints.begin(), complaints.end(), [](auto const& one) {
+        return one.name == "lost-write" || one.name == "unseen";
+    });
+    return reported ? text : text + " The scenario's invariants do not cover this.";
+}
+
+std::string harm_done(kafka::RunResult const& result, std::vector<cli::Complaint> const& complaints)
+{
+    // Some of the records that were committed too early are still processed afterwards.
+    std::uint64_t unprocessed = 0;
+    for (kafka::GroupResult const& group : result.groups)
+        unprocessed += group.delivery.lost;
+    for (Harm const& harm : harms) {
+        std::uint64_t count = 0;
+        for (cli::Complaint const& complaint : complaints)
+            count += complaint.name == harm.law ? complaint.count : 0;
+        if (count != 0 && harm.law == "lost-processing" && unprocessed != 0)
+            return fmt::format("{} {} committed and never processed.",
+                               cli::counted(unprocessed, "record"),
+                               unprocessed == 1 ? "was" : "were");
+        if (count != 0 && harm.of_one.empty())
+            return std::string{harm.of_many};
+        if (count != 0)
+            return fmt::format("{} {}.", count, count == 1 ? harm.of_one : harm.of_many);
+    }
+    return {};
+}
+
+// What does not hold, if nobody has lost anything by it.
+std::string broken_promise(cli::RunRecord const& record, cli::Complaint const& complaint)
+{
+    if (complaint.asked_for)
+        return fmt::format("An expectation is not met: {}.", complaint.name);
+    for (sim::Property const& property : record.result.properties)
+        if (property.name == complaint.name)
+            return fmt::format("An invariant is violated: {}.", property.law);
+    return sentence(complaint.what);
+}
+
+// Who waited longest to write, if anybody did.
+std::string longest_outage(cli::RunRecord const& record)
+{
+    constexpr sim::Duration noticed{1'000'000'000};
+    constexpr sim::Duration millisecond{1'000'000};
+    auto const& partitions = record.result.availability.partitions;
+    auto const longest =
+        std::max_element(partitions.begin(), partitions.end(), [](auto const& a, auto const& b) {
+            return a.outages.unwritable.longest < b.outages.unwritable.longest;
+        });
+    if (longest == partitions.end() || longest->outages.unwritable.longest == sim::Duration{})
+        return {};
+    sim::Duration const time = longest->outages.unwritable.longest;
+    return time < noticed
+               ? fmt::format("every partition accepted writes again within {}",
+                             about(std::max(time, millisecond)))
+               : fmt::format("{} was unavailable for writes for {}", longest->name, about(time));
+}
+
+// No law is broken by it: they were set up so.
+std::string lost_by_readers(kafka::RunResult const& result)
+{
+    for (kafka::GroupResult const& group : result.groups)
+        if (group.delivery.lost != 0)
+            return fmt::format("Group {} failed to process {}; Kafka itself lost none.", group.name,
+                               cli::counted(group.delivery.lost, "record"));
+    for (kafka::ReceiptResult const& receipt : result.receipts)
+        if (auto const deleted = receipt.missed.find(kafka::ReceiptResult::Why::deleted);
+            deleted != receipt.missed.end())
+            return fmt::format(
+                "{} deleted before {}{} could read {}.",
+                deleted->second == 1 ? "1 record was"
+                                     : fmt::format("{} records were", deleted->second),
+                receipt.group ? "group " : "", receipt.name, deleted->second == 1 ? "it" : "them");
+    return {};
+}
+
+// Timeouts, backoffs, quotas and queues make a producer wait longer than any outage lasts.
+std::string longer_wait(kafka::RunResult const& result)
+{
+    constexpr sim::Duration margin{2'000'000'000};
+    auto const slowest = std::max_element(
+        result.clients.begin(), result.clients.end(),
+        [](auto const& a, auto const& b) { return a.latency_max_us < b.latency_max_us; });
+    if (slowest == result.clients.end())
+        return {};
+    sim::Duration const wait{slowest->latency_max_us * 1000};
+    return wait < result.availability.outages.unwritable.longest + margin
+               ? std::string{}
+               : fmt::format("the slowest write of {} took {}", slowest->workload, about(wait));
+}
+
+std::string how_it_went(cli::RunRecord const& record)
+{
+    for (kafka::Notice const& notice : record.result.notices)
+        if (notice.name == "programs-not-tested")
+            return "The programs were not tested.";
+    if (std::string lost = lost_by_readers(record.result); !lost.empty())
+        return lost;
+    if (!record.result.records)
+        return "Records were not checked for loss.";
+    std::string text = record.result.external && record.result.external->programs_finished
+                           ? "The programs violated no checked invariant, and Kafka lost no records"
+                           : "No records were lost";
+    for (kafka::Notice const& notice : record.result.notices)
+        if (notice.name == "recording-incomplete")
+            text += " in the recorded part of the run";
+    for (std::string const& more : {longest_outage(record), longer_wait(record.result)})
+        text += more.empty() ? "" : "; " + more;
+    return text + ".";
+}
+
+}  // namespace
+
+void sort_by_harm(std::vector<cli::Complaint>& complaints)
+{
+    auto const rank = [](cli::Complaint const& complaint) {
+        return std::find_if(std::begin(harms), std::end(harms),
+                            [&](Harm const& harm) { return harm.law == complaint.name; });
+    };
+    std::stable_sort(
+        complaints.begin(), complaints.end(),
+        [&](cli::Complaint const& a, cli::Complaint const& b) { return rank(a) < rank(b); });
+}
+
+std::vector<std::string> summary_of(cli::RunRecord const& record,
+                                    std::vector<cli::Complaint> const& complaints)
+{
+    kafka::RunResult const& result = record.result;
+    std::vector<std::string> lines;
+    std::string const harm = harm_done(result, complaints);
+    if (std::string const loss = loss_of(result, complaints); !loss.empty())
+        lines.push_back(loss);
+    else if (!harm.empty())
+        lines.push_back(harm);
+    else if (!complaints.empty())
+        lines.push_back(broken_promise(record, complaints.front()));
+    else if (!record.error.empty())
+        lines.push_back(sentence(record.error.substr(0, record.error.find('\n'))));
+    else if (!result.inconclusive_because.empty())
+        lines.push_back(sentence(result.inconclusive_because));
+    else
+        lines.push_back(how_it_went(record));
+    for (kafka::Notice const& notice : result.notices)
+        lines.push_back(sentence(notice.what));
+    if (result.records && result.records->sent() != 0)
+        lines.push_back("Records: " + cli::account_text(*result.records) + ".");
+    cli::ClientSum sum;
+    for (kafka::ClientResult const& client : result.clients)
+        sum.add(client);
+    std::uint64_t const failed = sum.failed + sum.unknown;
+    if (sum.acknowledged != 0)
+        lines.push_back(fmt::format(
+            "{} written, the slowest in {}{}; {} read.", cli::counted(sum.acknowledged, "record"),
+            about(sim::Duration{sum.max_us * 1000}),
+            failed == 0 ? "" : fmt::format("; {} not acknowledged", failed), sum.consumed));
+    if (result.elections != 0 && result.unclean_elections == result.elections)
+        lines.push_back(cli::counted(result.elections, "unclean leader election") + ".");
+    else if (result.elections != 0)
+        lines.push_back(
+            fmt::format("{}{}.", cli::counted(result.elections, "leader election"),
+                        result.unclean_elections == 0
+                            ? ""
+                            : fmt::format(", {} of them unclean", result.unclean_elections)));
+    for (kafka::GroupResult const& group : result.groups)
+        if (group.rebalances != 0)
+            lines.push_back(fmt::format("{} rebalanced {}; the longest rebalance took {}.",
+                                        group.name, cli::counted(group.rebalances, "time"),
+                                        about(group.longest_rebalance)));
+    return lines;
+}
+
+std::string headline_of(cli::RunRecord const& record)
+{
+    std::vector<cli::Complaint> complaints = cli::complaints_of(record);
+    bool const has_verdict = record.outcome == cli::Outcome::held ||
+                             record.outcome == cli::Outcome::expected ||
+                             record.outcome == cli::Outcome::violated;
+    if (!has_verdict)
+        return loss_of(record.result, complaints);
+    sort_by_harm(complaints);
+    return summary_of(record, complaints).front();
+}
+
+}  // namespace odradek::report

@@ -1,0 +1,147 @@
+#include "tools/cli/runner/results/modes_table.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using kafka::AvailabilityResult;
+
+std::string seconds_of(sim::Duration time)
+{
+    std::int64_t const hundredths = (time.ns + 5'000'000) / 10'000'000;
+    return fmt::format("{}.{:02} s", hundredths / 100, hundredths % 100);
+}
+
+// The first column begins at its left, the others end at their right.
+std::string in_columns(std::vector<std::vector<std::string>> const& rows)
+{
+    std::vector<std::size_t> widths(rows.front().size());
+    for (std::vector<std::string> const& row : rows)
+        for (std::size_t i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], row[i].size());
+    std::string text;
+    for (std::vector<std::string> const& row : rows) {
+        text += fmt::format("  {:<{}}", row.front(), widths.front());
+        for (std::size_t i = 1; i < row.size(); ++i)
+            text += fmt::format("  {:>{}}", row[i], widths[i]);
+        text += "\n";
+    }
+    return text;
+}
+
+// What was asked for. Topics that were made or deleted together are one thing to wait for.
+std::string heading_of(AvailabilityResult const& is, std::string const& request)
+{
+    for (std::string_view const kind : {"create topic", "delete topic"}) {
+        auto const is_such = [&](std::string const& what) { return what.starts_with(kind); };
+        if (is_such(request) &&
+            std::any_of(is.requests.begin(), is.requests.end(), [&](auto const& other) {
+                return is_such(other.what) && other.what != request;
+            }))
+            return fmt::format("{}s", kind);
+    }
+    return sim::one_line(request);
+}
+
+// Of several seeds the longest.
+std::string longest(std::vector<RunRecord const*> const& runs, std::string const& heading)
+{
+    sim::Duration most{};
+    bool is_done = false;
+    for (RunRecord const* run : runs)
+        for (AvailabilityResult::Request const& one : run->result.availability.requests)
+            if (heading_of(run->result.availability, one.what) == heading) {
+                most = std::max(most, one.took);
+                is_done = true;
+            }
+    return is_done ? seconds_of(most) : "-";
+}
+
+// From send() to acknowledgement, of all producers.
+struct Sends {
+    std::int64_t records{0};
+    std::int64_t all_us{0};
+    std::int64_t longest_us{0};
+
+    void add(RunRecord const& run)
+    {
+        for (kafka::ClientResult const& client : run.result.clients) {
+            auto const acknowledged = static_cast<std::int64_t>(client.records_acknowledged);
+            records += acknowledged;
+            all_us += acknowledged * client.latency_avg_us;
+            longest_us = std::max(longest_us, client.latency_max_us);
+        }
+    }
+    std::string mean() const
+    {
+        return records == 0 ? "-" : seconds_of(sim::Duration{all_us / records * 1000});
+    }
+    std::string longest() const
+    {
+        return records == 0 ? "-" : seconds_of(sim::Duration{longest_us * 1000});
+    }
+};
+
+}  // namespace
+
+std::string modes_table(Report const& report)
+{
+    std::vector<Variant> const& variants = report.sweep->variants;
+    bool const has_both =
+        std::any_of(variants.begin(), variants.end(), [&](Variant const& variant) {
+            return variant.scenario->cluster.controllers.mode !=
+                   variants.front().scenario->cluster.controllers.mode;
+        });
+    if (!has_both)
+        return {};
+    std::vector<std::string> requests;
+    bool any_sends = false;
+    for (RunRecord const& run : report.runs) {
+        for (AvailabilityResult::Request const& one : run.result.availability.requests)
+            if (std::string const heading = heading_of(run.result.availability, one.what);
+                std::find(requests.begin(), requests.end(), heading) == requests.end())
+                requests.push_back(heading);
+        any_sends = any_sends || std::any_of(run.result.clients.begin(), run.result.clients.end(),
+                                             [](auto const& client) { return client.producer; });
+    }
+    std::vector<std::vector<std::string>> rows{{"", "no controller", "no leader"}};
+    rows.front().insert(rows.front().end(), requests.begin(), requests.end());
+    if (any_sends)
+        rows.front().insert(rows.front().end(), {"avg latency", "max latency"});
+    rows.front().emplace_back("messages");
+    for (std::size_t v = 0; v < variants.size(); ++v) {
+        std::vector<RunRecord const*> const runs = report.of_variant(v);
+        if (runs.empty())
+            continue;
+        sim::Duration without_controller{};
+        sim::Duration without_leader{};
+        std::uint64_t messages = 0;
+        Sends sends;
+        for (RunRecord const* run : runs) {
+            AvailabilityResult const& is = run->result.availability;
+            without_controller = std::max(without_controller, is.without_controller);
+            without_leader = std::max(without_leader, is.without_leader);
+            messages += run->result.messages;
+            sends.add(*run);
+        }
+        std::vector<std::string>& row = rows.emplace_back(std::vector<std::string>{
+            variant_text(variants[v]), seconds_of(without_controller), seconds_of(without_leader)});
+        for (std::string const& request : requests)
+            row.push_back(longest(runs, request));
+        if (any_sends)
+            row.insert(row.end(), {sends.mean(), sends.longest()});
+        row.push_back(std::to_string(messages / runs.size()));
+    }
+    return in_columns(rows) + "\n";
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,205 @@
+#include "tools/cli/runner/results/result_text.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/base/versions/version.h"
+#include "sim/time.h"
+#include "sim/trace/one_line.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/runner/results/cause_counts.h"
+#include "tools/cli/runner/results/group_numbers.h"
+#include "tools/cli/runner/results/headline.h"
+#include "tools/cli/runner/results/machines_table.h"
+#include "tools/cli/runner/results/modes_table.h"
+#include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/result_numbers.h"
+#include "tools/cli/runner/results/section_output.h"
+#include "tools/cli/runner/results/variants_table.h"
+#include "tools/cli/runner/results/violation_causes.h"
+#include "tools/cli/runner/results/words.h"
+
+namespace odradek::cli {
+
+namespace {
+
+std::string variant_line(Report const& report, std::size_t v, std::size_t width, Paint const& paint)
+{
+    Variant const& variant = report.sweep->variants[v];
+    std::vector<RunRecord const*> const runs = report.of_variant(v);
+    std::string line = "  ";
+    if (width != 0)
+        line += fmt::format("{:<{}}  ", variant_text(variant), width);
+    if (variant.seeds == 1 && runs.size() == 1) {
+        std::string const more = remark(*runs.front());
+        return line + word(*runs.front(), paint) + (more.empty() ? "" : "  " + more) + "\n";
+    }
+    return line + outcomes_text(runs, variant.seeds, paint) + "\n";
+}
+
+// What users of the cluster lost or waited for: before all details.
+std::string headline(RunRecord const& run)
+{
+    std::string const text = report::headline_of(run);
+    return text.empty() ? text : paragraph("  ", 2, sim::one_line(text));
+}
+
+std::string every_seed(Report const& report, Paint const& paint)
+{
+    std::string text;
+    for (RunRecord const& run : report.runs) {
+        std::string const name = variant_text(report.sweep->variants[run.variant]);
+        std::string const more = remark(run);
+        text += fmt::format("  {}{}seed {}  {}  digest {}{}\n", name, name.empty() ? "" : ", ",
+                            run.seed, word(run, paint), run.result.digest,
+                            more.empty() ? "" : "  " + more);
+    }
+    return text + "\n";
+}
+
+std::string explanations(Report const& report, bool verbose, Paint const& paint)
+{
+    std::string text;
+    std::size_t told = 0;
+    std::size_t untold = 0;
+    std::vector<bool> told_expected(report.sweep->variants.size(), false);
+    for (RunRecord const& run : report.runs) {
+        if (run.outcome == Outcome::held && run.divergence.empty())
+            continue;
+        bool const failed = has_failed(run);
+        // What is expected is told once for each variant, as it is the lesson of the scenario.
+        if (!verbose && (failed ? told >= failures_in_full : told_expected[run.variant])) {
+            untold += failed;
+            continue;
+        }
+        if (failed)
+            ++told;
+        else
+            told_expected[run.variant] = true;
+        Variant const& variant = report.sweep->variants[run.variant];
+        std::string whose = variant_text(variant);
+        if (variant.seeds > 1)
+            whose += fmt::format("{}seed {}", whose.empty() ? "" : ", ", run.seed);
+        text += explanation(run, whose.empty() ? whose : whose + ": ", paint);
+    }
+    if (untold != 0)
+        text += fmt::format("  {} not shown (-v lists every run)\n\n",
+                            counted(untold, "more failed run"));
+    return text;
+}
+
+}  // namespace
+
+std::string result_header(Report const& report, Paint const& paint)
+{
+    Sweep const& sweep = *report.sweep;
+    kafka::Scenario const& scenario = *sweep.variants.front().scenario;
+    bool const is_modified =
+        std::all_of(sweep.variants.begin(), sweep.variants.end(), [](Variant const& one) {
+            return one.scenario->protocol != kafka::default_switches(one.scenario->run.kafka);
+        });
+    auto const& zookeeper = scenario.cluster.zookeeper;
+    std::string text =
+        fmt::format("{}  kafka {}  {}, {}  {}", paint.strong(scenario.name),
+                    kafka::to_string(scenario.run.kafka) + (is_modified ? " (modified)" : ""),
+                    counted(static_cast<std::uint64_t>(scenario.cluster.brokers.count), "broker"),
+                    counted(static_cast<std::uint64_t>(
+                                zookeeper ? zookeeper->count : scenario.cluster.controllers.count),
+                            zookeeper ? "ZooKeeper server" : "KRaft controller"),
+                    seeds_text(sweep.variants.front()));
+    if (sweep.variants_in_file > 1)
+        text +=
+            sweep.variants.size() == sweep.variants_in_file
+                ? fmt::format("  {} variants", sweep.variants.size())
+                : fmt::format("  {} of {} variants", sweep.variants.size(), sweep.variants_in_file);
+    sim::Duration duration = scenario.run.duration;
+    if (!report.runs.empty() && report.runs.front().result.external)
+        duration = sim::Duration{report.runs.front().result.external->duration.ms() * 1'000'000};
+    text += fmt::format("  {} + {} to settle", sim::to_string(duration),
+                        sim::to_string(scenario.run.settle));
+    return text + "\n";
+}
+
+std::string result_footer(Report const& report, Paint const& paint)
+{
+    std::string const verdict = verdict_word(report.code);
+    std::string text = report.code == ExitCode::held           ? paint.good(verdict)
+                       : report.code == ExitCode::inconclusive ? paint.warning(verdict)
+                                                               : paint.bad(verdict);
+    std::uint64_t events = 0;
+    std::int64_t virtual_ns = 0;
+    for (RunRecord const& run : report.runs) {
+        events += run.result.events;
+        virtual_ns += run.result.end.ns;
+    }
+    text += fmt::format("  {}", counted(report.runs.size(), "run"));
+    std::size_t const done = report.sweep->run_count();
+    if (report.runs.size() < done)
+        text +=
+            fmt::format(" of {} (next seed: {})", done, report.sweep->seed_of(report.runs.size()));
+    text += fmt::format("  {} violated", report.count(Outcome::violated));
+    text += fmt::format("  {} s virtual, {} events", virtual_ns / 1'000'000'000, events);
+    // A law that had nothing to judge holds, and says nothing.
+    std::vector<RunRecord const*> runs;
+    for (RunRecord const& run : report.runs)
+        runs.push_back(&run);
+    std::size_t const untested = untested_laws(runs).size();
+    if (untested != 0)
+        text += fmt::format("  {} of {} invariants did not apply", untested,
+                            report.runs.front().result.properties.size());
+    auto const twice = std::count_if(report.runs.begin(), report.runs.end(),
+                                     [](RunRecord const& run) { return run.run_twice; });
+    if (twice != 0)
+        text += fmt::format("  {} checked for determinism", twice);
+    return text + "\n";
+}
+
+void name_printed_causes(Report& report, std::optional<sim::Instant> until)
+{
+    std::size_t failures = 0;
+    for (RunRecord& run : report.runs)
+        if (has_failed(run) ? failures++ < failures_in_full : &run == report.culprit())
+            name_causes(run, {report.sweep->variants[run.variant].scenario, run.seed, until});
+}
+
+std::string report_text(Report const& report, bool verbose, Paint const& paint)
+{
+    std::string text = result_header(report, paint) + "\n";
+    if (report.sweep->variants.size() > 1)
+        text += table_text(variants_table(report));
+    std::size_t longest = 0;
+    for (Variant const& variant : report.sweep->variants)
+        longest = std::max(longest, variant_text(variant).size());
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v) {
+        text += variant_line(report, v, longest, paint);
+        for (std::string const& line : accepted_cause_lines(report.of_variant(v)))
+            text += "    " + line + "\n";
+    }
+    if (report.runs.size() == 1)
+        text += headline(report.runs.front());
+    text += "\n";
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v) {
+        std::string const& variant = report.sweep->variants[v].scenario->variant;
+        text +=
+            notices_text(report.of_variant(v), variant.empty() ? variant : variant + ": ", paint);
+    }
+    if (verbose && report.runs.size() > 1)
+        text += every_seed(report, paint);
+    text += explanations(report, verbose, paint);
+    for (Finding const& finding : report.findings)
+        text +=
+            fmt::format("  {}: {}\n\n",
+                        finding.violates ? paint.bad(finding.name) : paint.warning(finding.name),
+                        finding.detail);
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v)
+        text += numbers_text(report.of_variant(v), report.sweep->variants[v],
+                             verbose ? MetricsDetail::verbose : MetricsDetail::normal);
+    if (report.runs.size() == 1)
+        text += sections_text(report.runs.front().result.sections);
+    return text + groups_table(report) + modes_table(report) + machines_table(report) +
+           result_footer(report, paint);
+}
+
+}  // namespace odradek::cli

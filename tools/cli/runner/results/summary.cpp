@@ -1,0 +1,348 @@
+#include "tools/cli/runner/results/summary.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "tools/cli/output/counted.h"
+#include "tools/cli/output/screen.h"
+#include "tools/cli/output/values.h"
+#include "tools/cli/runner/results/cause_counts.h"
+#include "tools/cli/runner/results/complaint.h"
+#include "tools/cli/runner/results/failure_kinds.h"
+#include "tools/cli/runner/results/headline.h"
+#include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/result_numbers.h"
+#include "tools/cli/runner/results/result_text.h"
+#include "tools/cli/runner/results/section_output.h"
+#include "tools/cli/runner/results/summary_table.h"
+#include "tools/cli/runner/results/violation_causes.h"
+#include "tools/cli/runner/results/words.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using SummaryRuns = std::vector<RunRecord const*>;
+
+// The run to describe in detail; null if no run has a failure or an expected violation.
+RunRecord const* featured_run(Report const& report)
+{
+    RunRecord const* featured = report.culprit();
+    if (featured != nullptr && has_failed(*featured))
+        return featured;
+    for (RunRecord const& run : report.runs) {
+        if (has_failed(run))
+            return &run;
+        if (featured == nullptr && run.outcome == Outcome::expected)
+            featured = &run;
+    }
+    return featured;
+}
+
+// The index in complaints_of() of the most harmful unexpected violation. An expected one is chosen
+// only if the run passed, because it does not explain a failure.
+std::optional<std::size_t> featured_violation(RunRecord const& run)
+{
+    std::vector<Complaint> const all = complaints_of(run);
+    std::vector<Complaint> by_harm = all;
+    report::sort_by_harm(by_harm);
+    for (Complaint const& worst : by_harm)
+        if (!worst.expected || run.outcome == Outcome::expected)
+            for (std::size_t i = 0; i < all.size(); ++i)
+                if (all[i].name == worst.name && all[i].expected == worst.expected)
+                    return i;
+    return std::nullopt;
+}
+
+// "acks=1, seed 7: ", or empty if there is only one run.
+std::string run_prefix(Report const& report, std::size_t variant, std::uint64_t seed)
+{
+    Variant const& chosen = report.sweep->variants[variant];
+    std::string text = report.sweep->variants.size() > 1 ? short_variant_name(chosen) : "";
+    if (chosen.seeds > 1)
+        text += fmt::format("{}seed {}", text.empty() ? "" : ", ", seed);
+    return text.empty() ? text : text + ": ";
+}
+
+std::string first_few(std::vector<std::string> const& names)
+{
+    constexpr std::size_t shown = 4;
+    std::string text;
+    for (std::size_t i = 0; i < names.size() && i < shown; ++i)
+        text += (i == 0 ? "" : ", ") + names[i];
+    return names.size() > shown ? fmt::format("{} and {} more", text, names.size() - shown) : text;
+}
+
+// Unexpected violations and unmet expectations, then expected violations.
+std::string violated_names(Report const& report, SummaryRuns const& runs)
+{
+    std::vector<BrokenLaw> const totals = broken_laws(runs);
+    std::vector<std::string> failed;
+    std::vector<std::string> expected;
+    for (FailureKind const& kind : failure_kinds(runs)) {
+        std::string name = kind.name;
+        for (BrokenLaw const& total : totals)
+            if (total.name == kind.name)
+                name += " (" + counted(total.count, total.unit) + ")";
+        for (kafka::ExpectationResult const& each : kind.first->result.expectations)
+            if (each.name == kind.name && !each.held &&
+                each.kind == kafka::ExpectationResult::Kind::require)
+                name = "missing required " + kind.name;
+        (kind.expected ? expected : failed).push_back(name);
+    }
+    for (Finding const& finding : report.findings)
+        failed.push_back((finding.violates ? "missing required " : "not reached: ") + finding.name);
+    return first_few(failed) + (failed.empty() || expected.empty() ? "" : "; expected: ") +
+           first_few(expected);
+}
+
+// Uses the record accounts, so it does not depend on the invariants that the scenario checks.
+std::string total_loss(SummaryRuns const& runs)
+{
+    kafka::check::RecordAccount total;
+    std::size_t checked = 0;
+    std::size_t affected = 0;
+    for (RunRecord const* run : runs)
+        if (run->result.records) {
+            total += *run->result.records;
+            ++checked;
+            affected += run->result.records->lost + run->result.records->unreadable != 0;
+        }
+    if (checked == 0)
+        return "Records were not checked for loss.";
+    std::string text = affected == 0 ? "No acknowledged record was lost"
+                                     : counted(total.lost, "acknowledged record") + " lost";
+    if (total.unreadable != 0)
+        text += fmt::format(" and {} unreadable", total.unreadable);
+    text +=
+        (affected == 0 ? " in " : fmt::format(" in {} of ", affected)) + counted(checked, "run");
+    if (checked != runs.size())
+        text += "; " + counted(runs.size() - checked, "more run") + " not checked";
+    return text + ".";
+}
+
+std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint const& paint)
+{
+    std::size_t const planned = report.sweep->run_count();
+    bool const single = planned == 1 && runs.size() == 1;
+    auto const outcome = [&](Paint const& with) {
+        return single ? word(*runs.front(), with) : outcome_counts(runs, planned, with);
+    };
+    std::string const variant =
+        report.sweep->variants.size() == 1 ? short_variant_name(report.sweep->variants[0]) : "";
+    std::string const plain = outcome({});
+    std::string line = (variant.empty() ? "" : variant + "  ") + plain;
+    for (std::string const& names :
+         {violated_names(report, runs), single ? deciding_notices(runs.front()->result) : ""})
+        line += names.empty() ? "" : "  " + names;
+    // Color is added after wrapping, so that it does not move line breaks.
+    std::string text = screen_lines(2, line, 4);
+    if (std::size_t const at = text.find(plain, variant.size() + 2); at != std::string::npos)
+        text.replace(at, plain.size(), outcome(paint));
+    std::string const headline = single ? report::headline_of(*runs.front()) : total_loss(runs);
+    if (!headline.empty())
+        text += screen_lines(2, headline);
+    for (RunRecord const* run : runs)
+        if (!run->result.inconclusive_because.empty())
+            return text + screen_lines(2, run_prefix(report, run->variant, run->seed) +
+                                              run->result.inconclusive_because);
+    return text;
+}
+
+bool is_essential_notice(NoticeKind const& kind)
+{
+    static constexpr std::string_view essential[] = {
+        "protocol-differs", "model-differs", "client-errors", "step-unfinished", "server-halted",
+        "server-shutdown-failed", "reconciliation-failed", "lost-work", "nothing-uploaded",
+        "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached",
+        // For external clients:
+        "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
+        "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
+        "share-groups-not-checked", "keys-not-copied"};
+    return kind.decides() ||
+           std::count(std::begin(essential), std::end(essential), kind.first.name) != 0;
+}
+
+// The first essential notice of each kind is always printed. Omitted kinds are listed by name.
+void show_notices(ScreenSection& section, Report const& report)
+{
+    std::set<std::string> seen;
+    std::vector<ScreenEntry> repeated;
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v) {
+        SummaryRuns const runs = report.of_variant(v);
+        for (NoticeKind const& kind : notice_kinds(runs)) {
+            kafka::Notice const& notice = kind.first;
+            std::string text = run_prefix(report, v, kind.seed) + notice.what;
+            if (notice.expected)
+                text += " (expected)";
+            if (runs.size() > 1)
+                text += fmt::format(" (in {} of {} runs)", kind.runs, runs.size());
+            bool const first = seen.insert(notice.name + (kind.decides() ? "!" : "")).second;
+            (first ? section.entries : repeated)
+                .push_back(
+                    {screen_lines(2, text, 4), first && is_essential_notice(kind), notice.name});
+        }
+    }
+    section.entries.insert(section.entries.end(), repeated.begin(), repeated.end());
+}
+
+ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Paint const& paint)
+{
+    ScreenSection section{"notice", {{verdict_lines(report, runs, paint), true}}};
+    for (std::string const& line : accepted_cause_lines(runs))
+        section.entries.push_back({screen_lines(2, line), true});
+    show_notices(section, report);
+    auto const add_names = [&](char const* title, std::vector<std::string> const& names) {
+        if (!names.empty())
+            section.entries.push_back({screen_lines(2, title + first_few(names)), true});
+    };
+    if (runs.size() == 1)  // With more runs, this is a finding.
+        add_names("not reached: ", unreached(report.runs));
+    if (runs.empty())
+        return section;
+    add_names("expectations with nothing to check: ", untested_states(runs));
+    if (std::string const checked = outcome_digest_text(runs); !checked.empty())
+        section.entries.push_back({checked.substr(2), true});
+    return section;
+}
+
+std::string missing_record_lines(kafka::check::Violation const& violation)
+{
+    constexpr std::size_t max_shown = 3;
+    std::string list;
+    for (std::size_t i = 0; i < std::min(violation.missing.size(), max_shown); ++i) {
+        auto const& record = violation.missing[i];
+        list += (i == 0 ? "missing: " : ", ") + record.name +
+                (record.key ? " (key " + *record.key + ")" : "");
+    }
+    if (violation.missing.size() > max_shown)
+        list += ", and more under missingRecords in result.json";
+    return list.empty() ? "" : screen_lines(4, list);
+}
+
+std::string violation_lines(Report const& report, RunRecord const& run, std::size_t index,
+                            bool in_detail)
+{
+    Complaint const violation = complaints_of(run)[index];
+    std::string text =
+        screen_lines(2, run_prefix(report, run.variant, run.seed) + violation.name +
+                            (violation.partition.empty() ? "" : ", " + violation.partition) +
+                            extent_text(violation.count, violation.unit) +
+                            (violation.expected ? " (expected)" : ""));
+    if (in_detail)
+        text += screen_lines(4, violation.what);
+    if (in_detail && index < run.result.violations.size())
+        text += missing_record_lines(run.result.violations[index]);
+    auto const* const found = find_cause(run, index);
+    if (found == nullptr)
+        return text;
+    text += screen_lines(4, "cause: " + cause_title(*found));
+    if (in_detail)
+        text += screen_lines(4, found->cause.summary);
+    if (std::string const others = other_causes_text(*found); !others.empty())
+        text += screen_lines(4, others);
+    if (!violation.expected && !found->cause.allowed)
+        text += "    to allow it, add to expect.allow:\n      " + allow_text(*found) + "\n";
+    return text;
+}
+
+// The featured violation, and one violation for every other cause.
+void show_violations(ScreenSection& section, Report const& report, RunRecord const& featured)
+{
+    std::set<std::string> causes;
+    if (auto const index = featured_violation(featured);
+        index && *index < featured.result.violations.size()) {
+        section.entries.push_back({violation_lines(report, featured, *index, true), true});
+        if (auto const* const found = find_cause(featured, *index))
+            causes.insert(found->cause.name);
+    }
+    std::size_t failures = 0;
+    std::size_t total = 0;
+    for (RunRecord const& run : report.runs) {
+        total += run.result.violations.size();
+        if (!has_failed(run) || failures++ >= failures_in_full)
+            continue;
+        for (std::size_t i = 0; i < run.result.violations.size(); ++i)
+            if (auto const* const found = find_cause(run, i);
+                found != nullptr && !run.result.expected[i] &&
+                causes.insert(found->cause.name).second)
+                section.entries.push_back({violation_lines(report, run, i, false),
+                                           is_known_bug(*found), found->cause.name});
+    }
+    if (std::size_t const shown = section.entries.size(); total > shown)
+        section.entries.push_back(
+            {fmt::format("  {} not shown\n",
+                         counted(total - shown, shown == 0 ? "violation" : "more violation")),
+             true});
+}
+
+ScreenSection cause_section(Report const& report, Paint const& paint)
+{
+    ScreenSection section{"failure"};
+    bool first = true;
+    auto const add_unmet = [&](std::string const& text) {
+        section.entries.push_back({screen_lines(2, text), first});
+        first = false;
+    };
+    if (RunRecord const* const run = featured_run(report)) {
+        show_violations(section, report, *run);
+        std::string const prefix = run_prefix(report, run->variant, run->seed);
+        for (kafka::ExpectationResult const& each : run->result.expectations)
+            if (!each.held && each.kind != kafka::ExpectationResult::Kind::sometimes) {
+                add_unmet(prefix + each.name + unmet_text(each.kind) + ": " + each.detail);
+                if (auto const* const found = find_cause(*run, each))
+                    section.entries.back().text += screen_lines(4, "cause: " + cause_title(*found));
+            }
+        section.entries.push_back({internal_failure_text(*run, prefix, paint), true});
+    }
+    for (Finding const& finding : report.findings)
+        add_unmet(finding.name + ": " + finding.detail);
+    return section;
+}
+
+}  // namespace
+
+std::string suggested_command(Report const& report, bool traced)
+{
+    if (report.runs.empty())
+        return {};
+    RunRecord const* const featured = featured_run(report);
+    RunRecord const& run = featured != nullptr ? *featured : report.runs.front();
+    if (run.outcome == Outcome::broken || !run.divergence.empty())
+        return {};
+    std::string const repeat = report.sweep->command(report.sweep->run_of(run.variant, run.seed));
+    std::optional<std::size_t> const index = featured_violation(run);
+    if (!index)
+        return repeat + (traced ? " --report html=report.html" : " --story");
+    // `explain` accepts options such as --until only inside a quoted `run` command.
+    std::string command =
+        "odradek explain " + (report.sweep->options.empty()
+                                  ? repeat.substr(repeat.find(' ', repeat.find(' ') + 1) + 1)
+                                  : shell_word(repeat));
+    std::vector<Complaint> const all = complaints_of(run);
+    std::string const& name = all[*index].name;
+    if (all.size() > 1)
+        command += " --violation " + (choose_complaint(all, {}, name) == index
+                                          ? shell_word(name)
+                                          : std::to_string(*index + 1));
+    return command;
+}
+
+std::string run_summary(Report const& report, std::string const& next, Paint const& paint)
+{
+    constexpr std::size_t body_height = 24;  // With the lines around it, 30.
+    SummaryRuns runs;
+    for (RunRecord const& run : report.runs)
+        runs.push_back(&run);
+    return result_header(report, paint) + "\n" +
+           fit_on_screen({verdict_section(report, runs, paint), cause_section(report, paint),
+                          summary_table(report)},
+                         body_height) +
+           (runs.size() == 1 ? section_summaries(runs.front()->result.sections) : "") +
+           "  Add -v for the full result.\n" + (next.empty() ? "" : "  next: " + next + "\n") +
+           "\n" + result_footer(report, paint);
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,18 @@
+// The default output of `run`, on one screen: verdict, cause, a small table and the next command.
+// result_text.h has the full result.
+#pragma once
+
+#include <string>
+
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/runs/all_runs.h"
+
+namespace odradek::cli {
+
+// `next` is the suggested command, or empty.
+std::string run_summary(Report const& report, std::string const& next, Paint const& paint);
+
+// A command that examines the run that the summary describes. `traced`: --story was already given.
+std::string suggested_command(Report const& report, bool traced);
+
+}  // namespace odradek::cli

@@ -1,0 +1,16 @@
+// The table of the default summary: one row per workload, or per variant if there are several.
+#pragma once
+
+#include <string>
+
+#include "tools/cli/output/screen.h"
+#include "tools/cli/runner/runs/all_runs.h"
+
+namespace odradek::cli {
+
+ScreenSection summary_table(Report const& report);
+
+// The variant's name. A long name is shortened and prefixed with its index for --variant.
+std::string short_variant_name(Variant const& variant);
+
+}  // namespace odradek::cli

@@ -1,0 +1,186 @@
+#include "tools/cli/runner/results/variants_table.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include "tools/cli/output/counted.h"
+#include "tools/cli/runner/results/client_sum.h"
+
+namespace odradek::cli {
+
+namespace {
+
+using Is = TableColumn::Is;
+using Better = TableColumn::Better;
+
+// What there is to know of all runs of a variant. Nothing: none of its runs could tell.
+struct VariantSums {
+    ClientSum clients;
+    bool has_account{false};
+    kafka::check::RecordAccount records;
+    sim::Duration leaderless{};
+    sim::Duration unwritable{};
+    bool has_groups{false};
+    GroupTotals groups;
+
+    void add(RunRecord const& run)
+    {
+        for (kafka::ClientResult const& client : run.result.clients)
+            clients.add(client);
+        if (run.result.records) {
+            has_account = true;
+            records += *run.result.records;
+        }
+        kafka::OutageResult const& outages = run.result.availability.outages;
+        leaderless = std::max(leaderless, outages.leaderless.longest);
+        unwritable = std::max(unwritable, outages.unwritable.longest);
+        if (std::optional<GroupTotals> const all = group_totals(run)) {
+            has_groups = true;
+            groups.has_pipelines |= all->has_pipelines;
+            groups.results_lost += all->results_lost;
+            groups.results_doubled += all->results_doubled;
+            groups.rebalances += all->rebalances;
+            groups.repeated += all->repeated;
+            groups.without_owner = std::max(groups.without_owner, all->without_owner);
+        }
+    }
+};
+
+struct VariantFigures {
+    std::size_t runs{0};
+    VariantSums sums;
+};
+
+TableCell count_cell(std::uint64_t value) { return static_cast<std::int64_t>(value); }
+
+TableCell latency_cell(VariantFigures const& row, std::int64_t us)
+{
+    return row.sums.clients.acknowledged == 0 ? TableCell{} : TableCell{us * 1000};
+}
+
+TableCell account_cell(VariantFigures const& row, std::uint64_t value)
+{
+    return row.sums.has_account ? count_cell(value) : TableCell{};
+}
+
+TableCell group_cell(VariantFigures const& row, std::int64_t value)
+{
+    return row.sums.has_groups ? TableCell{value} : TableCell{};
+}
+
+struct Criterion {
+    TableColumn is;
+    TableCell (*cell)(VariantFigures const&);
+};
+
+std::array<Criterion, 13> const& criteria()
+{
+    static std::array<Criterion, 13> const all{{
+        {{"runs", "runs", Is::count, Better::neither},
+         [](VariantFigures const& row) { return count_cell(row.runs); }},
+        {{"acked", "acknowledged", Is::count, Better::more},
+         [](VariantFigures const& row) { return count_cell(row.sums.clients.acknowledged); }},
+        {{"failed", "failed", Is::count, Better::less},
+         [](VariantFigures const& row) { return count_cell(row.sums.clients.failed); }},
+        {{"lost", "lost", Is::count, Better::less},
+         [](VariantFigures const& row) { return account_cell(row, row.sums.records.lost); }},
+        {{"duplicated", "doubled", Is::count, Better::less},
+         [](VariantFigures const& row) { return account_cell(row, row.sums.records.duplicated); }},
+        {{"p50", "latencyP50", Is::time, Better::less},
+         [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.p50_us); }},
+        {{"p99", "latencyP99", Is::time, Better::less},
+         [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.p99_us); }},
+        {{"max", "latencyMax", Is::time, Better::less},
+         [](VariantFigures const& row) { return latency_cell(row, row.sums.clients.max_us); }},
+        {{"no leader", "leaderless", Is::time, Better::less},
+         [](VariantFigures const& row) { return TableCell{row.sums.leaderless.ns}; }},
+        {{"not writable", "unwritable", Is::time, Better::less},
+         [](VariantFigures const& row) { return TableCell{row.sums.unwritable.ns}; }},
+        {{"rebalances", "rebalances", Is::count, Better::less},
+         [](VariantFigures const& row) {
+             return group_cell(row, static_cast<std::int64_t>(row.sums.groups.rebalances));
+         }},
+        {{"unassigned", "withoutOwner", Is::time, Better::less},
+         [](VariantFigures const& row) {
+             return group_cell(row, row.sums.groups.without_owner.ns);
+         }},
+        {{"processed twice", "repeated", Is::count, Better::less},
+         [](VariantFigures const& row) {
+             return group_cell(row, static_cast<std::int64_t>(row.sums.groups.repeated));
+         }},
+    }};
+    return all;
+}
+
+// For a pipeline these two matter most, so they come first.
+void add_pipeline_columns(Table& table, std::vector<VariantSums> const& rows)
+{
+    if (std::none_of(rows.begin(), rows.end(),
+                     [](VariantSums const& sums) { return sums.groups.has_pipelines; }))
+        return;
+    table.columns.insert(
+        table.columns.begin() + 1,
+        {TableColumn{"results lost", "resultsLost", Is::count, Better::less},
+         TableColumn{"results duplicated", "resultsDoubled", Is::count, Better::less}});
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        auto const cell = [&](std::uint64_t count) {
+            return rows[i].groups.has_pipelines ? count_cell(count) : TableCell{};
+        };
+        std::vector<TableCell>& cells = table.rows[i].cells;
+        cells.insert(cells.begin() + 1,
+                     {cell(rows[i].groups.results_lost), cell(rows[i].groups.results_doubled)});
+    }
+}
+
+}  // namespace
+
+Table variants_table(std::vector<VariantRuns> const& variants)
+{
+    Table table;
+    table.columns.push_back({"", "variant", Is::text, Better::neither});
+    for (Criterion const& column : criteria())
+        table.columns.push_back(column.is);
+    std::size_t most = 0;
+    std::vector<VariantSums> sums;
+    for (VariantRuns const& variant : variants) {
+        VariantFigures row;
+        for (RunRecord const* run : variant.runs)
+            if (run->outcome != Outcome::broken) {
+                ++row.runs;
+                row.sums.add(*run);
+            }
+        most = std::max(most, row.runs);
+        if (row.runs == 0)
+            continue;
+        sums.push_back(row.sums);
+        TableRow& cells = table.rows.emplace_back();
+        cells.group = variant.group;
+        cells.run = variant.run;
+        cells.cells.emplace_back(variant.name);
+        for (Criterion const& column : criteria())
+            cells.cells.push_back(column.cell(row));
+    }
+    add_pipeline_columns(table, sums);
+    if (most > 1)
+        table.title = "Counts are totals and times are maximums over all runs of a variant.";
+    return table;
+}
+
+Table variants_table(Report const& report)
+{
+    std::vector<VariantRuns> variants;
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v) {
+        std::string const name = variant_text(report.sweep->variants[v]);
+        std::optional<std::size_t> first;
+        for (std::size_t run = 0; run < report.runs.size() && !first; ++run)
+            if (report.runs[run].variant == v)
+                first = run;
+        variants.push_back({name.empty() ? "baseline" : name, report.of_variant(v), 0, first});
+    }
+    return variants_table(variants);
+}
+
+}  // namespace odradek::cli

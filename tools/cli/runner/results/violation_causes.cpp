@@ -1,0 +1,226 @@
+#include "tools/cli/runner/results/violation_causes.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "model/base/catalog/vocabulary.h"
+#include "model/causes/acceptance.h"
+#include "sim/trace/one_line.h"
+#include "tools/cli/host/signals.h"
+#include "tools/cli/output/paragraph.h"
+#include "tools/cli/runner/results/cause_counts.h"
+
+namespace odradek::cli {
+
+using kafka::explain::Attribution;
+
+namespace {
+
+// An entry for `expect.allow`.
+nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
+{
+    return {{"cause", cause.name},
+            {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
+}
+
+bool is_cause_search_interrupted() { return interrupted_flag().load(); }
+
+Attributions warn_if_search_fails(std::uint64_t seed, std::function<Attributions()> const& search)
+{
+    Attributions found;
+    RunRecord reruns;
+    keep_failure(reruns, [&] { found = search(); });
+    if (reruns.outcome == Outcome::broken)
+        fmt::print(stderr, "warning: the search for causes failed for seed {}: {}\n", seed,
+                   reruns.error);
+    return found;
+}
+
+}  // namespace
+
+bool is_known_bug(Attribution const& found)
+{
+    return found.cause.kind == kafka::explain::Cause::Kind::known_bug;
+}
+
+std::string cause_title(Attribution const& found) { return cause_title(found.cause); }
+
+std::string cause_title(kafka::explain::Cause const& cause)
+{
+    if (cause.kind == kafka::explain::Cause::Kind::setting)
+        return fmt::format("{}, a result of your settings", cause.name);
+    if (cause.kind == kafka::explain::Cause::Kind::design)
+        return fmt::format("{}, by Kafka's design", cause.name);
+    return fmt::format("known Kafka bug {} ({}; {})", cause.name,
+                       cause.ticket.empty() ? "no ticket found" : cause.ticket,
+                       cause.fixed_in.empty()
+                           ? "no release has a fix"
+                           : (cause.fixed_in.starts_with("before") ? "fixed " : "fixed in ") +
+                                 cause.fixed_in);
+}
+
+std::string allow_text(Attribution const& found) { return allow_text(found.cause); }
+std::string allow_text(kafka::explain::Cause const& cause) { return allow_entry(cause).dump(); }
+
+std::string other_causes_text(Attribution const& found)
+{
+    std::string text;
+    for (kafka::explain::Cause const& cause : found.other_causes)
+        text += "; " + cause_title(cause) + (cause.allowed ? " (accepted)" : "");
+    if (found.partly_unexplained)
+        text += "; an unknown cause, which cannot be accepted";
+    return text.empty() ? text : "other causes:" + text.substr(1);
+}
+
+std::string failing_causes_text(RunRecord const& record)
+{
+    std::string text;
+    for (CauseCount const& each : count_causes({&record}))
+        if (each.cause && !each.accepted)
+            text += (text.empty() ? "cause: " : "; cause: ") + cause_title(*each.cause);
+    return text;
+}
+
+Attributions causes_of(kafka::explain::FailedRun const& run,
+                       std::vector<std::string> const& invariants)
+{
+    return warn_if_search_fails(run.seed, [&] {
+        return kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
+    });
+}
+
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
+{
+    if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
+        !kafka::explain::needs_causes(run.scenario->expect, record.result))
+        return;
+    record.causes = warn_if_search_fails(run.seed, [&] {
+        return kafka::explain::find_and_accept_causes(run, record.violation_partitions,
+                                                      record.result, is_cause_search_interrupted);
+    });
+    if (!run.scenario->expect.allow_causes.empty() && record.outcome != Outcome::broken &&
+        record.outcome != Outcome::interrupted)
+        record.outcome = outcome_of(record.result);
+    if (record.outcome == Outcome::held)  // Only a final state failed, and it was accepted.
+        record.outcome = Outcome::expected;
+}
+
+Attribution const* find_cause(Attributions const& all, std::string const& invariant,
+                              std::string const& partition)
+{
+    auto const found = std::find_if(all.begin(), all.end(), [&](Attribution const& each) {
+        return each.invariant == invariant && each.partition == partition;
+    });
+    return found != all.end() ? &*found : nullptr;
+}
+
+Attribution const* find_cause(RunRecord const& record, std::size_t violation)
+{
+    if (record.causes)
+        for (Attribution const& found : *record.causes)
+            if (found.violation == violation)
+                return &found;
+    return nullptr;
+}
+
+Attribution const* find_cause(RunRecord const& record, kafka::ExpectationResult const& final_state)
+{
+    bool const may_have_one =
+        record.causes && final_state.kind == kafka::ExpectationResult::Kind::final_state;
+    return may_have_one ? find_cause(*record.causes, final_state.name, {}) : nullptr;
+}
+
+void add_cause(RunRecord& record, Attribution const* found)
+{
+    if (found == nullptr)
+        return;
+    Attribution& copy =
+        (record.causes ? *record.causes : record.causes.emplace()).emplace_back(*found);
+    if (copy.violation)
+        copy.violation = record.result.violations.size() - 1;
+}
+
+std::string cause_lines(Attribution const& found, bool expected, bool repeated)
+{
+    std::string text =
+        repeated ? fmt::format("    cause: {}, as above\n", found.cause.name)
+                 : paragraph("    cause:", 6, cause_title(found)) +
+                       paragraph("      ", 6, found.cause.summary) +
+                       paragraph("      evidence:", 8, sim::one_line(found.cause.evidence));
+    if (std::string const others = other_causes_text(found); !others.empty())
+        text += paragraph("      ", 8, others);
+    if (!expected && !repeated && !found.cause.allowed)
+        text +=
+            fmt::format("      to allow it, add to expect.allow:\n        {}\n", allow_text(found));
+    return text;
+}
+
+std::string cause_sentences(Attribution const& found, bool expected)
+{
+    std::string text = fmt::format("Cause: {}. {} Evidence: {}.", cause_title(found),
+                                   found.cause.summary, found.cause.evidence);
+    if (std::string const others = other_causes_text(found); !others.empty())
+        text += " It has " + others + ".";
+    if (!expected && !found.cause.allowed)
+        text += " To allow it, add to expect.allow: " + allow_text(found);
+    return text;
+}
+
+nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause)
+{
+    auto const or_null = [](std::string const& text) {
+        return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
+    };
+    return {{"kind", cause.kind == kafka::explain::Cause::Kind::known_bug ? "known-bug" : "design"},
+            {"category", category_name(cause)},
+            {"name", cause.name},
+            {"summary", cause.summary},
+            {"ticket", or_null(cause.ticket)},
+            {"fixedIn", or_null(cause.fixed_in)},
+            {"evidence", cause.evidence},
+            {"allow", allow_entry(cause)},
+            {"accepted", cause.allowed}};
+}
+
+nlohmann::ordered_json cause_json(Attribution const& found)
+{
+    nlohmann::ordered_json json = cause_json(found.cause);
+    if (kafka::find_word(kafka::known_final_states(), found.invariant) == nullptr &&
+        kafka::find_word(kafka::known_notices(), found.invariant) == nullptr)
+        json["allow"]["violation"] = found.invariant;
+    for (kafka::explain::Cause const& other : found.other_causes)
+        json["otherCauses"].push_back(cause_json(other));
+    if (found.partly_unexplained)
+        json["partlyUnexplained"] = true;
+    return json;
+}
+
+static kafka::explain::Cause read_single_cause(nlohmann::ordered_json const& json)
+{
+    using Kind = kafka::explain::Cause::Kind;
+    auto const text = [&](char const* key) {
+        return json.at(key).is_null() ? std::string{} : json.at(key).get<std::string>();
+    };
+    Kind const unless_setting = text("kind") == "known-bug" ? Kind::known_bug : Kind::design;
+    return {.kind = json.value("category", "") == "setting" ? Kind::setting : unless_setting,
+            .name = text("name"),
+            .summary = text("summary"),
+            .ticket = text("ticket"),
+            .fixed_in = text("fixedIn"),
+            .evidence = text("evidence"),
+            .allowed = json.value("accepted", false)};
+}
+
+Attribution read_cause(nlohmann::ordered_json const& json)
+{
+    Attribution found{{}, {}, read_single_cause(json)};
+    for (auto const& other : json.value("otherCauses", nlohmann::ordered_json::array()))
+        found.other_causes.push_back(read_single_cause(other));
+    found.partly_unexplained = json.value("partlyUnexplained", false);
+    found.accepted = found.cause.allowed && !found.partly_unexplained;
+    return found;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,55 @@
+// The causes of violations (model/causes/attribution.h), as text and JSON.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "model/causes/attribution.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+using Attributions = std::vector<kafka::explain::Attribution>;
+
+// Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
+// scenario allows. If a rerun fails, the verdict stands without causes.
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run);
+
+// The same for the violations of these invariants, expected or not. Accepts nothing.
+Attributions causes_of(kafka::explain::FailedRun const& run,
+                       std::vector<std::string> const& invariants);
+
+// Null: no cause was found.
+kafka::explain::Attribution const* find_cause(Attributions const& all, std::string const& invariant,
+                                              std::string const& partition);
+kafka::explain::Attribution const* find_cause(RunRecord const& record, std::size_t violation);
+kafka::explain::Attribution const* find_cause(RunRecord const& record,
+                                              kafka::ExpectationResult const& final_state);
+void add_cause(RunRecord& record,
+               kafka::explain::Attribution const* found);  // Of its last failure.
+
+bool is_known_bug(kafka::explain::Attribution const& found);
+// The name of the cause, with the ticket and the fixed version of a bug.
+std::string cause_title(kafka::explain::Attribution const& found);
+std::string cause_title(kafka::explain::Cause const& cause);
+// The entry for `expect.allow`, as JSON.
+std::string allow_text(kafka::explain::Attribution const& found);
+std::string allow_text(kafka::explain::Cause const& cause);
+// Names the further causes of a violation; empty if it has only one.
+std::string other_causes_text(kafka::explain::Attribution const& found);
+// "cause: ..." for each cause that fails the run, separated by semicolons.
+std::string failing_causes_text(RunRecord const& record);
+
+// Indented lines below a violation. `repeated`: the cause was described above, so its name will do.
+std::string cause_lines(kafka::explain::Attribution const& found, bool expected,
+                        bool repeated = false);
+// The same in sentences, for the report.
+std::string cause_sentences(kafka::explain::Attribution const& found, bool expected);
+nlohmann::ordered_json cause_json(kafka::explain::Attribution const& found);
+nlohmann::ordered_json cause_json(kafka::explain::Cause const& cause);
+// The inverse of cause_json(). It leaves the fields that identify the violation empty.
+kafka::explain::Attribution read_cause(nlohmann::ordered_json const& json);
+
+}  // namespace odradek::cli

@@ -1,0 +1,184 @@
+#include "tools/cli/runner/results/words.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/counted.h"
+#include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli {
+
+using kafka::ExpectationResult;
+
+std::vector<BrokenLaw> broken_laws(std::vector<RunRecord const*> const& runs)
+{
+    std::vector<BrokenLaw> laws;
+    for (RunRecord const* run : runs)
+        for (kafka::check::Violation const& violation : run->result.violations) {
+            auto const known = std::find_if(laws.begin(), laws.end(), [&](BrokenLaw const& law) {
+                return law.name == violation.name;
+            });
+            if (known == laws.end())
+                laws.push_back({violation.name, violation.count, violation.unit});
+            else
+                known->count += violation.count;
+        }
+    return laws;
+}
+
+std::string violations_text(std::vector<RunRecord const*> const& runs)
+{
+    std::string text;
+    for (BrokenLaw const& law : broken_laws(runs))
+        text += fmt::format("{}{} ({})", text.empty() ? "" : ", ", law.name,
+                            counted(law.count, law.unit));
+    return text;
+}
+
+static Outcome shown_outcome(RunRecord const& run)
+{
+    return run.divergence.empty() ? run.outcome : Outcome::broken;
+}
+
+std::string word(RunRecord const& run, Paint const& paint)
+{
+    return word(shown_outcome(run), paint);
+}
+
+std::string word(Outcome outcome, Paint const& paint)
+{
+    switch (outcome) {
+    case Outcome::held:
+        return paint.good("ok");
+    case Outcome::expected:
+        return paint.good("expected");
+    case Outcome::violated:
+        return paint.bad("VIOLATED");
+    case Outcome::inconclusive:
+        return paint.warning("inconclusive");
+    case Outcome::broken:
+        return paint.bad("ERROR");
+    case Outcome::interrupted:
+        return paint.warning("interrupted");
+    }
+    return "?";
+}
+
+std::string remark(RunRecord const& run)
+{
+    std::string text = violations_text({&run});
+    auto const add = [&](std::string const& more) { text += (text.empty() ? "" : "; ") + more; };
+    for (ExpectationResult const& expectation : run.result.expectations) {
+        using Kind = ExpectationResult::Kind;
+        if (expectation.kind == Kind::require && expectation.held)
+            add(fmt::format("required: {}", expectation.detail));
+        else if (expectation.kind == Kind::sometimes && !expectation.held)
+            add(fmt::format("not reached: {}", expectation.name));
+        else if (!expectation.held)
+            add(fmt::format("{}: {}", expectation.name, expectation.detail));
+    }
+    if (!run.result.inconclusive_because.empty())
+        add(run.result.inconclusive_because);
+    if (std::string const untried = deciding_notices(run.result); !untried.empty())
+        add(untried);
+    if (run.outcome == Outcome::broken)
+        add(run.error.substr(0, run.error.find('\n')));
+    return text;
+}
+
+std::string outcome_counts(std::vector<RunRecord const*> const& runs, std::uint64_t planned,
+                           Paint const& paint)
+{
+    std::string text;
+    for (Outcome const outcome : {Outcome::held, Outcome::expected, Outcome::violated,
+                                  Outcome::inconclusive, Outcome::broken, Outcome::interrupted}) {
+        auto const count = std::count_if(runs.begin(), runs.end(), [&](RunRecord const* run) {
+            return shown_outcome(*run) == outcome;
+        });
+        if (count != 0)
+            text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count, word(outcome, paint));
+    }
+    if (planned > runs.size())
+        text += fmt::format("{}{} not run", text.empty() ? "" : ", ", planned - runs.size());
+    return text;
+}
+
+std::string outcomes_text(std::vector<RunRecord const*> const& runs, std::uint64_t planned,
+                          Paint const& paint)
+{
+    std::string const violations = violations_text(runs);
+    return outcome_counts(runs, planned, paint) + (violations.empty() ? "" : "  " + violations);
+}
+
+char const* unmet_text(ExpectationResult::Kind kind)
+{
+    switch (kind) {
+    case ExpectationResult::Kind::require:
+        return " is required but did not occur";
+    case ExpectationResult::Kind::allow:
+        return " occurred more often than allowed";
+    default:
+        return " is not met";
+    }
+}
+
+std::string explanation(RunRecord const& run, std::string const& whose, Paint const& paint)
+{
+    std::string text;
+    std::set<std::string> described;
+    for (std::size_t i = 0; i < run.result.violations.size(); ++i) {
+        kafka::check::Violation const& violation = run.result.violations[i];
+        bool const expected = i < run.result.expected.size() && run.result.expected[i];
+        std::string const partition =
+            i < run.violation_partitions.size() && !run.violation_partitions[i].empty()
+                ? ", " + run.violation_partitions[i]
+                : std::string{};
+        // A proof has its moments, and what is judged in the end has none.
+        std::string const when = violation.because.empty() && violation.time < run.result.end
+                                     ? ", at " + to_string(violation.time)
+                                     : std::string{};
+        text += fmt::format("  {}{}{}{}{}{}\n    {}\n", whose,
+                            expected ? violation.name : paint.bad(violation.name), partition,
+                            extent_text(violation.count, violation.unit), when,
+                            expected ? " (expected)" : "", sim::one_line(violation.what));
+        for (std::string const& fact : violation.because)
+            text += fmt::format("      {}\n", sim::one_line(fact));
+        if (auto const* const found = find_cause(run, i))
+            text +=
+                cause_lines(*found, expected,
+                            !described.insert(found->cause.name + found->cause.evidence).second);
+    }
+    for (ExpectationResult const& expectation : run.result.expectations) {
+        auto const* const found = find_cause(run, expectation);
+        if (!expectation.held && expectation.kind != ExpectationResult::Kind::sometimes)
+            text += fmt::format("  {}{}{}: {}\n", whose, paint.bad(sim::one_line(expectation.name)),
+                                unmet_text(expectation.kind), sim::one_line(expectation.detail));
+        if (found != nullptr && found->accepted)
+            text += fmt::format("  {}{}: {}\n", whose, expectation.name,
+                                sim::one_line(expectation.detail));
+        else if (found != nullptr)
+            text += fmt::format("    cause: {}\n", cause_title(*found));
+    }
+    text += internal_failure_text(run, whose, paint);
+    return text.empty() ? text : text + "\n";
+}
+
+std::string internal_failure_text(RunRecord const& run, std::string const& whose,
+                                  Paint const& paint)
+{
+    std::string text;
+    if (run.outcome == Outcome::broken)
+        text += run.error == too_little_memory
+                    ? fmt::format("  {}{}\n", whose, paint.bad(run.error))
+                    : fmt::format("  {}{}: {}\n", whose, paint.bad("internal error"), run.error);
+    if (!run.divergence.empty())
+        text += fmt::format("  {}{}: {}", whose, paint.bad("not deterministic"), run.divergence);
+    return text;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,301 @@
+#include "tools/cli/runner/runs/all_runs.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "sim/trace/one_line.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/values.h"
+
+namespace odradek::cli {
+
+std::uint64_t Variant::place_of(std::uint64_t seed) const
+{
+    if (chosen.empty())
+        return seed - first_seed;
+    return static_cast<std::uint64_t>(std::lower_bound(chosen.begin(), chosen.end(), seed) -
+                                      chosen.begin());
+}
+
+std::string variant_text(Variant const& variant)
+{
+    return sim::one_line(variant.scenario->variant);
+}
+
+std::string seeds_option(Variant const& variant)
+{
+    return variant.chosen.empty()
+               ? fmt::format("{}..{}", variant.first_seed, variant.first_seed + variant.seeds - 1)
+               : seed_list(variant.chosen);
+}
+
+std::string seeds_text(Variant const& variant)
+{
+    if (variant.seeds == 1)
+        return fmt::format("seed {}", variant.first_seed);
+    constexpr std::size_t of_a_line = 40;
+    std::string list = seeds_option(variant);
+    if (list.size() > of_a_line)
+        list = fmt::format("{},... ({} seeds)", list.substr(0, list.rfind(',', of_a_line)),
+                           variant.seeds);
+    return "seeds " + list;
+}
+
+std::size_t Sweep::run_count() const
+{
+    std::size_t count = 0;
+    for (Variant const& variant : variants)
+        count += variant.seeds;
+    return count;
+}
+
+std::size_t Sweep::variant_of(std::size_t run) const
+{
+    std::size_t variant = 0;
+    while (run >= variants[variant].seeds)
+        run -= variants[variant++].seeds;
+    return variant;
+}
+
+std::uint64_t Sweep::seed_of(std::size_t run) const
+{
+    std::size_t variant = 0;
+    while (run >= variants[variant].seeds)
+        run -= variants[variant++].seeds;
+    return variants[variant].seed_at(run);
+}
+
+std::size_t Sweep::run_of(std::size_t variant, std::uint64_t seed) const
+{
+    std::size_t run = 0;
+    for (std::size_t v = 0; v < variant; ++v)
+        run += variants[v].seeds;
+    return run + variants[variant].place_of(seed);
+}
+
+std::string Sweep::command(std::size_t run) const
+{
+    Variant const& variant = variants[variant_of(run)];
+    if (variant.scenario->external) {  // `file` is the scenario.json beside its recording.
+        std::size_t const slash = file.rfind('/');
+        return "odradek replay " +
+               shell_word(slash == std::string::npos ? "." : file.substr(0, slash));
+    }
+    std::string command =
+        (variant.scenario->has_program_workload() ? "odradek test " : "odradek run ") +
+        shell_word(file);
+    if (variants_in_file > 1)
+        command +=
+            " --variant " + shell_word(variant.name_in_file.value_or(variant.scenario->variant));
+    return command + fmt::format(" --seed {}", seed_of(run)) + settings + variant.settings +
+           options + out_option + programs;
+}
+
+std::string Sweep::command() const
+{
+    if (run_count() == 1)
+        return command(0);
+    std::string command = "odradek run " + shell_word(file);
+    if (variants.size() < variants_in_file)
+        command += " --variant " + shell_word(variants.front().scenario->variant);
+    Variant const& first = variants.front();
+    bool const same = std::all_of(variants.begin(), variants.end(), [&](Variant const& variant) {
+        return variant.first_seed == first.first_seed && variant.seeds == first.seeds &&
+               variant.chosen == first.chosen;
+    });
+    if (same && first.seeds == 1)
+        command += fmt::format(" --seed {}", first.first_seed);
+    else if (same)
+        command += " --seeds " + seeds_option(first);
+    return command + settings + options;
+}
+
+std::size_t Report::count(Outcome outcome) const
+{
+    return static_cast<std::size_t>(std::count_if(
+        runs.begin(), runs.end(), [&](RunRecord const& run) { return run.outcome == outcome; }));
+}
+
+std::vector<RunRecord const*> Report::of_variant(std::size_t variant) const
+{
+    std::vector<RunRecord const*> list;
+    for (RunRecord const& run : runs)
+        if (run.variant == variant)
+            list.push_back(&run);
+    return list;
+}
+
+RunRecord const* Report::culprit() const
+{
+    auto const first = [&](Outcome outcome) -> RunRecord const* {
+        for (RunRecord const& run : runs)
+            if (run.outcome == outcome)
+                return &run;
+        return nullptr;
+    };
+    switch (code) {
+    case ExitCode::internal:
+    case ExitCode::memory:
+        return first(Outcome::broken);
+    case ExitCode::violated:
+        return first(Outcome::violated);
+    case ExitCode::nondeterminism:
+        return &*std::find_if(runs.begin(), runs.end(),
+                              [](RunRecord const& run) { return !run.divergence.empty(); });
+    case ExitCode::interrupted:
+        return first(Outcome::interrupted);
+    case ExitCode::inconclusive:
+        return first(Outcome::inconclusive);
+    default:
+        return nullptr;
+    }
+}
+
+std::string Report::repeat() const
+{
+    RunRecord const* run = culprit();
+    if (run == nullptr)
+        return sweep->command();
+    return sweep->command(sweep->run_of(run->variant, run->seed));
+}
+
+namespace {
+
+// `require` with `in: some-seed`.
+void find_missing_violations(Report& report)
+{
+    for (std::size_t v = 0; v < report.sweep->variants.size(); ++v) {
+        Variant const& variant = report.sweep->variants[v];
+        std::vector<RunRecord const*> const runs = report.of_variant(v);
+        auto const& require = variant.scenario->expect.require;
+        for (std::size_t i = 0; i < require.size(); ++i) {
+            // Fewer seeds than the file asks for may well miss it.
+            if (require[i].in_every_seed || !variant.whole || runs.size() < variant.seeds)
+                continue;
+            bool const found = std::any_of(runs.begin(), runs.end(), [&](RunRecord const* run) {
+                return i < run->required_found.size() &&
+                       run->required_found[i] >= static_cast<std::uint64_t>(require[i].min);
+            });
+            if (found)
+                continue;
+            std::string const where =
+                variant.scenario->variant.empty() ? std::string{} : " of " + variant_text(variant);
+            report.findings.push_back({require[i].violation,
+                                       fmt::format("the scenario requires at least {} in some "
+                                                   "seed{}, but none of the {} seeds had that many",
+                                                   require[i].min, where, runs.size()),
+                                       true});
+        }
+    }
+}
+
+void find_unreached(Report& report)
+{
+    if (report.runs.size() < 2 || report.runs.size() < report.sweep->run_count())
+        return;  // A single run only reports it.
+    for (std::string const& name : unreached(report.runs))
+        report.findings.push_back(
+            {name,
+             fmt::format("this `sometimes` condition was not reached in any of the {} runs",
+                         report.runs.size()),
+             false});
+}
+
+}  // namespace
+
+bool has_failed(RunRecord const& record)
+{
+    return record.outcome == Outcome::violated || record.outcome == Outcome::broken ||
+           !record.divergence.empty();
+}
+
+std::size_t times_reached(std::vector<RunRecord const*> const& runs, std::string const& name)
+{
+    return static_cast<std::size_t>(
+        std::count_if(runs.begin(), runs.end(), [&](RunRecord const* run) {
+            auto const& all = run->result.expectations;
+            return std::any_of(all.begin(), all.end(), [&](kafka::ExpectationResult const& each) {
+                return each.kind == kafka::ExpectationResult::Kind::sometimes && each.held &&
+                       each.name == name;
+            });
+        }));
+}
+
+std::vector<std::string> unreached(std::vector<RunRecord> const& runs)
+{
+    std::vector<std::string> names;
+    std::set<std::string_view> known;
+    std::set<std::string_view> reached;
+    for (RunRecord const& run : runs)
+        for (kafka::ExpectationResult const& expectation : run.result.expectations) {
+            if (expectation.kind != kafka::ExpectationResult::Kind::sometimes)
+                continue;
+            if (known.insert(expectation.name).second)
+                names.push_back(expectation.name);
+            if (expectation.held)
+                reached.insert(expectation.name);
+        }
+    std::erase_if(names, [&](std::string const& name) { return reached.contains(name); });
+    return names;
+}
+
+void judge(Report& report)
+{
+    report.findings.clear();
+    find_missing_violations(report);
+    find_unreached(report);
+    auto const finds = [&](bool violates) {
+        return std::any_of(report.findings.begin(), report.findings.end(),
+                           [&](Finding const& finding) { return finding.violates == violates; });
+    };
+    if (report.interrupted)
+        report.code = ExitCode::interrupted;
+    else if (report.count(Outcome::broken) != 0)
+        report.code =
+            std::all_of(report.runs.begin(), report.runs.end(),
+                        [](RunRecord const& run) {
+                            return run.outcome != Outcome::broken || run.error == too_little_memory;
+                        })
+                ? ExitCode::memory
+                : ExitCode::internal;
+    else if (std::any_of(report.runs.begin(), report.runs.end(),
+                         [](RunRecord const& run) { return !run.divergence.empty(); }))
+        report.code = ExitCode::nondeterminism;
+    else if (report.count(Outcome::violated) != 0 || finds(true))
+        report.code = ExitCode::violated;
+    else if (report.count(Outcome::inconclusive) != 0 || finds(false))
+        report.code = ExitCode::inconclusive;
+    else
+        report.code = ExitCode::held;
+    // What was found of the laws goes before what is missing of the files.
+    bool const incomplete =
+        std::any_of(report.runs.begin(), report.runs.end(),
+                    [](RunRecord const& run) { return !run.storage_failure.empty(); });
+    if (incomplete && (report.code == ExitCode::held || report.code == ExitCode::inconclusive))
+        report.code = ExitCode::io;
+}
+
+char const* verdict_word(ExitCode code)
+{
+    switch (code) {
+    case ExitCode::held:
+        return "PASS";
+    case ExitCode::violated:
+        return "FAIL";
+    case ExitCode::inconclusive:
+        return "INCONCLUSIVE";
+    case ExitCode::nondeterminism:
+        return "NOT DETERMINISTIC";
+    case ExitCode::interrupted:
+        return "INTERRUPTED";
+    case ExitCode::io:
+        return "FILES INCOMPLETE";
+    default:
+        return "ERROR";
+    }
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,144 @@
+#include "tools/cli/serving/cluster/cluster_health.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "model/cluster/actions/sequencer.h"
+#include "model/cluster/process.h"
+#include "model/cluster/situation.h"
+#include "model/serving/wire/broker/readiness.h"
+
+namespace odradek::cli {
+
+namespace {
+
+// The metadata shows a fault only after a timeout, so it alone would report health too early.
+std::string unfinished_fault(kafka::TimelineState const& timeline)
+{
+    for (kafka::ActiveFault const& fault : timeline.active_faults)
+        if (kafka::Action const& action = timeline.script.action(fault.due.step);
+            action.lasts && !fault.impact.impaired.empty())
+            return fmt::format("the {} step has not ended", to_string(action.verb));
+    for (kafka::Restarts::Round const& round : timeline.restarts.rounds())
+        if (!round.left.empty())
+            return "a restart is in progress";
+    return {};
+}
+
+std::string partition_health_problem(kafka::Cluster const& cluster, kafka::TopicPartition id,
+                                     kafka::PartitionRegistration const& partition)
+{
+    kafka::Partition const* const leader = cluster.situation().replica(partition.leader, id);
+    if (leader == nullptr || !leader->is_leader())
+        return "has no leader";
+    if (partition.reassigning())
+        return "is being reassigned";
+    if (partition.isr.size() < partition.replicas.size())
+        return "is under-replicated";
+    for (sim::NodeId const node : cluster.brokers()) {
+        auto const* const known = cluster.broker(cluster.broker_id(node)).image().partition(id);
+        if (known == nullptr || known->leader != partition.leader ||
+            known->isr.size() != partition.isr.size())
+            return "has stale metadata on " + cluster.situation().name(node);
+    }
+    return {};
+}
+
+sim::Duration longest_boot(kafka::Scenario const& scenario)
+{
+    sim::Duration limit = std::min(sim::Duration{30'000'000'000}, scenario.run.duration / 2);
+    for (kafka::Step const& step : scenario.timeline)
+        if (auto const* const once = std::get_if<kafka::At>(&step.trigger))
+            limit = std::min(limit, once->at);
+    return limit;
+}
+
+}  // namespace
+
+std::string_view server_state(kafka::Cluster const& cluster, sim::NodeId node)
+{
+    if (!cluster.engine().running(node))
+        return "down";
+    if (cluster.engine().state(node) == sim::ProcessState::paused)
+        return "paused";
+    if (cluster.timeline().processes[node].stopping)
+        return "stopping";
+    auto const* const broker = cluster.engine().process(node).as<kafka::Broker>();
+    return broker == nullptr || kafka::wire::accepts_clients(*broker) ? "running" : "starting";
+}
+
+std::string health_problem(kafka::Cluster const& cluster)
+{
+    kafka::Situation const layout = cluster.situation();
+    for (sim::NodeId const node : layout.roster.servers())
+        if (std::string_view const state = server_state(cluster, node);
+            state != "running" && !cluster.timeline().processes[node].excluded)
+            return fmt::format("{} is {}", layout.name(node), state);
+    if (!layout.controllers().any_has_taken_over())
+        return "there is no active controller";
+    kafka::MetadataImage const& image = cluster.image();
+    for (sim::NodeId const node : cluster.brokers()) {
+        kafka::BrokerId const id = cluster.broker_id(node);
+        if (!image.is_active(id))
+            return layout.name(node) + " is fenced or not registered";
+        for (sim::NodeId const other : cluster.brokers())
+            if (!cluster.broker(cluster.broker_id(other)).image().is_active(id))
+                return layout.name(other) + " has stale metadata";
+    }
+    for (kafka::TopicView const& topic : image.topics())
+        for (std::int32_t i = 0; i < topic.partition_count(); ++i)
+            if (auto const problem =
+                    partition_health_problem(cluster, {topic.id(), i}, topic.partition(i));
+                !problem.empty())
+                return fmt::format("{}-{} {}", topic.name(), i, problem);
+    if (!cluster.admin().done())
+        return "an administrative request is in progress";
+    return unfinished_fault(cluster.timeline());
+}
+
+bool is_ready_for_clients(kafka::Cluster const& cluster)
+{
+    return cluster.engine().incarnation(cluster.situation().roster.admin()) != 0 &&
+           cluster.admin().results().size() >= cluster.scenario().topics.size() &&
+           health_problem(cluster).empty();
+}
+
+sim::Instant measure_boot(kafka::Cluster& cluster)
+{
+    constexpr sim::Duration interval{10'000'000};
+    sim::Instant const limit = sim::Instant{} + longest_boot(cluster.scenario());
+    sim::Instant reached;
+    while (reached + interval < limit && !is_ready_for_clients(cluster)) {
+        cluster.run_until(reached + interval);
+        if (cluster.over() || !cluster.deeds().empty())
+            break;
+        reached = cluster.now();
+    }
+    return reached;
+}
+
+std::map<std::string, ServedGroup> current_groups(kafka::Cluster const& cluster)
+{
+    std::map<std::string, ServedGroup> groups;
+    auto const offsets = cluster.image().topic(kafka::consumer_offsets_topic_name);
+    for (sim::NodeId const node : cluster.brokers()) {
+        if (!offsets || cluster.engine().state(node) != sim::ProcessState::running)
+            continue;
+        kafka::BrokerId const broker = cluster.broker_id(node);
+        for (auto const& entry : cluster.broker(broker).groups().shards().entries()) {
+            // An isolated broker may not know that it has been replaced.
+            auto const* const partition =
+                cluster.image().partition({offsets->id(), entry.partition});
+            if (entry.loading || partition == nullptr || partition->leader != broker)
+                continue;
+            for (auto const& [id, group] : entry.shard.groups)
+                groups[id] = {group.state(), group.members().size(), broker};
+            for (auto const& [id, group] : entry.shard.consumer_groups)
+                groups[id] = {group.state(), group.members().size(), broker};
+        }
+    }
+    return groups;
+}
+
+}  // namespace odradek::cli

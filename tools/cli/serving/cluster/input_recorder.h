@@ -1,0 +1,44 @@
+// Records the inputs of a served run up to a size limit. Serving continues if the recording stops.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "tools/cli/serving/recording/recording.h"
+
+namespace odradek::cli {
+
+class InputRecorder {
+public:
+    using Warn = std::function<void(std::string const&)>;
+
+    InputRecorder(std::string folder, std::shared_ptr<kafka::Scenario const> scenario,
+                  std::uint64_t max_bytes, Warn warn);
+
+    void append(kafka::ExternalInput const& input);
+    void flush();
+    // Limits the loss if the process is killed.
+    void flush_if_due(sim::Instant now);
+
+    // A scenario that replays the run so far, and settles at `now` unless it has already settled.
+    // Null if the recording is incomplete.
+    std::shared_ptr<kafka::Scenario const> replay(sim::Instant now);
+    std::uint64_t bytes() const { return writer_.bytes_written(); }
+    std::string const& write_error() const { return write_error_; }  // Empty: none.
+
+private:
+    void write(std::function<void()> const& operation);
+
+    std::string folder_;
+    std::shared_ptr<kafka::Scenario const> scenario_;
+    std::uint64_t max_bytes_;
+    Warn warn_;
+    RecordingWriter writer_;
+    sim::Instant flush_at_{sim::Instant::never()};
+    bool complete_{true};
+    std::string write_error_;
+};
+
+}  // namespace odradek::cli

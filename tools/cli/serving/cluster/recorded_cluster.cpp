@@ -1,0 +1,84 @@
+#include "tools/cli/serving/cluster/recorded_cluster.h"
+
+#include <chrono>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/cluster/situation.h"
+
+namespace odradek::cli {
+
+using kafka::ExternalInput;
+
+std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster)
+{
+    kafka::Situation const layout = cluster.situation();
+    std::vector<BrokerPort> ports;
+    std::vector<int> counts(cluster.scenario().workloads.size());
+    for (std::uint32_t i = 0; i < layout.roster.plans().size(); ++i) {
+        kafka::Roster::Client const& client = layout.roster.plans()[i];
+        kafka::Workload const& workload = layout.workload(client);
+        if (!std::holds_alternative<kafka::ExternalWorkload>(workload.is))
+            continue;
+        std::string const name = fmt::format("{}[{}]", workload.name, counts[client.workload]++);
+        for (sim::NodeId const broker : cluster.brokers())
+            ports.push_back({i, name, cluster.broker_id(broker)});
+    }
+    return ports;
+}
+
+std::shared_ptr<kafka::Scenario const> with_external_setup(kafka::Scenario scenario,
+                                                           kafka::ExternalSetup setup)
+{
+    scenario.external = std::make_shared<kafka::ExternalSetup const>(std::move(setup));
+    return std::make_shared<kafka::Scenario const>(std::move(scenario));
+}
+
+sim::Instant current_system_date()
+{
+    auto const since_1970 = std::chrono::system_clock::now().time_since_epoch();
+    return {std::chrono::nanoseconds{std::chrono::floor<std::chrono::milliseconds>(since_1970)}
+                .count()};
+}
+
+void RecordedCluster::submit(ExternalInput input)
+{
+    input.time = now();
+    recorder_.append(input);
+    cluster_.submit(std::move(input));
+    advance(now());
+}
+
+bool RecordedCluster::is_listening(kafka::BrokerId broker)
+{
+    auto const node = cluster_.broker_node(broker);
+    return node && cluster_.gateway().is_listening(cluster_.engine(), *node);
+}
+
+kafka::ConnectionId RecordedCluster::open(BrokerPort const& port)
+{
+    submit({.kind = ExternalInput::Kind::open,
+            .connection = ++last_connection_,
+            .client = port.client,
+            .broker = port.broker});
+    return last_connection_;
+}
+
+bool RecordedCluster::has_room(kafka::ConnectionId connection)
+{
+    return cluster_.gateway().has_room(connection);
+}
+
+void RecordedCluster::send(kafka::ConnectionId connection, std::string frame)
+{
+    submit(
+        {.kind = ExternalInput::Kind::frame, .connection = connection, .bytes = std::move(frame)});
+}
+
+void RecordedCluster::close(kafka::ConnectionId connection)
+{
+    submit({.kind = ExternalInput::Kind::close, .connection = connection});
+}
+
+}  // namespace odradek::cli

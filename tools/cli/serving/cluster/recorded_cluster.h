@@ -1,0 +1,54 @@
+// A cluster that serves external clients and records their inputs. It has no sockets and no clock:
+// its owner advances it, and every input takes effect at its current virtual time.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+#include "tools/cli/serving/cluster/client_endpoint.h"
+#include "tools/cli/serving/cluster/input_recorder.h"
+
+namespace odradek::cli {
+
+// In the order of the clients, then of the brokers. Their ports are not assigned yet.
+std::vector<BrokerPort> external_ports(kafka::Cluster const& cluster);
+
+std::shared_ptr<kafka::Scenario const> with_external_setup(kafka::Scenario scenario,
+                                                           kafka::ExternalSetup setup);
+
+// For ExternalSetup::start_date.
+sim::Instant current_system_date();
+
+class RecordedCluster : public ClientEndpoint {
+public:
+    kafka::Cluster const& cluster() const { return cluster_; }
+    sim::Instant now() const { return cluster_.now(); }
+    // Returns false if it stopped before `time`.
+    virtual bool advance(sim::Instant time) = 0;
+
+    bool is_listening(kafka::BrokerId broker) override;
+    kafka::ConnectionId open(BrokerPort const& port) override;
+    bool has_room(kafka::ConnectionId connection) override;
+    void send(kafka::ConnectionId connection, std::string frame) override;
+    void close(kafka::ConnectionId connection) override;
+
+protected:
+    RecordedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
+                    sim::Storage* storage, InputRecorder& recorder)
+        : recorder_(recorder), cluster_(scenario, seed, storage)
+    {
+    }
+
+    void submit(kafka::ExternalInput input);
+
+    InputRecorder& recorder_;
+    kafka::Cluster cluster_;
+
+private:
+    kafka::ConnectionId last_connection_{0};
+};
+
+}  // namespace odradek::cli

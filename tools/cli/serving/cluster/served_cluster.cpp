@@ -1,0 +1,104 @@
+#include "tools/cli/serving/cluster/served_cluster.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/ensure.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/runner/loading/more_steps.h"
+
+namespace odradek::cli {
+
+using kafka::ExternalInput;
+
+// A cluster creates all its processes at the start, for the steps that it knows at that time.
+static void refuse_new_processes(kafka::Scenario const& before, kafka::Scenario const& after)
+{
+    auto const refuse = [](std::string const& problem) {
+        throw UserError{ExitCode::invalid, "", problem, "put this step in the scenario's timeline"};
+    };
+    for (std::size_t i = before.timeline.size(); i < after.timeline.size(); ++i)
+        if (after.timeline[i].action.verb == kafka::Verb::migrate)
+            refuse("a migration cannot be added to a running cluster");
+    for (std::size_t i = 0; i < before.workloads.size(); ++i)
+        if (after.workloads.at(i).later > before.workloads[i].later)
+            refuse(fmt::format("workload {} cannot get more clients than the scenario uses",
+                               before.workloads[i].name));
+}
+
+ServedCluster::ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario,
+                             std::uint64_t seed, sim::Storage* storage, ServedData& data,
+                             InputRecorder& recorder)
+    : RecordedCluster(scenario, seed, storage, recorder),
+      scenario_(scenario),
+      storage_(storage),
+      data_(data)
+{
+    data_.follow(cluster_);
+}
+
+bool ServedCluster::advance(sim::Instant time)
+{
+    constexpr int max_events = 1024;
+    time = std::min(std::max(time, now()), cluster_.settle_begin());
+    for (int events = 0; !cluster_.over() && cluster_.next_event_time() <= time; ++events) {
+        if (events == max_events)
+            return false;
+        cluster_.step();
+    }
+    if (!has_ended())
+        cluster_.run_until(time);
+    recorder_.flush_if_due(now());
+    return true;
+}
+
+std::vector<kafka::ExternalOutput> ServedCluster::take_outputs()
+{
+    // A client must not get an acknowledgement that a restart would take back.
+    data_.save(now());
+    if (!data_.failure().empty())
+        return {};
+    return cluster_.gateway().take_outputs();
+}
+
+std::vector<std::string> ServedCluster::add_steps(std::string const& json_array)
+{
+    ENSURE(json_array.starts_with('['), "live steps must be a JSON array, never a file name");
+    std::vector<std::string> warnings;
+    auto const longer = with_more_steps(*scenario_, json_array, now(), "", &warnings);
+    if (longer->timeline.size() > cluster_.scenario().timeline.size() + max_added_steps)
+        throw UserError{ExitCode::invalid, "",
+                        fmt::format("at most {} steps can be added to a run", max_added_steps),
+                        "repeat a step with \"every\", or use chaos"};
+    refuse_new_processes(*scenario_, *longer);
+    scenario_ = longer;
+    submit({.kind = ExternalInput::Kind::steps, .bytes = json_array, .timeline = longer});
+    // Each of many simultaneous steps causes events. The bound is for steps that trigger each
+    // other.
+    for (int round = 0; round < 100 && !advance(now()); ++round) {
+    }
+    return warnings;
+}
+
+void ServedCluster::settle(RunRecord& record, Watch& progress)
+{
+    // A run that failed with an internal error records it too, so that a replay gets that far.
+    ExternalInput const input{.kind = ExternalInput::Kind::settle, .time = now()};
+    recorder_.append(input);
+    recorder_.flush();
+    if (record.outcome == Outcome::broken)
+        return;
+    RunRequest request;
+    request.storage = storage_;
+    keep_failure(record, [&] {
+        cluster_.submit(input);
+        finish_run(cluster_, request, progress, record);
+        data_.finish();
+    });
+    if (!data_.failure().empty())
+        record.storage_failure = data_.failure();
+}
+
+}  // namespace odradek::cli

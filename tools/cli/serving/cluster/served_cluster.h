@@ -1,0 +1,53 @@
+// The cluster of `odradek serve`, which also accepts live steps and can save its data.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "model/cluster/cluster.h"
+#include "tools/cli/runner/runs/one_run.h"
+#include "tools/cli/serving/cluster/recorded_cluster.h"
+#include "tools/cli/serving/data/served_data.h"
+
+namespace odradek::cli {
+
+class ServedCluster final : public RecordedCluster {
+public:
+    static constexpr std::size_t max_added_steps = 2000;
+
+    // The scenario must have an ExternalSetup. `storage` is null for the memory backend.
+    ServedCluster(std::shared_ptr<kafka::Scenario const> const& scenario, std::uint64_t seed,
+                  sim::Storage* storage, ServedData& data, InputRecorder& recorder);
+
+    // Handles a bounded number of events. Returns false if more are due at or before `time`.
+    bool advance(sim::Instant time) override;
+    // The run has reached run.duration or run.maxEvents, or its state cannot be saved.
+    bool has_ended() const
+    {
+        return cluster_.over() || now() >= cluster_.settle_begin() || !data_.failure().empty();
+    }
+
+    std::vector<kafka::ExternalOutput> take_outputs() override;
+
+    // Adds a JSON array of steps, applies those that are due, and returns warnings. If any step is
+    // invalid, it throws a UserError and adds none.
+    std::vector<std::string> add_steps(std::string const& json_array);
+    // The scenario, including the added steps.
+    kafka::Scenario const& scenario() const { return *scenario_; }
+
+    // See Cluster::watch(). Neither call changes the run.
+    std::size_t watch(kafka::Condition const& condition) { return cluster_.watch(condition); }
+    void unwatch(std::size_t number) { cluster_.unwatch(number); }
+
+    // Heals all faults, runs the settle phase and fills in the result.
+    void settle(RunRecord& record, Watch& progress);
+
+private:
+    std::shared_ptr<kafka::Scenario const> scenario_;
+    sim::Storage* storage_;
+    ServedData& data_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,122 @@
+#include "tools/cli/serving/cluster/served_run.h"
+
+#include <filesystem>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/runner/results/result_json.h"
+#include "tools/cli/runner/results/violation_causes.h"
+
+namespace odradek::cli {
+
+namespace {
+
+RunRequest served_replay_request(Sweep const& sweep)
+{
+    return {sweep.variants.front().scenario, sweep.variants.front().first_seed, {}, {}};
+}
+
+Report served_report(Sweep const& sweep, RunRecord record)
+{
+    Report report{&sweep, {}, record.outcome == Outcome::interrupted, {}, ExitCode::held};
+    report.runs.push_back(std::move(record));
+    judge(report);
+    return report;
+}
+
+}  // namespace
+
+ServedRun::ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
+                     ServedData& data, ServerLog& log)
+    : sweep_(std::move(sweep)),
+      lock_(arguments.out, *scenario(), seed()),
+      folder_(lock_.out(), *scenario(), seed()),
+      recorder_(folder(), scenario(), max_recorded_bytes,
+                [&log](std::string const& message) { log.warn("the run folder", message); }),
+      cluster_(scenario(), seed(), data.begin_run(folder()), data, recorder_)
+{
+    sweep_.file = folder() + "/scenario.json";
+    try {
+        RunFolder::point_latest(lock_.out(), *scenario(), seed());
+    } catch (UserError const& error) {  // Servers with different seeds compete for the link.
+        log.warn("the run folder", error.file + ": " + error.message);
+    }
+}
+
+std::optional<Sweep> ServedRun::snapshot()
+{
+    Sweep replay = sweep_;
+    replay.variants.front().scenario = recorder_.replay(cluster_.now());
+    return replay.variants.front().scenario ? std::optional{replay} : std::nullopt;
+}
+
+// A replay writes the trace and the history, so they cost no time or memory while serving.
+void ServedRun::save_trace(RunRecord& record)
+{
+    RunRequest request = served_replay_request(sweep_);
+    request.story = [&](sim::StoryEvent const&, std::string_view lines) {
+        folder_.add_story(lines);
+    };
+    request.history = [&](kafka::history::History const& history) {
+        folder_.write_history(history);
+    };
+    Watch progress{interrupted_flag()};
+    RunRecord const replayed = run_one(request, progress);
+    if (replayed.outcome == Outcome::interrupted)
+        record.storage_failure = "writing the trace was interrupted";
+    else if (replayed.outcome == Outcome::broken && record.outcome != Outcome::broken)
+        record.storage_failure = "the replay for the trace failed: " + replayed.error;
+    else if (replayed.result.digest != record.result.digest && record.outcome != Outcome::broken)
+        record.divergence = fmt::format("the replay has the digest {}, but the served run has {}\n",
+                                        replayed.result.digest, record.result.digest);
+}
+
+Report ServedRun::finish(RunRecord record, Trace trace)
+{
+    constexpr std::uint64_t small_recording_bytes = std::uint64_t{4} << 20;
+    constexpr std::uint64_t small_run_events = 1'000'000;
+    record.seed = record.result.seed = seed();
+    Watch progress{interrupted_flag()};
+    cluster_.settle(record, progress);
+    std::error_code absent;
+    auto const restored = std::filesystem::file_size(folder() + "/" + recording_state_file, absent);
+    bool const is_small = recorder_.bytes() + (absent ? 0 : restored) <= small_recording_bytes &&
+                          record.result.events <= small_run_events;
+    bool const saves_trace = is_small || trace == Trace::always;
+    // A snapshot reads the whole recording.
+    bool const needs_replay =
+        saves_trace || record.outcome != Outcome::held || !record.result.violations.empty();
+    try {
+        std::optional<Sweep> const replay =
+            needs_replay && !interrupted_flag() ? snapshot() : std::nullopt;
+        if (replay) {
+            sweep_ = *replay;
+            name_causes(record, {scenario(), seed(), std::nullopt});
+        }
+        if (replay && saves_trace)
+            save_trace(record);
+        else
+            folder_.add_story("The trace was not saved. `odradek replay . --story` prints it.\n");
+        if (record.storage_failure.empty())
+            record.storage_failure = recorder_.write_error();
+        folder_.finish(one_run_json(sweep_, record), record);
+    } catch (UserError const& error) {
+        record.storage_failure = error.file + ": " + error.message;
+    }
+    return served_report(sweep_, std::move(record));
+}
+
+Report check_snapshot(Sweep const& snapshot, std::atomic<bool> const& cancelled)
+{
+    RunRequest const request = served_replay_request(snapshot);
+    Watch progress{cancelled};
+    RunRecord record = run_one(request, progress);
+    if (!cancelled)
+        name_causes(record, {request.scenario, request.seed, std::nullopt});
+    return served_report(snapshot, std::move(record));
+}
+
+}  // namespace odradek::cli

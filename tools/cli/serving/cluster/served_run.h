@@ -1,0 +1,55 @@
+// A served cluster with its storage, recording and run folder, from its start to its verdict.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/runner/runs/all_runs.h"
+#include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/serving/cluster/folder_lock.h"
+#include "tools/cli/serving/cluster/served_cluster.h"
+#include "tools/cli/serving/server_log.h"
+
+namespace odradek::cli {
+
+class ServedRun {
+public:
+    // `sweep` has one variant with one seed, and its scenario has a complete ExternalSetup.
+    ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
+              ServedData& data, ServerLog& log);
+
+    ServedCluster& cluster() { return cluster_; }
+    std::shared_ptr<kafka::Scenario const> const& scenario() const
+    {
+        return sweep_.variants.front().scenario;
+    }
+    std::string const& folder() const { return folder_.path(); }
+    std::uint64_t seed() const { return sweep_.variants.front().first_seed; }
+    std::string replay_command() const { return sweep_.command(); }
+
+    // A replay of the run so far, which any thread may run. Empty if the recording is incomplete.
+    std::optional<Sweep> snapshot();
+
+    enum class Trace : std::uint8_t { if_small, always };
+    // Settles the cluster, unless `record` has an internal error, and completes the run folder. The
+    // report refers to this object. Its scenario has the recording, if that is complete.
+    Report finish(RunRecord record, Trace trace);
+
+private:
+    void save_trace(RunRecord& record);
+
+    Sweep sweep_;
+    RunFolderLock lock_;
+    RunFolder folder_;
+    InputRecorder recorder_;
+    ServedCluster cluster_;
+};
+
+// Replays a snapshot, then heals, settles and checks it. The report refers to `snapshot`.
+Report check_snapshot(Sweep const& snapshot, std::atomic<bool> const& cancelled);
+
+}  // namespace odradek::cli

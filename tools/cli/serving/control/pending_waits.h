@@ -1,0 +1,51 @@
+// The open requests to POST /v1/wait. Waiting does not change the run.
+#pragma once
+
+#include <functional>
+#include <list>
+#include <memory>
+#include <string>
+
+#include "tools/cli/serving/cluster/served_cluster.h"
+#include "tools/cli/serving/control/control_json.h"
+
+namespace odradek::cli {
+
+struct WaitProgress {
+    std::string reason;  // Why the condition is not met; empty if it is.
+    bool impossible{false};
+};
+
+class PendingWaits {
+public:
+    static constexpr sim::Duration poll_interval{10'000'000};
+
+    explicit PendingWaits(ServedCluster& served) : served_(served) {}
+
+    // `now` is the owner's clock, so timeouts also expire if the simulation is behind. Throws a
+    // UserError for an invalid request.
+    void add(ControlJson const& request, sim::Instant now, web::Respond const& respond);
+    void poll(sim::Instant now);
+    void cancel_all(sim::Instant now);
+    bool empty() const { return waits_.empty(); }
+
+private:
+    struct Wait {
+        sim::Instant begin;
+        sim::Duration timeout;
+        web::Respond respond;
+        std::function<WaitProgress()> check{};
+        std::shared_ptr<kafka::Condition const> condition{};  // If set, `watch` is its number.
+        std::size_t watch{0};
+    };
+
+    void watch_condition(Wait& wait, ControlJson const& until);
+    bool try_finish(Wait const& wait, sim::Instant now);
+    void finish(Wait const& wait, sim::Instant now, std::string const& reason);
+
+    ServedCluster& served_;
+    std::list<Wait> waits_;
+    sim::Instant next_poll_;
+};
+
+}  // namespace odradek::cli

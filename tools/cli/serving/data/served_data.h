@@ -1,0 +1,50 @@
+// The --data directory of a server: it supplies the state of the previous run, and saves the state
+// of this one. With the memory backend, it does nothing.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "model/serving/restore/state_capture.h"
+#include "sim/storage/storage.h"
+#include "tools/cli/runner/runs/all_runs.h"
+#include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/serving/data/state_file.h"
+#include "tools/cli/serving/server_log.h"
+
+namespace odradek::cli {
+
+class ServedData {
+public:
+    // Locks and reads the directory, or creates it. Throws a UserError if it cannot be used.
+    ServedData(RunArguments const& arguments, Sweep const& sweep, ServerLog& log);
+
+    // Null at the first start.
+    std::shared_ptr<kafka::InitialState const> const& initial_state() const { return initial_; }
+    // Copies the initial state to the run folder, and makes the first change to an existing
+    // directory. Returns the storage for the cluster's disks, which this object owns, or null.
+    sim::Storage* begin_run(std::string const& run_folder);
+    void follow(kafka::Cluster& cluster);
+
+    // Saves all that the cluster has committed. Call it before responses leave the process.
+    void save(sim::Instant now);
+    void finish();
+    // Empty unless a write has failed. From then on nothing is saved.
+    std::string const& failure() const { return failure_; }
+
+private:
+    void open_state(kafka::Scenario const& scenario, std::uint64_t seed, StateFile::Access access);
+    void write(std::function<void()> const& operation);
+
+    ServerLog& log_;
+    std::unique_ptr<sim::DataDirectory> directory_;  // begin_run() passes it to the storage.
+    std::unique_ptr<sim::Storage> storage_;
+    std::unique_ptr<StateFile> file_;
+    std::shared_ptr<kafka::InitialState const> initial_;
+    std::unique_ptr<kafka::restore::StateCapture> capture_;
+    sim::Instant next_sync_;
+    std::string failure_;
+};
+
+}  // namespace odradek::cli

@@ -1,0 +1,33 @@
+// The layout of an entry in inputs.bin. It is a released format, which
+// tools/manual/reference/results.md documents.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+
+#include "model/base/external/input.h"
+
+namespace odradek::cli::recording_entry {
+
+// Code, time, connection, payload size, payload checksum, and the checksum of these fields. The
+// header's own checksum distinguishes a damaged size from a partially written entry.
+inline constexpr std::size_t checked_header_bytes = 1 + 8 + 8 + 4 + 4;
+inline constexpr std::size_t header_bytes = checked_header_bytes + 4;
+inline constexpr std::size_t open_payload_bytes = 4 + 4;
+inline constexpr std::size_t program_prefix_bytes = 4 + 4;  // Client and status.
+
+using Kind = kafka::ExternalInput::Kind;
+// By code.
+inline constexpr std::array kinds{Kind::open,        Kind::frame,        Kind::close,
+                                  Kind::steps,       Kind::settle,       Kind::stdout_line,
+                                  Kind::stderr_line, Kind::program_exit, Kind::check_result};
+inline constexpr std::uint8_t abandoned_code = 255;
+
+constexpr bool is_from_program(Kind kind)
+{
+    return kind == Kind::stdout_line || kind == Kind::stderr_line || kind == Kind::program_exit ||
+           kind == Kind::check_result;
+}
+
+}  // namespace odradek::cli::recording_entry

@@ -1,0 +1,143 @@
+// Validates a recording, and supplies its inputs to the clusters that replay it.
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "model/scenario/scenario.h"
+#include "model/serving/gateway/gateway.h"
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/runner/folders/folder.h"
+#include "tools/cli/runner/loading/more_steps.h"
+#include "tools/cli/serving/recording/entry.h"
+#include "tools/cli/serving/recording/input_file.h"
+#include "tools/cli/serving/recording/recording.h"
+#include "tools/cli/serving/recording/setup_file.h"
+
+namespace odradek::cli {
+
+namespace {
+
+class FileRecording final : public kafka::InputRecording {
+public:
+    // Reads the file once, so that damage is reported before any simulation starts.
+    FileRecording(std::string path, kafka::Scenario const& scenario,
+                  kafka::ExternalSetup const& setup, sim::Instant settle_at)
+        : file_(std::move(path))
+    {
+        scan(scenario, setup);
+        if (settle_time_ != sim::Instant::never())
+            return;
+        char const* const reason =
+            abandoned_                  ? "it reached its size limit"
+            : end_ < file_.size_bytes() ? "its last entry is only partially written"
+            : settle_at == sim::Instant{}
+                ? "the server was killed or is still running, or the file was truncated"
+                : nullptr;
+        if (reason != nullptr)
+            gap_ = fmt::format("the recording ends at {} because {}; the replay stops the clients "
+                               "there, and the rest of the run is not checked",
+                               sim::to_string(last_time_), reason);
+        settle_time_ = reason != nullptr ? last_time_ : std::max(last_time_, settle_at);
+        // A served run settles by itself after its duration; another input would change the digest.
+        adds_settle_ = scenario.has_program_workload() ||
+                       settle_time_ < sim::Instant{} + scenario.run.duration;
+    }
+
+    std::optional<kafka::ExternalInput> read(std::uint64_t& position) const override
+    {
+        if (position >= end_) {
+            if (position++ == end_ && adds_settle_)
+                return kafka::ExternalInput{Kind::settle, settle_time_};
+            return std::nullopt;
+        }
+        std::optional<InputFile::Entry> entry = file_.entry_at(position);
+        if (!entry)
+            file_.reject(position, "was changed during the replay");
+        if (entry->input.kind == Kind::steps)
+            entry->input.timeline = timelines_.at(position);
+        position = entry->end;
+        return std::move(entry->input);
+    }
+
+    sim::Instant settle_time() const { return settle_time_; }
+    std::string const& gap() const { return gap_; }
+
+private:
+    using Kind = kafka::ExternalInput::Kind;
+
+    void scan(kafka::Scenario const& scenario, kafka::ExternalSetup const& setup)
+    {
+        std::set<kafka::ConnectionId> connections;
+        while (std::optional<InputFile::Entry> const entry = file_.entry_at(end_)) {
+            kafka::ExternalInput const& input = entry->input;
+            if (input.time < last_time_)
+                file_.reject(end_, "goes back in time");
+            last_time_ = input.time;
+            abandoned_ = entry->abandoned;
+            if (abandoned_)
+                return;
+            if (input.kind == Kind::open) {
+                auto const ports = setup.ports.find(input.client);
+                if (ports == setup.ports.end() || !ports->second.contains(input.broker))
+                    file_.reject(end_, "names a client or broker that is not in scenario.json");
+                if (!connections.insert(input.connection).second)
+                    file_.reject(end_, "reuses a connection ID");
+            } else if (input.kind == Kind::steps) {
+                add_steps(timelines_.empty() ? scenario : *timelines_.rbegin()->second, input);
+            } else if (input.kind == Kind::settle) {
+                settle_time_ = std::min(settle_time_, input.time);
+            } else if (recording_entry::is_from_program(input.kind)) {
+                if (!scenario.has_program_workload() ||
+                    (input.kind != Kind::check_result && !setup.ports.contains(input.client)))
+                    file_.reject(end_, "names a program that is not in scenario.json");
+            }
+            end_ = entry->end;
+        }
+    }
+
+    void add_steps(kafka::Scenario const& previous, kafka::ExternalInput const& input)
+    {
+        // with_more_steps() would take any other text for a file name.
+        std::size_t const first = input.bytes.find_first_not_of(" \t\r\n");
+        std::string const json = input.bytes.substr(std::min(first, input.bytes.size()));
+        if (!json.starts_with('{') && !json.starts_with('['))
+            file_.reject(end_, "has invalid steps: expected a JSON object or array");
+        try {
+            timelines_.emplace(end_, with_more_steps(previous, json, input.time, "steps"));
+        } catch (UserError const& error) {
+            file_.reject(end_, "has invalid steps: " + error.message);
+        }
+    }
+
+    InputFile file_;
+    std::uint64_t end_{0};  // The position after the last valid input.
+    std::map<std::uint64_t, std::shared_ptr<kafka::Scenario const>> timelines_;  // By position.
+    sim::Instant last_time_;
+    sim::Instant settle_time_{sim::Instant::never()};
+    std::string gap_;
+    bool abandoned_{false};
+    bool adds_settle_{false};
+};
+
+}  // namespace
+
+std::shared_ptr<kafka::Scenario const>
+with_recording(kafka::Scenario const& scenario, std::string const& folder, sim::Instant settle_at)
+{
+    auto setup = std::make_shared<kafka::ExternalSetup>(
+        read_setup_file(folder + "/" + recording_setup_file, scenario));
+    auto const recording = std::make_shared<FileRecording const>(
+        folder + "/" + recording_inputs_file, scenario, *setup, settle_at);
+    setup->recording = recording;
+    setup->recording_end = recording->settle_time();
+    setup->recording_gap = recording->gap();
+    setup->make_gateway = kafka::wire::make_gateway;
+    auto replayed = std::make_shared<kafka::Scenario>(scenario);
+    replayed->external = std::move(setup);
+    return replayed;
+}
+
+}  // namespace odradek::cli

@@ -1,0 +1,165 @@
+#include "tools/cli/serving/transport/client_connection.h"
+
+#include <boost/asio/write.hpp>
+#include <fmt/format.h>
+
+#include "tools/cli/serving/transport/addresses.h"
+
+namespace odradek::cli {
+
+using boost::asio::ip::tcp;
+using boost::system::error_code;
+
+ClientConnection::ClientConnection(Table& table, tcp::socket socket, kafka::ConnectionId id,
+                                   kafka::BrokerId broker)
+    : table_(table),
+      socket_(std::move(socket)),
+      close_timer_(socket_.get_executor()),
+      id_(id),
+      requests_(table.max_frame_bytes)
+{
+    error_code ignored;  // The first read reports a connection that has already failed.
+    socket_.set_option(tcp::no_delay(true), ignored);
+    socket_.set_option(tcp::socket::keep_alive(true), ignored);
+    tcp::endpoint const peer = socket_.remote_endpoint(ignored);
+    description_ = fmt::format("broker {}, connection from {}", broker.value,
+                               host_and_port(peer.address().to_string(), peer.port()));
+}
+
+void ClientConnection::forward_requests()
+{
+    constexpr std::size_t max_unwritten_bytes = std::size_t{4} << 20;
+    while (!closing_ && requests_.has_frame()) {
+        if (queued_.size() + writing_.size() > max_unwritten_bytes ||
+            !table_.cluster->has_room(id_)) {
+            table_.blocked.insert(id_);
+            return;
+        }
+        table_.cluster->send(id_, requests_.take_frame());
+    }
+    if (std::string const problem = requests_.problem(); !closing_ && !problem.empty()) {
+        warn("invalid frames", problem);
+        close_in_cluster();
+        write();
+    }
+    read();
+}
+
+void ClientConnection::read()
+{
+    if (peer_closed_ || std::exchange(reading_, true))
+        return;
+    if (closing_)
+        requests_.discard();
+    std::span<char> const space = requests_.prepare();
+    socket_.async_read_some(boost::asio::buffer(space.data(), space.size()),
+                            [self = shared_from_this()](error_code error, std::size_t size) {
+                                self->on_read(error, size);
+                            });
+}
+
+void ClientConnection::on_read(error_code error, std::size_t size)
+{
+    reading_ = false;
+    if (!socket_.is_open())
+        return;
+    table_.before_input();
+    requests_.commit(size);
+    if (!error)
+        return forward_requests();
+    peer_closed_ = true;
+    close_in_cluster();
+    write();
+}
+
+void ClientConnection::deliver(kafka::ExternalOutput const& output)
+{
+    if (output.kind == kafka::ExternalOutput::Kind::rejected)
+        warn("rejected requests", output.bytes);
+    else if (output.kind == kafka::ExternalOutput::Kind::closed)
+        begin_close();
+    else
+        append_frame(queued_, output.bytes);
+}
+
+void ClientConnection::write()
+{
+    if (!writing_.empty() || !socket_.is_open())
+        return;
+    if (queued_.empty()) {
+        if (closing_)
+            finish_close();
+        return;
+    }
+    writing_.swap(queued_);
+    // By default, Asio writes only 64 KiB for each system call.
+    auto const all_at_once = [size = writing_.size()](error_code error, std::size_t) {
+        return error ? 0 : size;
+    };
+    boost::asio::async_write(
+        socket_, boost::asio::buffer(writing_), all_at_once,
+        [self = shared_from_this()](error_code error, std::size_t) { self->on_written(error); });
+}
+
+void ClientConnection::on_written(error_code error)
+{
+    std::string{}.swap(writing_);
+    if (!socket_.is_open())
+        return;
+    if (error || table_.blocked.contains(id_))
+        table_.before_input();  // The next flush resumes a blocked connection.
+    if (!error)
+        return write();
+    close_in_cluster();
+    destroy();
+}
+
+void ClientConnection::warn(std::string const& category, std::string const& problem)
+{
+    table_.log.warn(category, description_ + ": " + problem);
+}
+
+void ClientConnection::close_in_cluster()
+{
+    if (!closing_)
+        table_.cluster->close(id_);
+    begin_close();
+}
+
+void ClientConnection::begin_close()
+{
+    if (std::exchange(closing_, true))
+        return;
+    destroy_after(std::chrono::seconds{30});  // The client may never read its responses.
+    read();
+}
+
+// Closing a socket with unread requests would reset it, and could discard the last responses.
+void ClientConnection::finish_close()
+{
+    if (peer_closed_)
+        return destroy();
+    error_code ignored;
+    socket_.shutdown(tcp::socket::shutdown_send, ignored);
+    destroy_after(std::chrono::seconds{1});
+}
+
+void ClientConnection::destroy_after(std::chrono::seconds delay)
+{
+    close_timer_.expires_after(delay);
+    close_timer_.async_wait([self = shared_from_this()](error_code error) {
+        if (!error)
+            self->destroy();
+    });
+}
+
+void ClientConnection::destroy()
+{
+    auto const keep_alive = shared_from_this();
+    error_code ignored;
+    socket_.close(ignored);
+    close_timer_.cancel();
+    table_.open.erase(id_);
+}
+
+}  // namespace odradek::cli
