@@ -554,7 +554,8 @@ struct Scenario {
     Application application;
     Expect expect;
     std::vector<Exhibit> exhibits;  // In the file's order.
-    // Not in the file. Set if external clients are served or replayed (model/base/external/setup.h).
+    // Not in the file. Set if external clients are served or replayed
+    // (model/base/external/setup.h).
     std::shared_ptr<ExternalSetup const> external;
 
     // Defined in scenario.cpp: nearly every file hands scenarios on, and each would compile copies

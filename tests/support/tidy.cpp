@@ -121,8 +121,8 @@ std::map<std::string, Part, std::less<>> const& parts_of_model()
     return parts;
 }
 
-// "model/kafka/log/log.h" is of part "log", and so is "model/log.h"; "model/config_table.cpp" would be of
-// "config": a file's name may go on after the part's. Empty if no part fits.
+// "model/kafka/log/log.h" is of part "log", and so is "model/log.h"; "model/config_table.cpp" would
+// be of "config": a file's name may go on after the part's. Empty if no part fits.
 std::string part_name(std::string_view path)
 {
     std::string_view const rest = path.substr(std::string_view{"model/"}.size());
@@ -199,15 +199,25 @@ std::vector<Home> const& homes()
         {"boost/asio/",
          {"tools/cli/commands/course/local_server.cpp", "tools/cli/real/host/line_reader.cpp",
           "tools/cli/real/relay/relays.cpp", "tools/cli/real/relay/relay_connection",
-          "tools/cli/real/relay/relay_socket", "tools/cli/host/http/", "tools/cli/serving/transport/"},
+          "tools/cli/real/relay/relay_socket", "tools/cli/host/http/",
+          "tools/cli/serving/transport/"},
          true,
          "Asio is slow to compile: use it only inside the servers, the relays and LineReader"},
         {"boost/beast/", {"tools/cli/host/http/"}, false, web_server_lives},
         {"boost/", {}, false, "of Boost we use the graph library, Asio and the web server only"},
         {"seccomp.h", {"tools/cli/host/supervisor/host/call_filter"}, false, "use call_filter.h"},
-        {"yaml-cpp/", {"tools/cli/importer/yaml/yaml_parser"}, false, "use tools/cli/importer/yaml/yaml_node.h"},
-        {"librdkafka/", {"tools/cli/importer/live/"}, true, "use tools/cli/importer/live/live_reader.h"},
-        {"md4c.h", {"tools/cli/commands/course/markdown"}, false, "Markdown is read in tools/cli/commands/course"},
+        {"yaml-cpp/",
+         {"tools/cli/importer/yaml/yaml_parser"},
+         false,
+         "use tools/cli/importer/yaml/yaml_node.h"},
+        {"librdkafka/",
+         {"tools/cli/importer/live/"},
+         true,
+         "use tools/cli/importer/live/live_reader.h"},
+        {"md4c.h",
+         {"tools/cli/commands/course/markdown"},
+         false,
+         "Markdown is read in tools/cli/commands/course"},
         {"zlib.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
         {"snappy.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
         {"lz4.h", {"model/base/record_bytes/codec_"}, false, codecs_live},
@@ -411,7 +421,8 @@ void check_package_homes(Source const& source, Findings& findings)
             continue;
         }
         // Process control is built on the kernel's interface, so its headers need the system's.
-        if (starts_with_any(source.path, {"tools/cli/host/supervisor/", "tools/cli/programs/run/guard"}) &&
+        if (starts_with_any(source.path,
+                            {"tools/cli/host/supervisor/", "tools/cli/programs/run/guard"}) &&
             starts_with_any(include.path, {"sys/", "linux/", "arpa/", "netinet/", "dirent.h",
                                            "elf.h", "sched.h"}))
             continue;
@@ -457,14 +468,17 @@ void check_banned_calls(Source const& source, Findings& findings)
     }
 }
 
-// model/kafka/log and model/base/record are exempt: they store a batch either as bytes or as a description.
+// model/kafka/log and model/base/record are exempt: they store a batch either as bytes or as a
+// description.
 void check_client_origin(Source const& source, Findings& findings)
 {
     static std::vector<std::string_view> const servers = {
-        "model/kafka/assignors/", "model/kafka/broker/",      "model/kafka/controller/",    "model/kafka/coordinator/",
-        "model/kafka/group/",     "model/kafka/kraft/",       "model/base/messages/",      "model/kafka/metadata/",
-        "model/kafka/zk/migration/", "model/kafka/replica/",     "model/kafka/server/",        "model/kafka/share/",
-        "model/kafka/tiered/",    "model/kafka/transaction/", "model/kafka/zk/zk_controller/", "model/kafka/zk/zookeeper/"};
+        "model/kafka/assignors/",   "model/kafka/broker/",      "model/kafka/controller/",
+        "model/kafka/coordinator/", "model/kafka/group/",       "model/kafka/kraft/",
+        "model/base/messages/",     "model/kafka/metadata/",    "model/kafka/zk/migration/",
+        "model/kafka/replica/",     "model/kafka/server/",      "model/kafka/share/",
+        "model/kafka/tiered/",      "model/kafka/transaction/", "model/kafka/zk/zk_controller/",
+        "model/kafka/zk/zookeeper/"};
     // A frame goes to the wire layer, which translates it for the roles.
     if (!starts_with_any(source.path, servers) || source.path == "model/base/messages/wire_frame.h")
         return;

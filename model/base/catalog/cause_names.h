@@ -1,4 +1,5 @@
-// The names of the causes that `expect.allow` can accept; tools/manual/reference/causes.md describes them.
+// The names of the causes that `expect.allow` can accept; tools/manual/reference/causes.md
+// describes them.
 #pragma once
 
 #include <string_view>

@@ -142,8 +142,8 @@ using QuorumRequests =
     Requests<FetchRequest, VoteRequest, BeginQuorumEpochRequest, EndQuorumEpochRequest,
              FetchSnapshotRequest, AddRaftVoterRequest, RemoveRaftVoterRequest,
              UpdateRaftVoterRequest, DescribeQuorumRequest, ApiVersionsRequest>;
-// What comes to a server, whichever roles it has (model/kafka/server/kafka_raft_server.h). Another kind
-// of server has a list of its own.
+// What comes to a server, whichever roles it has (model/kafka/server/kafka_raft_server.h). Another
+// kind of server has a list of its own.
 using RaftServerRequests = Requests<BrokerRequests, ControllerRequests, QuorumRequests>;
 
 // What the controller of a ZooKeeper cluster says to brokers, and what only a broker of one asks.

@@ -1,6 +1,6 @@
 // Who answers what. Whoever does (a broker, the controller, a coordinator, the metadata quorum) has
-// a list of its requests in model/base/messages/any.h, and in its file ..._requests.cpp one structure
-// with a handler for each:
+// a list of its requests in model/base/messages/any.h, and in its file ..._requests.cpp one
+// structure with a handler for each:
 //
 //     struct GroupCoordinator::Answers {
 //         GroupCoordinator& groups;

@@ -1,4 +1,5 @@
-// How a row of the table of protocol switches is written; only the model/base/switches/*.cpp need it.
+// How a row of the table of protocol switches is written; only the model/base/switches/*.cpp need
+// it.
 #pragma once
 
 #include <string_view>

@@ -177,7 +177,8 @@ public:
     ConfigMap const& topic_configs(std::string_view topic) const;
     // Groups that have one, by name; whether there are such groups only their coordinators know.
     std::vector<std::string> configured_groups() const;
-    // Users and client ids that have quotas, as resources (model/base/protocol/client_quota_entity.h).
+    // Users and client ids that have quotas, as resources
+    // (model/base/protocol/client_quota_entity.h).
     std::vector<std::string> configured_quotas() const;
 
     ProducerId next_producer_id() const;

@@ -65,8 +65,8 @@ inline ConfigMap config_in(zookeeper::ClientResponse const& answer)
 }
 
 // "topic orders", "broker 1" and "broker " of an entity in ZooKeeper ("topics/orders",
-// "brokers/<default>"), and back; of a quota as in model/base/protocol/client_quota_entity.h. Empty: of
-// nothing that is simulated.
+// "brokers/<default>"), and back; of a quota as in model/base/protocol/client_quota_entity.h.
+// Empty: of nothing that is simulated.
 std::string resource_of(std::string_view entity);
 std::string entity_of(std::string_view resource);
 

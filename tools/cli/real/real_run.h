@@ -37,10 +37,10 @@ struct RealRun {
     MigrationHistory migration;
 };
 
-// Everything in it can be done for real (tools/cli/real/unsupported.h). `out`: where the run's folder
-// is kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C ends the
-// run in order, and the record says what was seen until then. `baseline` has simulated runs of the
-// same scenario.
+// Everything in it can be done for real (tools/cli/real/unsupported.h). `out`: where the run's
+// folder is kept, as --out has it; empty: nowhere. UserError if this machine cannot do it. Ctrl-C
+// ends the run in order, and the record says what was seen until then. `baseline` has simulated
+// runs of the same scenario.
 RealRun run_for_real(std::shared_ptr<kafka::Scenario const> const& scenario, KafkaHome const& kafka,
                      std::string const& out, std::vector<SimulatedRun> const& baseline);
 

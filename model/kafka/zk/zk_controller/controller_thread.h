@@ -1,7 +1,7 @@
 // The controller's thread while it carries out one event. The event's work is run anew whenever
-// ZooKeeper has answered (model/kafka/zk/zookeeper/resumable_task.h): it changes a copy of the controller's
-// memory, and what others see of it (requests, answers, facts, words) it does through this class,
-// which does it once.
+// ZooKeeper has answered (model/kafka/zk/zookeeper/resumable_task.h): it changes a copy of the
+// controller's memory, and what others see of it (requests, answers, facts, words) it does through
+// this class, which does it once.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// The checks of programs that need only their requests and responses. See tools/manual/reference/judging.md.
+// The checks of programs that need only their requests and responses. See
+// tools/manual/reference/judging.md.
 #pragma once
 
 #include <any>

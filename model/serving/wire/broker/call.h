@@ -1,6 +1,6 @@
-// One external request at a broker. Its handler, a handle() overload in model/serving/wire/handlers,
-// translates it into model requests for the broker's roles or the controller, and translates their
-// responses back.
+// One external request at a broker. Its handler, a handle() overload in
+// model/serving/wire/handlers, translates it into model requests for the broker's roles or the
+// controller, and translates their responses back.
 //
 // A handler or continuation must end with exactly one of respond(), finish(), reject(), ask() or
 // forward(). A cluster can be copied while a call waits, so continuations capture by value. Only

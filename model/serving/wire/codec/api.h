@@ -1,5 +1,5 @@
-// The served APIs and their versions. The table and the structs in model/serving/wire/messages.h are
-// generated from apis.txt.
+// The served APIs and their versions. The table and the structs in model/serving/wire/messages.h
+// are generated from apis.txt.
 #pragma once
 
 #include <any>

@@ -55,8 +55,8 @@ public:
     };
     Reasons why(std::uint64_t event, std::size_t count);
 
-    // More steps from here on (tools/cli/runner/loading/more_steps.h). Who goes back before this place and
-    // forwards again sees them too.
+    // More steps from here on (tools/cli/runner/loading/more_steps.h). Who goes back before this
+    // place and forwards again sees them too.
     void add_steps(std::shared_ptr<kafka::Scenario const> longer);
 
 private:

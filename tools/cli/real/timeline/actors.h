@@ -44,7 +44,8 @@ public:
     // As an operator with ZooKeeper's shell.
     virtual void delete_znodes(std::vector<std::string> const& /*paths*/) {}
 
-    // -- Of a server that is dead, what its disk had not flushed (tools/cli/real/servers/power_loss.h)
+    // -- Of a server that is dead, what its disk had not flushed
+    // (tools/cli/real/servers/power_loss.h)
     virtual void stop_flushing(std::string const& /*server*/) {}
     virtual void flush_again(std::string const& /*server*/) {}
     // Says what is lost, a line for each file.

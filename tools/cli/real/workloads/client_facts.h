@@ -1,5 +1,5 @@
-// Converts the Java clients' JSON lines (tools/cli/real/clients/README.md) to observations. Fields have
-// the observation's names in camelCase. A partition is given as "topic" and "partition", and a
+// Converts the Java clients' JSON lines (tools/cli/real/clients/README.md) to observations. Fields
+// have the observation's names in camelCase. A partition is given as "topic" and "partition", and a
 // record by its number.
 #pragma once
 

@@ -1,6 +1,6 @@
 // What several verbs can be told, in the same words. What only one takes stands beside that verb.
-// Values are texts as typed; verbs read them with tools/cli/output/values.h, which says what is wrong
-// with them.
+// Values are texts as typed; verbs read them with tools/cli/output/values.h, which says what is
+// wrong with them.
 #pragma once
 
 #include <string>
