@@ -921,13 +921,6 @@ if as_library
   subdir_done()
 endif
 
-# Replaces model_extensions in the first build and in the quick tests.
-absent_extensions_lib = static_library('absent_extensions', 'partial/absent_extensions.cpp',
-  dependencies: sim_dep,
-  override_options: 'optimization=0',
-  build_by_default: false,
-)
-
 # For the kafka-* commands and `serve`.
 model_describe_lib = static_library('model_describe', sources_of['model_describe'],
   dependencies: sim_dep,

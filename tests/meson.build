@@ -379,9 +379,9 @@ foreach row : model_suites
   cases = static_library(row[0] + '_cases',
     objects: model_test_objects.extract_objects(sources_of[row[0]], cluster_support))
   # The linker keeps the first copy of a template, so the optimized libraries come first.
-  extensions = row[0] in slow_suites ? model_extensions_lib : absent_extensions_lib
   program = executable(row[0] + '_tests',
-    link_whole: [sim_lib, model_run_libs, model_analysis_lib, extensions, cases, test_main])
+    link_whole: [sim_lib, model_run_libs, model_analysis_lib, model_extensions_lib, cases,
+      test_main])
   unit_suites += [[row[0], program, row[2]]]
 endforeach
 foreach row : [['sim', sim_tests, 120], ['steady_state', steady_state_tests, 30],

@@ -532,7 +532,6 @@ endif
 deps_of = {'importer': [dependency('yaml-cpp'), re2_dep, librdkafka_dep.found() ? librdkafka_dep :
   declare_dependency(compile_args: '-DODRADEK_WITHOUT_LIBRDKAFKA')]}
 libs_of = {}
-programs = {}
 foreach row : components
   lib = static_library('tools_' + row[0], sources_of[row[0]], row[2],
     cpp_pch: jumbo ? [] : 'cli/precompiled/tools.h',
@@ -542,11 +541,8 @@ foreach row : components
     build_by_default: false,
   )
   libs_of += {row[0]: row[3] + [lib]}
-  programs += {'odradek-' + row[0]: row[1] + [row[0]] + (row[0] == 'base' ? [] : ['extensions'])}
 endforeach
-libs_of += {'extensions': []}
-programs += {'odradek-extensions': ['base', 'extensions']}
-programs += {'odradek': libs_of.keys() + ['all']}
+programs = {'odradek-base': ['base'], 'odradek': libs_of.keys()}
 
 # Separate, so that tests can link everything else.
 main_lib = static_library('main', 'cli/app/main.cpp',
@@ -556,12 +552,12 @@ partial_programs = []
 foreach name, linked : programs
   # The linker keeps the first copy of a template, so the optimized libraries come first.
   libs = [sim_lib] + model_run_libs
-  libs += 'extensions' in linked ? model_extensions_lib : absent_extensions_lib
+  libs += model_extensions_lib
   foreach component : linked
     libs += libs_of.get(component, [])
   endforeach
-  libs += static_library(name + '-commands', 'cli/app/components/component.cpp', 'cli/app/verbs.cpp',
-    cpp_args: ['-DODRADEK_COMPONENTS=' + ','.join(linked),
+  libs += static_library(name + '-commands', 'cli/app/entry_points.cpp', 'cli/app/verbs.cpp',
+    cpp_args: ['-DODRADEK_COMPLETE=' + (name == 'odradek').to_string(),
       '-DODRADEK_REAL=' + with_real.to_string()],
     override_options: ['unity=on', tools_optimization],
     dependencies: tools_deps,

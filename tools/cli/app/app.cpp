@@ -14,6 +14,7 @@
 #include "tools/cli/app/done_elsewhere.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -195,8 +196,8 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
             return !word.starts_with('-') && word != "help";
         });
     for (Verb const& verb : verbs)
-        if (named != words.end() && *named == verb.name)
-            require_component(verb.component);
+        if (named != words.end() && *named == verb.name && !verb.is_linked)
+            require_complete_program();
     mask_setting_arguments(words);
     std::vector<char const*> pointers;
     for (std::string const& word : words)

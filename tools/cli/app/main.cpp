@@ -11,7 +11,6 @@
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
 #include "tools/cli/app/app.h"
-#include "tools/cli/app/components/component.h"
 #include "tools/cli/app/help.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/build_version.h"
@@ -20,6 +19,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "tools/cli/app/app.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"
@@ -25,6 +24,7 @@
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 

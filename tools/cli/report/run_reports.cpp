@@ -1,8 +1,8 @@
 // The files of `odradek run --report`.
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/report/reports_of_runs.h"
 #include "tools/cli/runner/results/result_text.h"
 #include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 

@@ -7,8 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/app/components/component.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/commands/museum/json.h"
 #include "tools/cli/commands/museum/real_visit.h"
 #include "tools/cli/commands/museum/text.h"
@@ -22,6 +20,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/runs/all_runs.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -299,7 +298,7 @@ static ExitCode museum(MuseumArguments const& arguments)
         throw usage_error("--out only works with --real",
                           "use `odradek run --exhibit NAME --out DIR` to keep a simulated run");
     if (!arguments.real.empty())
-        require_component(Component::real);
+        require_real_support();
     if (!arguments.reports.empty() && (action != "run" || !arguments.real.empty()))
         throw usage_error("--report only works with `museum run` and without --real",
                           "remove --report");

@@ -10,7 +10,6 @@
 
 #include "model/base/catalog/laws.h"
 #include "sim/time.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/commands/museum/text.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
@@ -22,6 +21,7 @@
 #include "tools/cli/runner/loading/gallery.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/results/words.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 

@@ -2,10 +2,9 @@
 
 #include <utility>
 
-#include "tools/cli/app/components/component.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/programs/program_choice.h"
 #include "tools/cli/runner/loading/more_steps.h"
 
 namespace odradek::cli {
@@ -13,7 +12,6 @@ namespace odradek::cli {
 void refuse_change_of_program_run(NamedRun const& run, RunChoice const& choice,
                                   std::vector<std::string> const& steps, sim::Instant at)
 {
-    require_component(Component::test);
     std::vector<std::string> settings = choice.set;
     std::size_t number = run.scenario->timeline.size();
     for (std::string const& text : steps)
@@ -27,10 +25,10 @@ void refuse_change_of_program_run(NamedRun const& run, RunChoice const& choice,
 
     ProgramArguments saved;
     saved.allow_programs = true;  // The command is only printed.
-    ProgramChoice const programs = entry_points.choose_programs(saved, *run.scenario, run.given);
-    std::string command = entry_points.test_command(
-        programs, run.saved->scenario_path,
-        choice.seed.empty() ? run.seed : read_seed("--seed", choice.seed));
+    ProgramChoice const programs = choose_programs(saved, *run.scenario, run.given);
+    std::string command =
+        test_command(programs, run.saved->scenario_path,
+                     choice.seed.empty() ? run.seed : read_seed("--seed", choice.seed));
     // Another --out keeps the new run from replacing this one.
     command.insert(command.size() - program_options_text(programs.arguments).size(),
                    options + " --out out/changed");

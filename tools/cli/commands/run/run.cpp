@@ -9,10 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "model/scenario/extensions.h"
 #include "tools/cli/app/app.h"
-#include "tools/cli/app/components/component.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/commands/run/reckoning.h"
 #include "tools/cli/commands/run/run.h"
 #include "tools/cli/commands/verbs.h"
@@ -37,6 +34,7 @@
 #include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/determinism.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -358,12 +356,7 @@ ExitCode run_as_told(RunArguments const& arguments)
         return entry_points.real_run(arguments);
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
-    // The larger program could not read a pipe again.
-    if (std::error_code ignored; file == "-" || std::filesystem::is_other(file, ignored))
-        require_component(Component::extensions);
     kafka::ReadResult const read = refuse_external_workloads(load(file, arguments), file);
-    if (std::any_of(read.variants.begin(), read.variants.end(), kafka::needs_extensions))
-        require_component(Component::extensions);
     print_load_diagnostics(file, read, arguments);
     if (read.has_errors())
         return ExitCode::invalid;
@@ -427,9 +420,9 @@ void print_run_result(Report const& report, RunArguments const& arguments)
 static ExitCode run(RunArguments const& arguments)
 {
     if (!arguments.real.empty())
-        require_component(Component::real);
+        require_real_support();
     if (!arguments.reports.empty())
-        require_component(Component::analysis);
+        require_complete_program();
     return run_as_told(with_file_after_share(arguments));
 }
 

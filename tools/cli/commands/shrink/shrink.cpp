@@ -18,7 +18,6 @@
 #include "model/scenario/concise.h"
 #include "sim/engine/engine_failure.h"
 #include "sim/ensure.h"
-#include "tools/cli/app/components/component.h"
 #include "tools/cli/commands/shrink/programs/shrink_programs.h"
 #include "tools/cli/commands/shrink/report.h"
 #include "tools/cli/commands/shrink/shrinking.h"
@@ -58,8 +57,6 @@ Beginning read_beginning(ShrinkArguments const& arguments)
         throw usage_error(fmt::format("unexpected argument \"{}\"", arguments.files[1]),
                           "shrink takes one scenario or run");
     std::string given = arguments.files.empty() ? "" : arguments.files.front();
-    if (arguments.programs.starts_programs())
-        require_component(Component::test);
     Beginning start;
     if (!arguments.exhibit.empty() || arguments.lenient_config) {
         std::string line = "odradek run";
@@ -77,12 +74,11 @@ Beginning read_beginning(ShrinkArguments const& arguments)
     }
     start.run = find_run(given, {arguments.seed, arguments.variant, arguments.set, arguments.quiet,
                                  arguments.programs.starts_programs(), arguments.instances});
-    if (start.run.scenario->has_program_workload())
-        require_component(Component::test);
-    else if (arguments.programs != ProgramArguments{} || !arguments.instances.empty())
+    bool const has_programs = start.run.scenario->has_program_workload();
+    if (!has_programs && (arguments.programs != ProgramArguments{} || !arguments.instances.empty()))
         throw usage_error("the options for programs need a run with programs",
                           "name the program after `--`");
-    else if (start.run.scenario->external)
+    if (!has_programs && start.run.scenario->external)
         refuse_change_of_served_run("shrink");
     if (!arguments.quiet)
         start.run.warn_of_other_build();

@@ -11,7 +11,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/app/components/component.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
@@ -184,8 +183,6 @@ static ExitCode merge(SweepArguments const& arguments)
                           "pass the folders written by `odradek sweep --shard I/N --out DIR`");
     Shards shards = read_shards(arguments.files);
     Campaign const& campaign = *shards.plan.campaign;
-    if (campaign.has_programs() && reports_show_runs(arguments))
-        require_component(Component::serve);
     std::size_t const last = last_turn(shards);
     bool const complete = check_complete(shards, last);
     shards.done.cut_behind(campaign, last);

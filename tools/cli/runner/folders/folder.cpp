@@ -11,16 +11,16 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "model/base/external/setup.h"
 #include "model/check/history/writer.h"
 #include "model/scenario/reader.h"
-#include "tools/cli/app/components/component.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/path_part.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/runner/folders/folder_mark.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -337,7 +337,7 @@ std::shared_ptr<kafka::Scenario const> scenario_to_replay(kafka::Scenario scenar
 {
     if (!saved.served)
         return std::make_shared<kafka::Scenario const>(std::move(scenario));
-    require_component(Component::serve);
+    require_complete_program();
     // A run that was stopped before the end of its duration must have recorded its `settle` input.
     bool const settled_early =
         saved.complete &&

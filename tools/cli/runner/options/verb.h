@@ -1,12 +1,11 @@
 // A command of the command line. The file that implements it provides its options and its function;
-// tools/cli/app/verbs.cpp adds its name, summary and component.
+// tools/cli/app/verbs.cpp adds its name and summary.
 #pragma once
 
 #include <functional>
 #include <memory>
 #include <utility>
 
-#include "tools/cli/app/components/component.h"
 #include "tools/cli/host/exit_code.h"
 #include "tools/cli/runner/options/options.h"
 
@@ -30,7 +29,7 @@ struct Verb {
 
     char const* name{""};
     char const* doc{""};
-    Component component{Component::base};
+    bool is_linked{true};  // False: only the complete program has it.
     std::function<Deed(Options&)> declare;
 };
 

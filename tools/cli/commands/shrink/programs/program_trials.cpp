@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 
 #include "model/scenario/reader.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/counted.h"
+#include "tools/cli/programs/program_choice.h"
 
 namespace odradek::cli {
 
@@ -84,7 +84,7 @@ ProgramTrial ProgramTrials::attempt(kafka::Scenario const& scenario,
     // In real time, one failure may be a coincidence that the user could not repeat.
     for (int left = settings_.real_time ? 2 : 1; left > 0; --left) {
         Watch watch{cancelled};
-        ProgramRun const done = entry_points.run_programs(request, settings_, "", watch);
+        ProgramRun const done = run_programs(request, settings_, "", watch);
         ++trial.runs;
         trial.violation.reset();
         if (done.record.outcome == Outcome::broken || !done.recorded) {

@@ -9,7 +9,6 @@
 #include "model/base/external/setup.h"
 #include "model/scenario/concise.h"
 #include "sim/trace/one_line.h"
-#include "tools/cli/app/components/entry_points.h"
 #include "tools/cli/commands/shrink/programs/fault_search.h"
 #include "tools/cli/commands/shrink/report.h"
 #include "tools/cli/commands/shrink/words.h"
@@ -18,6 +17,7 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/programs/program_choice.h"
 
 namespace odradek::cli {
 
@@ -41,7 +41,7 @@ OriginalProgramRun find_program_failure(NamedRun const& named, std::uint64_t see
         if (named.scenario->external && named.scenario->external->recording_gap.empty()) {
             original.run = {run_one(request, watch), named.scenario};
         } else {
-            original.run = entry_points.run_programs(request, settings, "", watch);
+            original.run = run_programs(request, settings, "", watch);
             ++original.live_runs;
         }
         if (interrupted_flag())
@@ -97,10 +97,10 @@ Shrunk confirmed_result(ProgramTrial const& best, FaultSchedule const& schedule,
                     shrunk.before.name, *shrunk.before.run.seed);
     after.tags.clear();
     bool const repeated = !interrupted_flag() && trials.run(after).violation.has_value();
-    shrunk.programs = {best.recorded,
-                       entry_points.test_command(choice, file.empty() ? after.name + ".json" : file,
-                                                 *after.run.seed),
-                       schedule.setup_steps(), repeated};
+    shrunk.programs = {
+        best.recorded,
+        test_command(choice, file.empty() ? after.name + ".json" : file, *after.run.seed),
+        schedule.setup_steps(), repeated};
     shrunk.runs = trials.runs();
     return shrunk;
 }
@@ -114,9 +114,9 @@ ExitCode shrink_programs(NamedRun const& run, std::uint64_t seeds, ShrinkArgumen
         throw usage_error("--doctest is not available, because the C++ library starts no programs",
                           "use -o FILE, and run the printed `odradek test` command in CI");
     std::error_code ignored;
-    ProgramChoice const choice = entry_points.choose_programs(
-        arguments.programs, *run.scenario,
-        std::filesystem::is_directory(run.given, ignored) ? run.given : "");
+    ProgramChoice const choice =
+        choose_programs(arguments.programs, *run.scenario,
+                        std::filesystem::is_directory(run.given, ignored) ? run.given : "");
     if (choice.settings.real_time && !arguments.quiet)
         fmt::print(stderr, "odradek: in real time, the scenarios run one at a time and must fail "
                            "twice; the result can vary, and --budget limits the search\n");

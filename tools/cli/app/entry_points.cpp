@@ -1,0 +1,58 @@
+#include "tools/cli/runner/runs/entry_points.h"
+
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+#include <string>
+#include <vector>
+
+#include <unistd.h>
+
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/serving/recording/recording.h"
+
+namespace odradek::cli {
+
+namespace {
+
+constexpr bool is_complete = ODRADEK_COMPLETE;
+constexpr bool has_real = ODRADEK_REAL;
+char** original_arguments = nullptr;
+
+}  // namespace
+
+constexpr EntryPoints entry_points{
+    .run_reports = is_complete ? write_run_reports : nullptr,
+    .real_run = is_complete && has_real ? run_beside_real : nullptr,
+    .real_exhibits = is_complete && has_real ? run_real_exhibits : nullptr,
+    .recording = is_complete ? with_recording : nullptr,
+};
+
+void remember_command_line(char** argv) { original_arguments = argv; }
+
+void require_real_support()
+{
+    if (!has_real)
+        throw usage_error("this build does not support --real",
+                          "build on Linux with -Dreal=enabled");
+    require_complete_program();
+}
+
+void require_complete_program()
+{
+    if (is_complete)
+        return;
+    char* const launcher = std::getenv("ODRADEK_LAUNCHER");
+    if (launcher == nullptr)
+        throw usage_error("this command needs the complete program",
+                          "run the command with tools/odradek, which builds it");
+    std::string option = "--complete";
+    std::vector<char*> arguments{launcher, option.data()};
+    for (char** argument = original_arguments + 1; *argument != nullptr; ++argument)
+        arguments.push_back(*argument);
+    arguments.push_back(nullptr);
+    execv(launcher, arguments.data());
+    throw io_error(launcher, std::strerror(errno));
+}
+
+}  // namespace odradek::cli

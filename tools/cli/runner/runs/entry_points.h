@@ -1,0 +1,52 @@
+// The calls that leave the base program, which a checkout builds first. tools/cli/app defines them
+// for each program. Call the matching require function before using a pointer.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/time.h"
+#include "tools/cli/host/exit_code.h"
+
+namespace odradek::kafka {
+struct Scenario;
+}  // namespace odradek::kafka
+
+namespace odradek::cli {
+
+struct FoundExhibit;
+struct RealVisitOptions;
+struct Report;
+struct ReportFile;
+struct RunArguments;
+struct Visit;
+
+// `run --report`.
+void write_run_reports(std::vector<ReportFile> const& files, Report const& report,
+                       RunArguments const& arguments, std::optional<sim::Instant> until);
+// `run --real` and `museum run --real`.
+ExitCode run_beside_real(RunArguments const& arguments);
+std::vector<Visit> run_real_exhibits(std::vector<FoundExhibit> const& exhibits,
+                                     RealVisitOptions const& options);
+
+struct EntryPoints {
+    decltype(&write_run_reports) run_reports;
+    decltype(&run_beside_real) real_run;
+    decltype(&run_real_exhibits) real_exhibits;
+    std::shared_ptr<kafka::Scenario const> (*recording)(kafka::Scenario const&, std::string const&,
+                                                        sim::Instant);
+};
+extern EntryPoints const entry_points;
+
+// Stores main()'s arguments for require_complete_program().
+void remember_command_line(char** argv);
+
+// In the base program, the launcher replaces this process, builds the complete program and repeats
+// the command. So call this before reading stdin or writing anything.
+void require_complete_program();
+// The same, but throws UserError in a build without --real.
+void require_real_support();
+
+}  // namespace odradek::cli
