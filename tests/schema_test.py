@@ -151,7 +151,7 @@ def main():
                 problems.append(f"{path}: resolved, the schema says: {where}: {message}")
         counts["valid"] += 1
 
-    for path in sorted(pathlib.Path("tests/bad").glob("*.json")):
+    for path in sorted(pathlib.Path("tests/bad").glob("*/*.json")):
         try:
             refused = not validator.is_valid(with_base(path))
         except ValueError:  # Not JSON, not UTF-8, or nothing to extend.
@@ -169,7 +169,7 @@ def main():
             problems.append(f"{path}: the schema accepts it, and it is not listed as beyond it")
         counts["refused" if refused else "beyond"] += 1
 
-    stems = {path.stem for path in pathlib.Path("tests/bad").glob("*.json")}
+    stems = {path.stem for path in pathlib.Path("tests/bad").glob("*/*.json")}
     problems += [f"{name}: listed as beyond the schema, but there is no such file"
                  for name in sorted(BEYOND_THE_SCHEMA - stems)]
     summary = f"{counts['valid']} valid, {counts['refused']} refused, {counts['beyond']} beyond"

@@ -13,7 +13,7 @@ TEST_CASE("every invariant has failed in one of the preceding checker tests")
         if (invariant.judged == kafka::Law::Judged::with_programs)
             continue;  // These are violated in tests/programs/.
         if (invariant.needs_feature())
-            continue;  // These are violated in tests/extensions/.
+            continue;  // These are violated in tests/model/kafka/share/.
         auto const& violated =
             invariant.is_judged_in_runs() ? violated_in_runs : violated_in_histories;
         CHECK_MESSAGE(

@@ -29,9 +29,9 @@ std::optional<std::string> read_text(std::string const& path)
 std::vector<std::string> scenarios_in(std::string const& folder)
 {
     std::vector<std::string> paths;
-    for (auto const& entry : std::filesystem::directory_iterator{folder}) {
+    for (auto const& entry : std::filesystem::recursive_directory_iterator{folder}) {
         if (entry.path().extension() == ".json")
-            paths.push_back(folder + "/" + entry.path().filename().string());
+            paths.push_back(entry.path().string());
     }
     std::sort(paths.begin(), paths.end());
     return paths;

@@ -1,0 +1,142 @@
+// Members of the classic protocol in groups of KIP-848, and groups that go from one protocol to the
+// other. Rules of Kafka's GroupMetadataManagerTest in our words.
+#include <doctest/doctest.h>
+
+#include "tests/model/kafka/coordinator/consumer_group_bench.h"
+
+namespace odradek::tests::consumer_group_classic_test {
+
+using namespace odradek;
+using namespace odradek::kafka;
+using namespace odradek::sim::literals;
+using test::of;
+using test::wish_of;
+using Members = test::ConsumerGroupBench;
+using Response = ConsumerGroupHeartbeatResponse;
+
+TEST_CASE("a classic group goes over to KIP-848 with the first such member")
+{
+    Members members;
+    auto const [leader, follower] = members.GroupBench::two_stable();
+    SUBCASE("if the migration policy allows it")
+    {
+        members.config.group_consumer_upgrade = false;
+        CHECK(members.join("c").error == Error::group_id_not_found);
+        CHECK(members.is_classic());
+        return;
+    }
+    auto const joined = members.join("c");
+    CHECK(joined.error == Error::none);
+    CHECK(joined.member_epoch == 2);
+    CHECK_FALSE(members.is_classic());
+    CHECK(members.group().classic_members() == 2);
+
+    // A classic member hears that it must join again, and gets its part at once: nobody leads.
+    CHECK(members.heartbeat(leader, 1) == Error::rebalance_in_progress);
+    auto again = members.join_of("x", leader);
+    again.protocols.front().metadata.owned = members.group().member(leader)->has.assigned;
+    std::int32_t const asked = members.ask(again);
+    members.replicate();
+    auto const rejoined = members.reply<JoinGroupResponse>(asked);
+    CHECK(rejoined.error == Error::none);
+    CHECK(rejoined.leader.empty());
+    std::int32_t const synced = members.sync(leader, rejoined.generation);
+    members.replicate();
+    CHECK(members.reply<SyncGroupResponse>(synced).error == Error::none);
+}
+
+TEST_CASE("a classic member that was put out is taken back with all that it holds")
+{
+    Members members;
+    members.join("a");
+    auto again = members.join_of("b", "b");
+    again.protocols.front().metadata.owned = of({3, 4, 5});
+    auto const join = [&] {
+        std::int32_t const asked = members.ask(again);
+        members.replicate();
+        return members.reply<JoinGroupResponse>(asked).error;
+    };
+    SUBCASE("and may commit it")
+    {
+        CHECK(join() == Error::none);
+        std::int32_t const commits = members.commit("b", members.group().member("b")->has.epoch, 7);
+        members.replicate();
+        CHECK(members.reply<OffsetCommitResponse>(commits).partitions.at(0).error == Error::none);
+    }
+    SUBCASE("unless it must give it up first")
+    {
+        members.switches.forgotten_member_owns_nothing = true;
+        CHECK(join() == Error::unknown_member_id);
+        again.protocols.front().metadata.owned.clear();
+        CHECK(join() == Error::none);
+    }
+}
+
+TEST_CASE("a classic member is told nothing of a group that is not replicated yet")
+{
+    Members members;
+    members.join("a");
+    auto const [b, joins] = members.GroupBench::join("b");
+    members.replicate();
+    std::int32_t const epoch = members.reply<JoinGroupResponse>(joins).generation;
+    members.ask(members.joining("c"));
+    std::int32_t const beats = members.ask(HeartbeatRequest{"g", epoch, b, ""});
+    CHECK_FALSE(members.answered(beats));
+    members.replicate();
+    CHECK(members.reply<HeartbeatResponse>(beats).error == Error::rebalance_in_progress);
+}
+
+TEST_CASE("with the last member of KIP-848 a group goes back to the classic protocol")
+{
+    Members members;
+    auto const [leader, follower] = members.GroupBench::two_stable();
+    REQUIRE(members.join("c").error == Error::none);
+    SUBCASE("and its members come together")
+    {
+        CHECK(members.beat("c", leave_group_epoch).error == Error::none);
+        CHECK(members.find() == nullptr);
+        CHECK(members.is_classic());
+        CHECK(members.heartbeat(follower, 2) == Error::rebalance_in_progress);
+        members.fail_over();
+        CHECK(members.find() == nullptr);
+        CHECK(members.is_classic());
+    }
+    SUBCASE("unless the migration policy forbids it")
+    {
+        members.config.group_consumer_downgrade = false;
+        CHECK(members.beat("c", leave_group_epoch).error == Error::none);
+        CHECK(members.group().classic_members() == 2);
+    }
+}
+
+TEST_CASE("since 4.3 a classic member cannot join a KIP-848 group if migration is disabled")
+{
+    auto const join = [](KafkaVersion version, bool upgrade) {
+        Members members;
+        members.switches = default_switches(version);
+        members.config.group_consumer_upgrade = upgrade;
+        members.config.group_consumer_downgrade = false;
+        members.join("a");
+        std::int32_t const asked = members.ask(members.join_of("b", "b"));
+        members.replicate();
+        return members.reply<JoinGroupResponse>(asked).error;
+    };
+    CHECK(join({4, 2}, false) == Error::none);
+    CHECK(join({4, 3}, true) == Error::none);
+    CHECK(join({4, 3}, false) == Error::inconsistent_group_protocol);
+}
+
+TEST_CASE("an empty group speaks the protocol of whoever comes first")
+{
+    Members members;
+    REQUIRE(members.join("a").error == Error::none);
+    REQUIRE(members.beat("a", leave_group_epoch).error == Error::none);
+    CHECK(members.group().state() == GroupState::empty);
+    auto const [b, joins] = members.GroupBench::join("b");
+    members.replicate();
+    members.pass(4_s);
+    CHECK(members.reply<JoinGroupResponse>(joins).error == Error::none);
+    CHECK(members.find() == nullptr);
+}
+
+}  // namespace odradek::tests::consumer_group_classic_test
