@@ -1,34 +1,39 @@
 """Runs scenarios on every backend and compares the digests.
 
-    backends_test.py PROGRAM LIBRARY|none SCENARIO...
+    backends_test.py [SCENARIO...]
 
 Each variant is run with the scenario's first seed. With `all` for a scenario it takes the whole
-gallery but what lies under scale/.
+gallery but what lies under scale/. ODRADEK_LMDB names the LMDB backend, if it is built.
 """
 
 import json
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 import time
 
-SCENARIOS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "scenarios")
+from launcher import LMDB_BACKEND, SCENARIOS, VERDICTS, odradek
+
+DEFAULT = (
+    "chaos/everything-at-once.json",
+    "directories/log-directory-failure.json",
+    "kraft/snapshots-and-power-losses.json",
+    "replication/power-loss-of-all-replicas.json",
+    "replication/truncation-designs.json",
+    "storage/bit-rot.json",
+    "storage/compaction-with-tombstones.json",
+    "storage/disk-full-in-the-middle-of-a-batch.json",
+    "storage/failed-flush-and-its-aftermath.json",
+    "storage/lying-flush.json",
+    "storage/new-segment-without-a-name.json",
+    "storage/segments-and-power-losses.json",
+)
 
 
-def digests(program, scenario, *more):
-    done = subprocess.run(
-        [program, "run", scenario, "--format", "json", "-q", "--jobs", "1", *more],
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
-        check=False,
-    )
+def digests(scenario, *more):
     # What a single seed shows may be less than the scenario wants; that is not the question here.
-    if done.returncode not in (0, 1, 2):
-        raise SystemExit(f"{scenario} {more}: exit {done.returncode}\n{done.stderr}")
+    done = odradek("run", scenario, "--format", "json", "-q", "--jobs", "1", *more, code=VERDICTS)
     return [(variant["name"], run["seed"], run["digest"])
             for variant in json.loads(done.stdout)["variants"] for run in variant["runs"]]
 
@@ -48,24 +53,24 @@ def first_seed(scenario):
 
 
 def main():
-    program, library, *scenarios = sys.argv[1:]
+    scenarios = sys.argv[1:] or [str(SCENARIOS / name) for name in DEFAULT]
     if scenarios == ["all"]:
         scenarios = list(gallery())
-    backends = ["posix"] + ([] if library == "none" else ["plugin:" + library])
+    backends = ["posix"] + (["plugin:" + LMDB_BACKEND] if LMDB_BACKEND else [])
     different = 0
     runs = 0
     spent = dict.fromkeys(["memory", *backends], 0.0)
     for scenario in scenarios:
         seed = first_seed(scenario)
         begun = time.monotonic()
-        expected = digests(program, scenario, *seed)
+        expected = digests(scenario, *seed)
         spent["memory"] += time.monotonic() - begun
         runs += len(expected)
         for backend in backends:
             folder = tempfile.mkdtemp(prefix="odradek-test-")
             begun = time.monotonic()
             try:
-                found = digests(program, scenario, *seed, "--backend", backend, "--no-fsync",
+                found = digests(scenario, *seed, "--backend", backend, "--no-fsync",
                                 "--data", os.path.join(folder, "data"))
             finally:
                 shutil.rmtree(folder)

@@ -1,19 +1,19 @@
 """What holds with KRaft holds with ZooKeeper: the gallery's scenarios in both modes.
 
-    both_modes_test.py PROGRAM SCENARIOS [NAME...]
+    both_modes_test.py [NAME...]
 
 Each scenario is run in Kafka 3.9 with an ensemble instead of its controllers. One that names a part
 of KRaft, or that does not hold in 3.9 with its controllers either, says nothing of ZooKeeper.
-SCENARIOS is the gallery's folder; NAMEs choose some of it: replication/leader-crash.
+NAME selects a scenario, such as replication/leader-crash.
 """
 
 import concurrent.futures
 import json
 import os
 import pathlib
-import subprocess
 import sys
-import tempfile
+
+from launcher import SCENARIOS, call
 
 FOLDERS = ("controller", "directories", "groups", "producer", "replication", "storage",
            "transactions")
@@ -74,38 +74,30 @@ def with_zookeeper(scenario: dict) -> dict:
     return changed
 
 
-def exit_code(program: str, scenario: dict) -> int:
-    with tempfile.TemporaryDirectory(prefix="odradek-test-") as folder:
-        path = pathlib.Path(folder, "scenario.json")
-        path.write_text(json.dumps(scenario), encoding="utf-8")
-        return subprocess.run([program, "run", "-q", path], check=False,
-                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).returncode
-
-
-def compare(program: str, path: pathlib.Path) -> str:
+def compare(path: pathlib.Path) -> str:
     """Says what is wrong, or why there is nothing to compare."""
     scenario = json.loads(path.read_text(encoding="utf-8"))
     if "extends" in scenario:
         return "is a part of another"
     scenario = in_39(scenario)
-    code = exit_code(program, with_zookeeper(scenario))
+    code = call("run", with_zookeeper(scenario), "-q").returncode
     if code == 0:
         return ""
     if code == NOT_A_SCENARIO:
         return "names what only KRaft has"
-    if exit_code(program, scenario) != 0:
+    if call("run", scenario, "-q").returncode != 0:
         return "does not hold in 3.9"
     return f"FAILS with ZooKeeper: exit code {code}"
 
 
 def main() -> int:
-    program, gallery, *chosen = sys.argv[1:]
+    chosen = sys.argv[1:]
     paths = {f"{folder}/{path.stem}": path for folder in FOLDERS
-             for path in sorted(pathlib.Path(gallery, folder).glob("*.json"))}
+             for path in sorted((SCENARIOS / folder).glob("*.json"))}
     names = [name for name in chosen or paths if name not in OTHERWISE]
     failed = compared = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = pool.map(lambda name: compare(program, paths[name]), names)
+        results = pool.map(lambda name: compare(paths[name]), names)
         for name, said in zip(names, results):
             failed += said.startswith("FAILS")
             compared += not said

@@ -1,6 +1,6 @@
 """Every scenario gives the recorded digest for its seed, in every build.
 
-    digest_test.py PROGRAM ROOT [--sample]
+    digest_test.py [--sample]
 
 Runs each scenarios/**/*.json as it is and compares digests with tests/digests.txt, one line a run:
 
@@ -16,20 +16,19 @@ ODRADEK_UPDATE=1 writes the new ones. A tag "slow" leaves a scenario to its own 
 import concurrent.futures
 import json
 import os
-import pathlib
-import subprocess
 import sys
+
+from launcher import IS_SANITIZED, ROOT, odradek
 
 HEADER = "# path variant seed digest; ODRADEK_UPDATE=1 meson test --suite digest writes it anew.\n"
 LARGE = ("scale/", "performance/", "chaos", "10000", "or-kraft", "day")
 FAILURES = (65, 70)  # Not a scenario; a law of our own broke. Else there is a result to compare.
 
 
-def digests_of(program, root, path, sample):
+def digests_of(path, sample):
     """(path, variant, seed) -> digest of every run of the scenario."""
-    ran = subprocess.run([program, "run", str(root / path), "--format", "json",
-                          *(["--seeds", "1"] if sample else [])],
-                         capture_output=True, text=True, check=False, cwd=root)
+    ran = odradek("run", ROOT / path, "--format", "json", *(["--seeds", "1"] if sample else []),
+                  cwd=ROOT)
     if ran.returncode in FAILURES or not ran.stdout:
         raise RuntimeError(f"{path}: exit code {ran.returncode}\n{ran.stderr}")
     found = {}
@@ -49,17 +48,16 @@ def recorded_in(page):
 
 
 def main():
-    program, root = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2])
-    page = root / "tests" / "digests.txt"
-    paths = [str(path.relative_to(root)) for path in sorted((root / "scenarios").rglob("*.json"))
+    page = ROOT / "tests" / "digests.txt"
+    paths = [str(path.relative_to(ROOT)) for path in sorted((ROOT / "scenarios").rglob("*.json"))
              if path.parent.name != "applications"
              and "slow" not in json.loads(path.read_text()).get("tags", [])]
-    sample = "--sample" in sys.argv
+    sample = IS_SANITIZED or "--sample" in sys.argv
     if sample:
         paths = [path for path in paths if not any(word in path for word in LARGE)][::4]
     found = {}
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as several:
-        for digests in several.map(lambda path: digests_of(program, root, path, sample), paths):
+        for digests in several.map(lambda path: digests_of(path, sample), paths):
             found.update(digests)
     if os.environ.get("ODRADEK_UPDATE") == "1" and not sample:
         lines = (f"{' '.join(key)} {found[key]}\n" for key in sorted(found))

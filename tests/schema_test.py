@@ -4,8 +4,6 @@
 Every valid scenario (scenarios/, tests/good/) must satisfy the schema. Every broken one
 (tests/bad/) must violate it, unless its fault is beyond what a schema can say: those are listed
 below, and a file that is listed in vain is an error too.
-
-usage: schema_test.py PRINT_SCHEMA
 """
 import json
 import pathlib
@@ -14,6 +12,8 @@ import subprocess
 import sys
 
 import jsonschema
+
+from launcher import BUILD
 
 BEYOND_THE_SCHEMA = {
     # Two places of the file that contradict each other, or a name that nothing has.
@@ -122,12 +122,13 @@ def problems_of_children(validator, paths):
     return problems
 
 
-def output_of(command):
+def print_schema(*arguments):
+    command = [BUILD / "tests/print_schema", *arguments]
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
 def main():
-    schema = json.loads(output_of([sys.argv[1]]))
+    schema = json.loads(print_schema())
     jsonschema.Draft7Validator.check_schema(schema)
     validator = jsonschema.Draft7Validator(schema)
     problems = []
@@ -140,7 +141,7 @@ def main():
         for error in validator.iter_errors(with_base(path)):
             where = list(error.absolute_path)
             problems.append(f"{path}: valid, but the schema says: {where}: {error.message[:200]}")
-        resolved = output_of([sys.argv[1], str(path)])
+        resolved = print_schema(path)
         variants = json.loads(resolved)
         if not variants:
             problems.append(f"{path}: the decoder refuses it")

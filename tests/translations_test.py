@@ -14,7 +14,8 @@ import pathlib
 import re
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+from launcher import ROOT
+
 COURSE = ROOT / "scenarios" / "course"
 FENCE = "```"
 WIDTH = 120

@@ -1,6 +1,5 @@
 """Builds programs with the toolchains of tests/clients, and runs them under `odradek test`."""
 import json
-import os
 import shlex
 import subprocess
 import sys
@@ -8,12 +7,11 @@ import time
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
-sys.path.append(str(ROOT / "tests/clients"))
+sys.path += [str(HERE.parent), str(HERE.parent / "clients")]
 import toolchains  # noqa: E402
+from launcher import PROGRAM, ROOT  # noqa: E402, F401
 
 EXAMPLES = ROOT / "scenarios/applications"
-PROGRAM = os.environ.get("ODRADEK_PROGRAM", str(ROOT / "tools/odradek"))
 # File suffix: the toolchain that tools/test must find, and its build function.
 TOOLCHAINS: dict = {".py": ("python", toolchains.python), ".go": ("go", toolchains.go_file),
                     ".java": ("java", toolchains.java_file), ".cjs": ("node", toolchains.node)}

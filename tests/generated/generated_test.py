@@ -28,6 +28,9 @@ from loss import check_loss, expected_ranges, read_sends
 from mixed_cases import mixed_case
 from probe import check_outage, probe_case
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import IS_SANITIZED, VERDICTS, odradek
+
 # These seeds once showed a wrong account, a false alarm or a missing cause. Every run adds them.
 REGRESSIONS = (314, 759, 1015, 20861)
 FEATURE_REGRESSIONS = (334, 630, 21215, 21293, 21938)
@@ -41,16 +44,15 @@ class ProgramError(Exception):
 class Program:
     """The program under test, bound to one scenario."""
 
-    def __init__(self, path, scenario, directory):
-        self.path, self.scenario, self.directory = path, scenario, directory
+    def __init__(self, scenario, directory):
+        self.scenario, self.directory = scenario, directory
         self.file = directory / "scenario.json"
         self.file.write_text(json.dumps(scenario, indent=1))
 
     def output(self, command, *options):
-        line = [self.path, command, self.file, "--jobs", "1", "-q", *options]
-        done = subprocess.run(line, capture_output=True, encoding="utf-8", timeout=600, check=False)
+        done = odradek(command, self.file, "--jobs", "1", "-q", *options, timeout=600)
         # A sanitizer exits with 1, like a violation.
-        if done.returncode not in (0, 1, 2) or "Sanitizer" in done.stderr:
+        if done.returncode not in VERDICTS or "Sanitizer" in done.stderr:
             raise ProgramError(
                 f"{command} {' '.join(options)}: exit {done.returncode}: {done.stderr[:2000]}"
             )
@@ -113,12 +115,12 @@ def check_case(program, case, seed, counts):
     yield from check_formats(program, run, seed)
 
 
-def run_seed(path, generator, seed):
+def run_seed(generator, seed):
     case, counts, failures = generator(seed), Counter(), []
     with tempfile.TemporaryDirectory(prefix="odradek-generated-", dir=SCRATCH) as directory:
         try:
             failures.extend(
-                check_case(Program(path, case.scenario, Path(directory)), case, seed, counts)
+                check_case(Program(case.scenario, Path(directory)), case, seed, counts)
             )
         except (ProgramError, subprocess.TimeoutExpired) as error:
             failures.append(str(error))
@@ -138,8 +140,8 @@ def seed_range(text):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", nargs="?")
-    parser.add_argument("--seeds", type=seed_range, default="1..200", metavar="A..B")
+    default_seeds = "1..60" if IS_SANITIZED else "1..200"
+    parser.add_argument("--seeds", type=seed_range, default=default_seeds, metavar="A..B")
     parser.add_argument("--jobs", type=int, default=1, metavar="N")
     parser.add_argument("--print", type=int, metavar="SEED", help="print a scenario and exit")
     parser.add_argument(
@@ -150,13 +152,11 @@ def main():
     if arguments.print is not None:
         print(json.dumps(generator(arguments.print).scenario, indent=2))
         return 0
-    if not arguments.program:
-        parser.error("the program is required")
     regressions = FEATURE_REGRESSIONS if arguments.features else REGRESSIONS
     seeds = sorted({*arguments.seeds, *regressions})
     failed, totals = 0, Counter()
     with ProcessPoolExecutor(arguments.jobs) as pool:
-        check = partial(run_seed, arguments.program, generator)
+        check = partial(run_seed, generator)
         for has_failed, counts in pool.map(check, seeds):
             failed += has_failed
             totals.update(counts)

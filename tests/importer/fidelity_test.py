@@ -1,11 +1,10 @@
 """An import neither drops a stated fact silently, nor is safer than the facts."""
 
 import json
-import subprocess
 import tempfile
 import unittest
 
-from harness import ImportTest, program
+from harness import ImportTest, odradek
 from merge_test import MIN_ISR, node, topic
 from simulation_test import running
 from yaml_test import COMBINED, TOPIC, kafka, pool, resource
@@ -57,9 +56,8 @@ class Allowances(ImportTest):
         result = self.imported({}, "--kafka=3.9")
         [entry] = result.scenario["expect"]["allow"]
         self.assertEqual((entry["cause"], entry.get("violation")), ("known-kafka-bugs", None))
-        done = subprocess.run([program(), "explore", "-", "--faults=1"], input=result.stdout,
-                              capture_output=True, text=True, check=False, cwd=self.enterContext(
-                                  tempfile.TemporaryDirectory()))
+        done = odradek("explore", "-", "--faults=1", input=result.stdout,
+                       cwd=self.enterContext(tempfile.TemporaryDirectory()))
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
 
@@ -106,9 +104,8 @@ class Timeline(ImportTest):
     def test_the_crash_follows_the_placement_of_each_seed(self):
         scenario = self.imported({}, "--brokers=5", "--rf=1", "--topics=2x1").scenario
         del scenario["timeline"][1:]
-        output = subprocess.check_output(
-            [program(), "run", "-", "--seeds=4", "--format=json", "--set=/run/duration=55s"],
-            input=json.dumps(scenario), text=True)
+        output = odradek("run", "-", "--seeds=4", "--format=json", "--set=/run/duration=55s",
+                         input=json.dumps(scenario), code=0).stdout
         for run in json.loads(output)["variants"][0]["runs"]:
             [partition] = [each for each in run["partitions"] if each["name"] == "topic-1-0"]
             self.assertGreater(partition["leaderEpoch"], 0)

@@ -1,11 +1,11 @@
-"""Runs `odradek new` on files that a test writes. ODRADEK_PROGRAM names the program."""
+"""Runs `odradek new` on files that a test writes."""
 
 from __future__ import annotations
 
 import json
 import os
 import re
-import subprocess
+import sys
 import tempfile
 import unittest
 from collections.abc import Mapping
@@ -13,9 +13,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import odradek
 
-def program() -> str:
-    return os.path.abspath(os.environ["ODRADEK_PROGRAM"])
+needs_librdkafka = unittest.skipIf(os.environ.get("ODRADEK_LIBRDKAFKA") == "false",
+                                   "this build has no librdkafka")
 
 
 def parse_scenario(text: str) -> Any:
@@ -50,14 +52,13 @@ class ImportTest(unittest.TestCase):
         """Imports the files in the given order. Messages name them without a directory."""
         with tempfile.TemporaryDirectory() as folder:
             report = Path(folder, "import-report.out")
-            command = [program(), "new", "--import-report", report.name, *options]
+            command = ["new", "--import-report", report.name, *options]
             for name, content in files.items():
                 path = Path(folder, name)
                 path.parent.mkdir(parents=True, exist_ok=True)
                 path.write_bytes(content.encode() if isinstance(content, str) else content)
                 command += ["--from", name]
-            done = subprocess.run(command, cwd=folder, stdin=subprocess.DEVNULL, check=False,
-                                  capture_output=True, encoding="utf-8", timeout=300)
+            done = odradek(*command, cwd=folder, timeout=300)
             return Imported(done.returncode, parse_scenario(done.stdout) if done.stdout else None,
                             json.loads(report.read_bytes()) if report.exists() else None,
                             done.stdout, done.stderr)
@@ -76,6 +77,4 @@ class ImportTest(unittest.TestCase):
 
     def assert_passes(self, result: Imported) -> None:
         """Simulates the imported scenario."""
-        done = subprocess.run([program(), "run", "-"], input=result.stdout, check=False,
-                              capture_output=True, encoding="utf-8", timeout=600)
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        odradek("run", "-", input=result.stdout, timeout=600, code=0)

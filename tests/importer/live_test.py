@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 from cluster_summary import records_per_second
-from harness import ImportTest
+from harness import ImportTest, needs_librdkafka
 
 SERVE = Path(__file__).resolve().parents[1] / "serve"
 sys.path[1:1] = [str(SERVE), str(SERVE / "conformance")]
@@ -44,6 +44,7 @@ def recorded_requests(server):
     return requests
 
 
+@needs_librdkafka
 class LiveTest(ImportTest):
     def connect(self, address, config="", timeout="2m", interval="100ms", exit_code=0):
         with tempfile.NamedTemporaryFile("w", suffix=".properties") as file:
@@ -203,4 +204,4 @@ class Failures(LiveTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(verbosity=2)

@@ -18,7 +18,7 @@ from typing import Any
 from unittest import mock
 
 from cluster_summary import records_per_second, summarize
-from harness import Imported, ImportTest, program
+from harness import ImportTest, Imported, odradek
 from secured_kafka import NODES, PASSWORD, PLAIN, SCRAM, SecuredKafka, running_kafka
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "clients"))
@@ -74,7 +74,7 @@ def populate(kafka: SecuredKafka, partitions: int) -> None:
 
 
 def expected_summary(kafka: SecuredKafka) -> Any:
-    keys = json.loads(toolchains.output_of(program(), "configs", "--format", "json"))["keys"]
+    keys = json.loads(odradek("configs", "--format", "json", code=0).stdout)["keys"]
     simulated = {key["name"] for key in keys if key["fidelity"] == "simulated"}
     summary = kafka.call("describe", kafka.address())
     for entity in summary.values():

@@ -6,14 +6,13 @@ import functools
 import json
 import os
 import random
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 from cluster_summary import summarize
-from harness import ImportTest, program
+from harness import ImportTest, needs_librdkafka, odradek
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "clients"))
 from target import Server, Target, eventually  # noqa: E402
@@ -99,14 +98,12 @@ def has_started(server, scenario):
                        for group in response["groups"] if group["group_state"] == "Stable"}
 
 
+@needs_librdkafka
 class RoundTrip(ImportTest):
     maxDiff = None
 
     def output_of(self, command, folder):
-        done = subprocess.run([program(), *command.split()], cwd=folder, capture_output=True,
-                              text=True)
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        return done.stdout
+        return odradek(*command.split(), cwd=folder, code=0).stdout
 
     def test_through_the_kafka_commands(self):
         for seed in SEEDS:
@@ -141,4 +138,4 @@ class RoundTrip(ImportTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(verbosity=2)

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import json
 import re
-import subprocess
 import tempfile
 import unittest
 
-from harness import ImportTest, parse_scenario, program
+from harness import ImportTest, odradek, parse_scenario
 from merge_test import MIN_ISR, UNCLEAN, effective, node, topic
 
 
@@ -22,9 +21,7 @@ class Simulation(ImportTest):
         """Runs the scenario, and returns the output of kafka-topics at that time."""
         with tempfile.TemporaryDirectory() as folder:
             for command in ("run - --out out", f"kafka-topics --describe --at {time}"):
-                done = subprocess.run([program(), *command.split()], input=scenario, cwd=folder,
-                                      capture_output=True, text=True, check=False, timeout=600)
-                self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+                done = odradek(*command.split(), input=scenario, cwd=folder, timeout=600, code=0)
             return done.stdout
 
     def test_a_running_default_overrides_a_safer_file(self):

@@ -1,15 +1,16 @@
-"""The base class of the tests of `odradek test`. ODRADEK_PROGRAM names the odradek executable."""
+"""The base class of the tests of `odradek test`."""
 
 import json
 import os
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import PROGRAM, odradek  # noqa: F401
+
 HERE = Path(__file__).resolve().parent
-PROGRAM = os.path.abspath(os.environ["ODRADEK_PROGRAM"])
 TIMEOUT_SECONDS = 300
 
 
@@ -35,14 +36,7 @@ class ProgramTest(unittest.TestCase):
         """Run odradek in self.directory. The keywords go to subprocess.run()."""
         if args[0] in ("test", "shrink") and "--real-time" not in args:
             self.require_virtual_time()
-        return subprocess.run(
-            [PROGRAM, *map(str, args)],
-            cwd=self.directory,
-            capture_output=True,
-            encoding="utf-8",
-            timeout=TIMEOUT_SECONDS,
-            **keywords,
-        )
+        return odradek(*args, cwd=self.directory, timeout=TIMEOUT_SECONDS, **keywords)
 
     def write_scenario(self, scenario):
         path = self.directory / "scenario.json"

@@ -1,6 +1,6 @@
 """A run on a real Kafka that is killed, at whatever moment and however, leaves nothing behind.
 
-    cleanup_test.py PROGRAM [RELEASE]
+    cleanup_test.py [RELEASE]
 
 Needs Java and Linux. Every process that descends from the run is known by a variable of its
 environment, and every port by who listens at it.
@@ -20,7 +20,9 @@ import unittest
 import uuid
 from collections.abc import Callable
 
-PROGRAM = "odradek"
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from launcher import PROGRAM, main
+
 RELEASE = "4.4.0"
 MARK = "ODRADEK_CLEANUP_TEST"
 PATIENCE = 300  # Seconds for what takes seconds, on a machine that has much else to do.
@@ -180,6 +182,5 @@ class Killed(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv[1])
-    RELEASE = sys.argv[2] if len(sys.argv) > 2 else RELEASE
-    unittest.main(argv=sys.argv[:1], verbosity=2)
+    RELEASE = sys.argv.pop(1) if len(sys.argv) > 1 else RELEASE
+    main()

@@ -1,7 +1,4 @@
-"""Parts of `--real` that only Kafka's own code can show. A full `tools/test real` runs this.
-
-    end_to_end_test.py PROGRAM [unittest's arguments]
-"""
+"""Parts of `--real` that only Kafka's own code can show. A full `tools/test real` runs this."""
 
 import json
 import os
@@ -13,9 +10,11 @@ import tempfile
 import time
 import unittest
 
-PROGRAM = "odradek"
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from launcher import PROGRAM, ROOT, main
+
 RELEASE = "4.4.0"
-CLIENTS = pathlib.Path(__file__).resolve().parents[2] / "tools/cli/real" / "clients"
+CLIENTS = ROOT / "tools/cli/real/clients"
 # Prints how often the operator asks if the first two responses have an error.
 RETRIES = """package odradek;
 import com.fasterxml.jackson.databind.*;
@@ -120,5 +119,4 @@ class EndToEnd(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -6,8 +6,8 @@ import socket
 import unittest
 from contextlib import closing
 
-from served_orders import ORDERS, connect, leader, lose_a_record, odradek, produce, wait_until
-from server import Server
+from served_orders import ORDERS, connect, leader, lose_a_record, produce, wait_until
+from server import Server, odradek
 
 TYPES = {dict: "object", list: "array", str: "string", int: "integer", bool: "boolean",
          type(None): "null"}

@@ -11,8 +11,8 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent / "conformance"))
 from conformance.probe import Probe, eventually  # noqa: E402
 from record_requests import fetched, list_offsets, position, produce  # noqa: E402
-from served_orders import odradek, only_run  # noqa: E402
-from server import Server  # noqa: E402
+from served_orders import only_run  # noqa: E402
+from server import Server, odradek  # noqa: E402
 from share_members import ACCEPT, REJECT, RELEASE, ShareGroup, ShareMember  # noqa: E402
 from wire_client import read_batches, record_batch  # noqa: E402
 

@@ -6,8 +6,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from served_orders import ORDERS, lose_a_record, odradek
-from server import PROGRAM, Server
+from served_orders import ORDERS, lose_a_record
+from server import PROGRAM, Server, odradek
 
 
 def fixture(*options, scenario=ORDERS):

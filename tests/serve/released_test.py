@@ -6,8 +6,8 @@ import unittest
 from pathlib import Path
 
 from restart_test import Orders
-from served_orders import odradek, only_run
-from server import ROOT, Server
+from served_orders import only_run
+from server import ROOT, Server, odradek
 
 
 def key_paths(value, path=""):

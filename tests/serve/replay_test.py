@@ -3,7 +3,6 @@ import json
 import re
 import shutil
 import struct
-import subprocess
 import tempfile
 import time
 import unittest
@@ -11,7 +10,7 @@ from contextlib import closing
 from pathlib import Path
 
 from conformance.probe import eventually
-from server import PROGRAM, Server
+from server import Server, odradek
 from wire_client import Connection, crc32c, record_batch
 
 SCENARIO = {
@@ -24,11 +23,6 @@ CRASH = '{"do": "crash", "target": "broker:1"}'
 OPEN, FRAME, STEPS, SETTLE, ABANDONED = 0, 1, 3, 4, 255
 HEADER_BYTES = 29
 SECOND = 10**9
-
-
-def odradek(*arguments, stdin=""):
-    return subprocess.run([PROGRAM, *map(str, arguments)], input=stdin, capture_output=True,
-                          text=True, timeout=120)
 
 
 def entry(code, time_ns, payload=b"", connection=0):
@@ -86,7 +80,7 @@ class ServedRunTest(unittest.TestCase):
         self.inputs = (self.folder / "inputs.bin").read_bytes()
 
     def expect(self, code, *arguments, stdin=""):
-        done = odradek(*arguments, stdin=stdin)
+        done = odradek(*arguments, input=stdin)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done
 

@@ -1,8 +1,8 @@
 """Faults that are aimed at the requests of external clients."""
 import unittest
 
-from served_orders import odradek, only_run
-from server import Server
+from served_orders import only_run
+from server import Server, odradek
 from wire_client import Connection, record_batch
 
 SCENARIO = {

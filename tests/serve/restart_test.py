@@ -12,8 +12,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parent / "conformance"))
 from conformance.probe import Probe, eventually  # noqa: E402
 from group_members import ClassicMember, Consumer, Group  # noqa: E402
 from record_requests import fetched, position  # noqa: E402
-from served_orders import leader, lose_a_record, odradek, only_run, produce  # noqa: E402
-from server import Server  # noqa: E402
+from served_orders import leader, lose_a_record, only_run, produce  # noqa: E402
+from server import Server, odradek  # noqa: E402
 from verdict_fixtures import Client, Transactional, named  # noqa: E402
 from wire_client import crc32c, read_batches, record_batch  # noqa: E402
 

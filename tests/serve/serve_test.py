@@ -11,8 +11,8 @@ import unittest
 from contextlib import ExitStack, closing
 from pathlib import Path
 
-from served_orders import ORDERS, connect, lose_a_record, odradek, only_run, produce, wait_until
-from server import PROGRAM, Server
+from served_orders import ORDERS, connect, lose_a_record, only_run, produce, wait_until
+from server import PROGRAM, Server, odradek
 from wire_client import Connection
 
 

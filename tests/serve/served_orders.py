@@ -1,9 +1,7 @@
 """A scenario with one replicated partition, and requests for the tests of `serve` and `ctl`."""
-import subprocess
 import time
 from contextlib import closing
 
-from server import PROGRAM
 from wire_client import Connection, record_batch
 
 ORDERS = {
@@ -13,11 +11,6 @@ ORDERS = {
         "group.initial.rebalance.delay.ms": 0, "offsets.topic.num.partitions": 1}},
     "topics": {"orders": {"partitions": 1, "replicationFactor": 3}},
 }
-
-
-def odradek(*words, **options):
-    return subprocess.run([PROGRAM, *map(str, words)], capture_output=True, text=True, timeout=120,
-                          **options)
 
 
 def wait_until(condition):

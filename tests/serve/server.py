@@ -1,16 +1,20 @@
 """Starts `odradek serve` for a test, on free loopback ports."""
+import functools
 import json
-import os
 import signal
 import subprocess
+import sys
 import tempfile
 import urllib.error
 import urllib.request
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-PROGRAM = os.environ.get("ODRADEK_PROGRAM", str(ROOT / "tools/odradek"))
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import launcher
+from launcher import PROGRAM, ROOT  # noqa: F401
+
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+odradek = functools.partial(launcher.odradek, timeout=120)
 
 
 class Server:

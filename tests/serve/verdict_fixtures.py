@@ -1,10 +1,9 @@
 """Scripted clients and assertions for the tests of the verdict on external clients."""
 import json
-import subprocess
 import unittest
 
 from conformance.probe import Probe, eventually
-from server import PROGRAM
+from server import odradek
 from wire_client import read_batches, record_batch
 
 CONFIG = {"broker.session.timeout.ms": 1000, "broker.heartbeat.interval.ms": 200,
@@ -143,13 +142,10 @@ class VerdictCase(unittest.TestCase):
             self.assertGreater(named(run["laws"])[name]["exercised"], 0, name)
 
     def assert_history_is_valid(self, server):
-        checked = subprocess.run([PROGRAM, "check", server.run_folder() / "history.ndjson"],
-                                 capture_output=True, text=True)
-        self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
+        odradek("check", server.run_folder() / "history.ndjson", code=0)
 
     def assert_replay_is_equal(self, server, run):
-        replayed = subprocess.run([PROGRAM, "replay", server.run_folder(), "--format", "json"],
-                                  capture_output=True, text=True)
+        replayed = odradek("replay", server.run_folder(), "--format", "json")
         again = json.loads(replayed.stdout)["variants"][0]["runs"][0]
         self.assertEqual({key: (run.get(key), again.get(key)) for key in run | again
                           if run.get(key) != again.get(key) and key not in ("folder", "repeat")},

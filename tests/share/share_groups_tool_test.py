@@ -1,13 +1,13 @@
-"""kafka-share-groups on a saved run: share_groups_tool_test.py PROGRAM"""
+"""kafka-share-groups on a saved run."""
 import json
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-PROGRAM = str(Path(sys.argv.pop(1)).resolve())
-ROOT = Path(__file__).resolve().parents[2]
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import ROOT, main, odradek
+
 SCENARIO = ROOT / "scenarios/share/rules/share-offsets-administered.json"
 ACTIVE, REWOUND, CLEARED, DELETED = "10s", "15s", "27s", "43s"
 
@@ -19,14 +19,11 @@ class ShareGroupsToolTest(unittest.TestCase):
     def setUpClass(cls):
         directory = tempfile.TemporaryDirectory()
         cls.addClassCleanup(directory.cleanup)
-        subprocess.run([PROGRAM, "run", SCENARIO, "--out", directory.name], check=True,
-                       capture_output=True)
+        odradek("run", SCENARIO, "--out", directory.name, code=0)
         cls.folder = next(Path(directory.name).glob("*/latest"))
 
     def tool(self, at, options, code=0, name="kafka-share-groups"):
-        done = subprocess.run([PROGRAM, name, "--run", self.folder, "--at", at, *options.split()],
-                              capture_output=True, text=True)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        done = odradek(name, "--run", self.folder, "--at", at, *options.split(), code=code)
         return done.stderr if code else done.stdout
 
     def test_only_this_tool_lists_share_groups(self):
@@ -66,4 +63,4 @@ class ShareGroupsToolTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(verbosity=2)
+    main()

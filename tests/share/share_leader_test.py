@@ -1,16 +1,14 @@
 #!/usr/bin/env python3
-"""The leader of a share partition, in combination with other features of the broker.
-
-usage: share_leader_test.py PROGRAM
-"""
+"""The leader of a share partition, in combination with other features of the broker."""
 
 import json
-import subprocess
 import sys
 import unittest
 from pathlib import Path
 
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios" / "share"
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import SCENARIOS, first_run, main, overrides
+
 GROUP = "/groups/workers/config/"
 BROKER = "/cluster/config/"
 SOURCE = "/workloads/source/"
@@ -18,12 +16,8 @@ WORKER = "/workloads/worker/"
 
 
 def run_scenario(scenario, settings):
-    command = [sys.argv[1], "run", str(SCENARIOS / f"{scenario}.json"), "--format", "json", "-q"]
-    for pointer, value in settings.items():
-        command += ["--set", f"{pointer}={json.dumps(value)}"]
-    done = subprocess.run(command, check=False, capture_output=True, encoding="utf-8")
-    assert done.returncode == 0, done.stderr + done.stdout[:3000]
-    return json.loads(done.stdout)["variants"][0]["runs"][0]["shareGroups"]
+    path = SCENARIOS / f"share/{scenario}.json"
+    return first_run(path, *overrides(settings), code=0)["shareGroups"]
 
 
 def run(settings):
@@ -39,7 +33,7 @@ class ShareLeaderTest(unittest.TestCase):
                      "start-passes-filled-gap", "aborted-batch-spans-start",
                      "start-survives-clearing"):
             with self.subTest(name):
-                scenario = json.loads((SCENARIOS / f"found/share-{name}.json").read_text("utf-8"))
+                scenario = json.loads((SCENARIOS / f"share/found/share-{name}.json").read_bytes())
                 settings = {scenario["exhibit"]["set"]: scenario["exhibit"]["value"],
                             f"/protocol/share-{name}": "on"}
                 self.expect(run_scenario(f"found/share-{name}", settings), unfinished=0, skipped=0)
@@ -90,4 +84,4 @@ class ShareLeaderTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    main()

@@ -1,24 +1,18 @@
 #!/usr/bin/env python3
-"""Checks the verdicts and result tables of share groups. Usage: share_results_test.py PROGRAM"""
+"""Checks the verdicts and result tables of share groups."""
 
-import json
-import subprocess
 import sys
 import unittest
 from pathlib import Path
 from typing import Any
 
-PROGRAM = sys.argv.pop(1)
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios" / "share"
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import SCENARIOS, first_run, main
 
 
 def run(name: str, *changes: str) -> Any:
-    command = [PROGRAM, "run", str(next(SCENARIOS.rglob(f"share-{name}.json"))), "--format", "json"]
-    for change in ("/expect={}", *changes):
-        command += ["--set", change]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.stdout, done.stderr
-    return json.loads(done.stdout)["variants"][0]["runs"][0]
+    path = next(SCENARIOS.glob(f"share/**/share-{name}.json"))
+    return first_run(path, *(f"--set={change}" for change in ("/expect={}", *changes)))
 
 
 def records(result: Any) -> list[tuple[int, int, str, int]]:
@@ -105,4 +99,4 @@ class ShareResults(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""Replica moves and cordoned log directories follow Kafka's rules.
-
-usage: disks_test.py PROGRAM
-"""
+"""Replica moves and cordoned log directories follow Kafka's rules."""
 
 import json
-import subprocess
 import sys
 import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import first_run, main
 
 THROTTLE = "replica.alter.log.dirs.io.max.bytes.per.second"
 SLOW = {"at": "1s", "do": "config", "with": {"set": {THROTTLE: 1000}}}
@@ -19,8 +19,6 @@ def move(at, broker=1, directory=1):
 
 
 class Disks(unittest.TestCase):
-    program = ""
-
     def setUp(self):
         self.config: dict = {"log.dirs": "/a,/b,/c", "metadata.log.dir": "/metadata"}
         self.disks: dict = {"*/*": {}}
@@ -40,15 +38,7 @@ class Disks(unittest.TestCase):
             "timeline": timeline,
             "expect": expect,
         }
-        done = subprocess.run(
-            [self.program, "run", "-", "--format", "json"],
-            input=json.dumps(scenario),
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        self.assertEqual(done.returncode, code, done.stdout[:3000] + done.stderr)
-        run = json.loads(done.stdout)["variants"][0]["runs"][0]
+        run = first_run(scenario, code=code)
         self.notices = json.dumps(run.get("notices"))
         self.moves = run["logDirectories"].get("moves", [])
         self.directories = run["logDirectories"]["directories"]
@@ -126,5 +116,4 @@ class Disks(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    Disks.program = sys.argv.pop(1)
-    unittest.main()
+    main()

@@ -1,24 +1,19 @@
-"""Verdicts, record accounting and result tables of tiered runs: tiered_results_test.py PROGRAM"""
+"""Verdicts, record accounting and result tables of tiered runs."""
 
 import json
-import subprocess
 import sys
 import unittest
 from pathlib import Path
 
-PROGRAM = str(Path(sys.argv.pop(1)).resolve())
-SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios" / "tiered"
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import SCENARIOS, first_run, main, overrides
+
 STEADY = "measured/tiered-steady-state"
 TOPIC = "/topics/orders/config/"
 
 
 def run(name, changes=None, options=()):
-    command = [PROGRAM, "run", str(SCENARIOS / f"{name}.json"), "--format", "json", *options]
-    for pointer, value in (changes or {}).items():
-        command += ["--set", f"{pointer}={json.dumps(value)}"]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode <= 2, done.stderr
-    return json.loads(done.stdout)["variants"][0]["runs"][0]
+    return first_run(SCENARIOS / f"tiered/{name}.json", *options, *overrides(changes or {}))
 
 
 def exhibit(name, changes=None):
@@ -26,7 +21,7 @@ def exhibit(name, changes=None):
 
 
 def timeline(name):
-    return json.loads((SCENARIOS / f"found/{name}.json").read_text())["timeline"]
+    return json.loads((SCENARIOS / f"tiered/found/{name}.json").read_text())["timeline"]
 
 
 def step(at, action, **parameters):
@@ -148,4 +143,4 @@ class Results(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(verbosity=2)
+    main()

@@ -1,16 +1,10 @@
-"""Violations name their cause, and only with evidence.
-
-    causes_test.py PROGRAM [unittest's arguments]
-"""
+"""Violations name their cause, and only with evidence."""
 
 import json
 import os
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import Case, main
 
 DELETED_TOPIC: dict = {
     "cluster/config/auto.create.topics.enable": False, "run/maxSettleExtension": "0s",
@@ -156,5 +150,4 @@ class Retention(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

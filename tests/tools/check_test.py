@@ -1,19 +1,11 @@
-"""`odradek check`: the judges on a history from anywhere, and on those that runs leave.
-
-    check_test.py PROGRAM [unittest's arguments]
-"""
+"""`odradek check`: the judges on a history from anywhere, and on those that runs leave."""
 
 import json
 import os
-import subprocess
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import ROOT, Case, main, odradek
 
-ROOT = os.path.dirname(os.path.dirname(cli_test.HERE))
 LOST = os.path.join(ROOT, "tests", "good", "lost-write.ndjson")
 
 # Runs of which the history must tell what their own judges of clients have found.
@@ -61,16 +53,7 @@ MORE = event(0, "ok", "send", [["send", "x", [2, "c"]]])
 
 class Check(Case):
     def judge(self, code, text, *options):
-        done = subprocess.run(
-            [cli_test.PROGRAM, "check", "-", *options],
-            input=text,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE,
-            text=True,
-            check=False,
-        )
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done
+        return self.exits(code, "check", "-", *options, input=text)
 
     def found(self, code, text, *options):
         return json.loads(self.judge(code, text, "--format", "json", *options).stdout)
@@ -147,7 +130,7 @@ class Runs(Case):
         for scenario in SCENARIOS:
             with tempfile.TemporaryDirectory() as folder:
                 path = os.path.join(ROOT, "scenarios", scenario + ".json")
-                cli_test.odradek("run", path, "--out", folder, "-q")
+                odradek("run", path, "--out", folder, "-q")
                 runs = [place for place, _, files in os.walk(folder) if "result.json" in files]
                 self.assertNotEqual(runs, [])
                 for run in sorted(runs):
@@ -158,7 +141,7 @@ class Runs(Case):
         with open(os.path.join(run, "result.json"), encoding="utf-8") as file:
             result = json.load(file)["variants"][0]["runs"][0]
         told = {one["name"] for one in result["violations"]} & set(BLACK_BOX)
-        done = cli_test.odradek("check", run, "--format", "json")
+        done = odradek("check", run, "--format", "json")
         errors = set(json.loads(done.stdout)["errors"])
         self.assertEqual(done.returncode, 1 if told else 0, f"{told} against {errors}")
         for name in told:
@@ -166,5 +149,4 @@ class Runs(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

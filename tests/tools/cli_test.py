@@ -1,7 +1,4 @@
-"""The command line, run as its users run it.
-
-    cli_test.py PROGRAM [unittest's arguments]
-"""
+"""The command line, run as its users run it."""
 
 import json
 import os
@@ -9,45 +6,10 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import time
-import unittest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-PROGRAM = "odradek"
-
-
-def odradek(*arguments, env=None, cwd=HERE):
-    """The finished program: returncode, stdout and stderr as text."""
-    environment = {"PATH": os.environ.get("PATH", "/usr/bin:/bin"), "LC_ALL": "C", "CI": "1"}
-    environment.update(env or {})
-    return subprocess.run(
-        [PROGRAM, *arguments],
-        cwd=cwd,
-        env=environment,
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
-        timeout=240,
-        check=False,
-    )
-
-
-def unwrapped(text):
-    return " ".join(text.split())
-
-
-class Case(unittest.TestCase):
-    def exits(self, code, *arguments, **options):
-        done = odradek(*arguments, **options)
-        said = f"{arguments}\n{done.stdout[-2000:]}{done.stderr[-2000:]}"
-        self.assertEqual(done.returncode, code, said)
-        return done
-
-    def loads(self, code, *arguments, **options):
-        return json.loads(self.exits(code, *arguments, **options).stdout)
+from harness import HERE, PROGRAM, Case, main, unwrapped
 
 
 class Usage(Case):
@@ -452,5 +414,4 @@ class Running(Case):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,17 +1,12 @@
-"""What shells complete, asked as they are asked by who types.
-
-    completions_test.py PROGRAM [unittest's arguments]
-"""
+"""What shells complete, asked as they are asked by who types."""
 
 import os
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 
-import cli_test
-from cli_test import Case
+from harness import Case, main
 
 TAKE_PATHS = ("run", "sweep", "explain", "shrink", "replay", "diff", "debug", "check", "merge",
               "storage verify", "test", "test x.json -- python3")
@@ -68,5 +63,4 @@ class Completions(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main(verbosity=2)
+    main()

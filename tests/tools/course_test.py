@@ -1,7 +1,4 @@
-"""`odradek course`: the lessons in a browser's place, and in the terminal.
-
-    course_test.py PROGRAM [unittest's arguments]
-"""
+"""`odradek course`: the lessons in a browser's place, and in the terminal."""
 
 from __future__ import annotations
 
@@ -13,15 +10,12 @@ import re
 import select
 import signal
 import subprocess
-import sys
 import tempfile
 import time
-import unittest
 import urllib.error
 import urllib.request
 
-import cli_test
-from cli_test import Case
+from harness import HERE, PROGRAM, Case, main, odradek
 
 SCENARIO = {
     "version": 1,
@@ -66,8 +60,8 @@ class Served:
         environment.update(env or {})
         # pylint: disable=consider-using-with
         self.process = subprocess.Popen(
-            [cli_test.PROGRAM, "course", *arguments, "--port", "0"],
-            cwd=cli_test.HERE, env=environment, stdout=subprocess.PIPE, text=True,
+            [PROGRAM, "course", *arguments, "--port", "0"],
+            cwd=HERE, env=environment, stdout=subprocess.PIPE, text=True,
         )
         self.address = self.process.stdout.readline().strip()
         self.root = self.address[: self.address.index("/", len("http://"))]
@@ -208,8 +202,8 @@ class Lessons(Case):
             status, told = served.run_again(action, {"/workloads/shop/rate": "many"})
             self.assertEqual(status, 422)
             self.assertEqual([one["setting"] for one in told["errors"]], ["/workloads/shop/rate"])
-            wrong = cli_test.odradek("run", os.path.join(self.folder, "orders.json"),
-                                     "--set", "/workloads/shop/rate=many")
+            wrong = odradek("run", os.path.join(self.folder, "orders.json"),
+                            "--set", "/workloads/shop/rate=many")
             self.assertIn(told["errors"][0]["text"], wrong.stderr)
             status, told = served.run_again(action, {"/cluster/brokers/count": "1"})
             self.assertEqual(status, 422)
@@ -307,5 +301,4 @@ class Lessons(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

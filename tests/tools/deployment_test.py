@@ -3,12 +3,13 @@
 import collections
 import ctypes
 import ctypes.util
-import json
-import os
 import re
-import subprocess
-import tempfile
+import sys
 import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import VERDICTS, call, first_run, main
 
 ZOOKEEPER = {"mode": "zookeeper"}
 
@@ -36,18 +37,11 @@ def scenario(seconds, *steps, min_isr=2, **cluster):
 
 
 def output(content, command, *options):
-    with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
-        json.dump(content, file)
-        file.flush()
-        done = subprocess.run([os.environ["ODRADEK_PROGRAM"], command, file.name, *options],
-                              capture_output=True, text=True, check=False)
-    assert done.returncode in (0, 1, 2), done.stdout + done.stderr
-    return done.stdout
+    return call(command, content, *options, code=VERDICTS).stdout
 
 
 def result(content):
-    text = output(content, "run", "--format", "json", "--check-reckoning")
-    return json.loads(text)["variants"][0]["runs"][0]
+    return first_run(content, "--check-reckoning")
 
 
 def restarts(content):
@@ -216,4 +210,4 @@ class Partitioners(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(verbosity=2)
+    main()

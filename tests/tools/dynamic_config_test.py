@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
-"""A running cluster rejects invalid changes to tiered storage, share groups and log directories.
+"""A running cluster rejects invalid changes to tiered storage, share groups and log directories."""
 
-usage: config_test.py PROGRAM
-"""
-
-import json
-import subprocess
 import sys
 import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import first_run, main
 
 # Each change, and a part of Kafka's error message. The changes apply in order.
 CHANGES = [
@@ -41,9 +40,7 @@ def refusals(change, earlier):
         "timeline": [{"at": f"{4 + index}s", "do": "config", "with": each}
                      for index, each in enumerate([*earlier, change])],
     }
-    done = subprocess.run([sys.argv[1], "run", "-", "--format", "json", "-q"], check=False,
-                          input=json.dumps(scenario), capture_output=True, encoding="utf-8")
-    run = json.loads(done.stdout)["variants"][0]["runs"][0]
+    run = first_run(scenario)
     return [each["what"] for each in run["notices"] if each["name"] == "step-refused"]
 
 
@@ -61,4 +58,4 @@ class ConfigTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    main()

@@ -1,21 +1,16 @@
-"""What `explain` says of runs that went wrong.
-
-    explain_test.py PROGRAM [unittest's arguments]
-"""
+"""What `explain` says of runs that went wrong."""
 
 import json
 import os
 import re
-import sys
 import tempfile
-import unittest
 
-import cli_test
+from harness import Case, main
 
 SCREEN = 40  # Lines.
 
 
-class Explanation(cli_test.Case):
+class Explanation(Case):
     def explains(self, *arguments):
         """The text as one line, so that no sentence is broken; and that it fits a screen."""
         text = self.exits(0, "explain", "-q", *arguments).stdout
@@ -295,5 +290,4 @@ class Forms(Explanation):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,14 +1,11 @@
 """`odradek explore`: its findings reproduce, and it passes only after a complete search."""
 
 import json
-import os
 import pathlib
-import sys
 import tempfile
-import unittest
 from xml.etree import ElementTree
 
-import cli_test
+from harness import Case, main
 
 ONE_CRASH = ("--faults", "1", "--kinds", "crash")
 ONE_CUT = ("--faults", "1", "--kinds", "network-cut")
@@ -23,7 +20,7 @@ def kinds(finding):
     return [fault["kind"] for fault in finding["faults"]]
 
 
-class Explore(cli_test.Case):
+class Explore(Case):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -240,5 +237,4 @@ class Explore(cli_test.Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

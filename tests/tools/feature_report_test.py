@@ -1,27 +1,23 @@
-"""The HTML report shows the same results of the optional features as the JSON output.
-
-    report_test.py PROGRAM
-"""
+"""The HTML report shows the same results of the optional features as the JSON output."""
 
 import json
 import pathlib
 import re
-import subprocess
 import sys
 import tempfile
 import unittest
 
-PROGRAM = ""
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from launcher import first_run, main
 
 
 def run(scenario):
     with tempfile.TemporaryDirectory() as folder:
         page = pathlib.Path(folder) / "report.html"
-        done = subprocess.run([PROGRAM, "run", scenario, "--seed", "1", "--format", "json",
-                               "--report", f"html={page}"], capture_output=True, check=True)
+        result = first_run(scenario, "--seed", "1", "--report", f"html={page}", code=0)
         data = re.search(r'<script type="application/json" id="report">(.*?)</script>',
                          page.read_text(), re.DOTALL)[1]
-    return json.loads(done.stdout)["variants"][0]["runs"][0], json.loads(data)["runs"][0]
+    return result, json.loads(data)["runs"][0]
 
 
 class Report(unittest.TestCase):
@@ -43,5 +39,4 @@ class Report(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = sys.argv.pop(1)
-    unittest.main()
+    main()

@@ -1,21 +1,17 @@
 #!/usr/bin/env python3
-"""Chaos, guided search, explore, risk and shrink with tiered storage, share groups and disks.
-
-usage: search_test.py PROGRAM
-"""
+"""Chaos, guided search, explore, risk and shrink with tiered storage, share groups and disks."""
 
 import json
-import os
 import pathlib
-import subprocess
 import sys
 import tempfile
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from launcher import main, odradek
+
 
 class Search(unittest.TestCase):
-    program = ""
-
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -47,15 +43,7 @@ class Search(unittest.TestCase):
 
     def command(self, code, name, *options):
         (self.folder / "s.json").write_text(json.dumps(self.scenario))
-        done = subprocess.run(
-            [self.program, name, "s.json", "--jobs", "1", *options],
-            cwd=self.folder,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        self.assertEqual(done.returncode, code, done.stdout[-4000:] + done.stderr[-2000:])
-        return done.stdout
+        return odradek(name, "s.json", "--jobs", "1", *options, cwd=self.folder, code=code).stdout
 
     def explore(self, code, kinds, *options):
         options = ("--faults", "1", "--kinds", kinds, "--format", "json", *options)
@@ -132,5 +120,4 @@ class Search(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    Search.program = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

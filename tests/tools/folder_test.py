@@ -1,17 +1,11 @@
-"""Run folders, and what repeats them.
-
-    folder_test.py PROGRAM [unittest's arguments]
-"""
+"""Run folders, and what repeats them."""
 
 import filecmp
 import json
 import os
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import HERE, Case, main, odradek
 
 FILES = ["history.ndjson", "result.json", "run.json", "scenario.json", "story.txt"]
 
@@ -36,7 +30,7 @@ class Folders(Case):
         return os.path.join(self.folder, *parts)
 
     def test_without_out_nothing_is_written(self):
-        scenario = os.path.join(cli_test.HERE, "quiet.json")
+        scenario = os.path.join(HERE, "quiet.json")
         self.exits(0, "run", scenario, cwd=self.folder)
         self.assertEqual(os.listdir(self.folder), [])
 
@@ -100,7 +94,7 @@ class Repeating(Case):
     def setUpClass(cls):
         cls.temporary = tempfile.TemporaryDirectory()
         cls.addClassCleanup(cls.temporary.cleanup)
-        cli_test.odradek("run", "quiet.json", "--out", cls.temporary.name)
+        odradek("run", "quiet.json", "--out", cls.temporary.name)
 
     def test_another_digest_than_the_saved_one_is_told(self):
         run = os.path.join(self.temporary.name, "other")
@@ -123,5 +117,4 @@ class Repeating(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

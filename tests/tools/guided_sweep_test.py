@@ -1,20 +1,15 @@
-"""`sweep --strategy guided`: findings, verdicts, shards and incomplete searches.
-
-guided_sweep_test.py PROGRAM [unittest's arguments]
-"""
+"""`sweep --strategy guided`: findings, verdicts, shards and incomplete searches."""
 
 import csv
 import json
 import os
 import shlex
-import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
-PROGRAM = "odradek"
+from harness import main, odradek
 
 
 def scenario(fault, **changes):
@@ -49,17 +44,8 @@ class GuidedSweep(unittest.TestCase):
         (self.folder / "s.json").write_text(json.dumps(scenario(fault, **changes)))
 
     def call(self, code, command, **env):
-        done = subprocess.run(
-            [PROGRAM, *shlex.split(command.removeprefix("odradek "))],
-            cwd=self.folder,
-            env={"PATH": os.environ["PATH"], **env},
-            capture_output=True,
-            text=True,
-            timeout=300,
-            check=False,
-        )
-        self.assertEqual(done.returncode, code, f"{command}\n{done.stdout}{done.stderr}")
-        return done
+        arguments = shlex.split(command.removeprefix("odradek "))
+        return odradek(*arguments, cwd=self.folder, env=env, code=code)
 
     def result(self, code, command):
         return json.loads(self.call(code, command + " --format json").stdout)
@@ -206,5 +192,4 @@ class GuidedSweep(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

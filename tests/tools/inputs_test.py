@@ -1,16 +1,11 @@
-"""Unusual inputs either run or are refused with useful advice.
-
-    inputs_test.py PROGRAM [unittest's arguments]
-"""
+"""Unusual inputs either run or are refused with useful advice."""
 
 import json
 import os
 import subprocess
-import sys
 import unittest
 
-import cli_test
-from cli_test import Case
+from harness import PROGRAM, Case, main, odradek
 
 
 def changed(*settings):
@@ -97,8 +92,7 @@ class Commands(Case):
             (0, "broker.rack:\nnum.partitions: 3\n  min.insync.replicas: 2\n"),
             (0, "listeners: \\\n  PLAINTEXT://:9092\nnum.partitions: 3\n"),
         ):
-            done = subprocess.run([cli_test.PROGRAM, "new", "--from", "-"], input=text, text=True,
-                                  capture_output=True, check=False)
+            done = odradek("new", "--from", "-", input=text)
             self.assertEqual((done.returncode, "YAML" in done.stderr), (code, code != 0), text)
 
     @unittest.skipUnless(os.path.exists("/dev/full"), "this system has no /dev/full")
@@ -107,7 +101,7 @@ class Commands(Case):
                      "course 1 --terminal", "completions bash", "run leader-crash --story"):
             with open("/dev/full", "wb") as full:
                 for errors in (subprocess.PIPE, full.fileno()):
-                    done = subprocess.run([cli_test.PROGRAM, *line.split()], stdout=full,
+                    done = subprocess.run([PROGRAM, *line.split()], stdout=full,
                                           stderr=errors, check=False)
                     self.assertEqual(done.returncode, 74, line)
 
@@ -122,5 +116,4 @@ class Commands(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

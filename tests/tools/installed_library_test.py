@@ -1,7 +1,5 @@
 """The page's test in C++ is compiled against the installed library, as pkg-config and CMake find
 it, and runs wherever it is.
-
-    installed_library_test.py BUILD-DIRECTORY PAGE
 """
 
 import os
@@ -11,9 +9,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
-build, page = sys.argv[1:3]
-with open(page, encoding="utf-8") as file:
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import BUILD, ROOT
+
+with open(ROOT / "tools/manual/guides/cpp-library.md", encoding="utf-8") as file:
     source = re.search(r"```cpp\n(.*?)```", file.read(), re.S).group(1)
 
 
@@ -25,7 +26,7 @@ def run(*command, **options):
 
 
 with tempfile.TemporaryDirectory() as folder:
-    run("meson", "install", "-C", build, "--no-rebuild", "--destdir", folder)
+    run("meson", "install", "-C", str(BUILD), "--no-rebuild", "--destdir", folder)
     found = [path for path, _, files in os.walk(folder) if "odradek.pc" in files]
     # Installed below a folder of its own, which it does not know of.
     environment = {**os.environ, "PKG_CONFIG_PATH": found[0], "PKG_CONFIG_SYSROOT_DIR": folder}

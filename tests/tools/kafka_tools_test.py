@@ -1,18 +1,12 @@
-"""Kafka's own tools on a run folder, to the character.
-
-    kafka_tools_test.py PROGRAM [unittest's arguments]
-"""
+"""Kafka's own tools on a run folder, to the character."""
 
 import json
 import os
 import shutil
 import subprocess
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import HERE, PROGRAM, Case, main, odradek
 
 
 class Tools(Case):
@@ -21,7 +15,7 @@ class Tools(Case):
         cls.temporary = tempfile.TemporaryDirectory()
         cls.addClassCleanup(cls.temporary.cleanup)
         for name in ("quiet", "broker-down", "moving", "hanging", "group"):
-            cli_test.odradek("run", f"{name}.json", "--out", cls.temporary.name)
+            odradek("run", f"{name}.json", "--out", cls.temporary.name)
 
     def tool(self, verb, name, *arguments, code=0):
         run = os.path.join(self.temporary.name, name, "latest")
@@ -37,7 +31,7 @@ class Tools(Case):
         """The same of a run of Kafka 4.1."""
         out = os.path.join(self.temporary.name, "newer")
         if not os.path.isdir(out):
-            cli_test.odradek("run", "group.json", "--set", "/run/kafka=4.1", "--out", out)
+            odradek("run", "group.json", "--set", "/run/kafka=4.1", "--out", out)
         return self.exits(code, verb, *arguments, "--run", os.path.join(out, "group", "latest"))
 
     def write(self, name, content):
@@ -227,8 +221,8 @@ class KafkaConfigs(Tools):
         ]
         for mode in ("kraft", "zookeeper"):
             out = os.path.join(self.temporary.name, mode)
-            cli_test.odradek("run", "quiet.json", "--out", out, "--set", "/run/kafka=3.9",
-                             "--set", f"/cluster/controllers={{\"mode\": \"{mode}\"}}",
+            odradek("run", "quiet.json", "--out", out, "--set", "/run/kafka=3.9",
+                    "--set", f"/cluster/controllers={{\"mode\": \"{mode}\"}}",
                              "--set", f"/quotas={json.dumps(quotas)}")
             asked = ("kafka-configs", "--describe", "--run", os.path.join(out, "quiet", "latest"))
             self.assertEqual(self.exits(0, *asked, "--entity-type", "clients").stdout,
@@ -830,7 +824,7 @@ class KafkaDumpLog(Tools):
         folder = "kafka-4.1.2/__consumer_offsets-4"
         done = self.exits(0, "kafka-dump-log", "--offsets-decoder", "--files",
                           f"{folder}/00000000000000000000.log")
-        with open(os.path.join(cli_test.HERE, folder, "as-kafka-prints-it.txt"),
+        with open(os.path.join(HERE, folder, "as-kafka-prints-it.txt"),
                   encoding="utf-8") as file:
             self.assertEqual(done.stdout, file.read())
 
@@ -847,7 +841,7 @@ class AsInACourse(Tools):
         self.assertIn("none was found in ./out; save one with `odradek run leader-crash --out out`",
                       done.stderr)
         for name in ("group", "quiet"):
-            self.exits(0, "run", os.path.join(cli_test.HERE, f"{name}.json"), "--out", "out",
+            self.exits(0, "run", os.path.join(HERE, f"{name}.json"), "--out", "out",
                        cwd=here)
         done = self.exits(0, *asked, cwd=here)
         self.assertTrue(done.stdout.startswith("Topic: orders\t"))
@@ -860,7 +854,7 @@ class AsInACourse(Tools):
 
     def test_a_link_with_a_tools_name_is_that_tool(self):
         link = os.path.join(self.temporary.name, "kafka-topics.sh")
-        os.symlink(cli_test.PROGRAM, link)
+        os.symlink(PROGRAM, link)
         run = os.path.join(self.temporary.name, "quiet", "latest")
         done = subprocess.run([link, "--list", "--run", run], stdout=subprocess.PIPE, text=True,
                               check=True)
@@ -957,5 +951,4 @@ class PerfTests(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,7 +1,4 @@
-"""Runs that put away more than the program keeps in memory.
-
-    long_runs_test.py PROGRAM [unittest's arguments]
-"""
+"""Runs that put away more than the program keeps in memory."""
 
 from __future__ import annotations
 
@@ -9,25 +6,23 @@ import json
 import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 import unittest
 
-HERE = pathlib.Path(__file__).resolve().parent
+from harness import HERE, PROGRAM, main
+
 # 90,000 batches in one partition.
-LONG = ["run", str(HERE / "quiet.json"), "--format", "json",
+LONG = ["run", os.path.join(HERE, "quiet.json"), "--format", "json",
         "--set", "/topics/orders/partitions=1",
         "--set", "/workloads/payments/config/batch.size=1",
         "--set", "/workloads/payments/rate=500/s", "--set", "/run/duration=180s"]
 
 
 class Shelf(unittest.TestCase):
-    program = "odradek"
-
     def run_long(self, folder: str, limit: str = "unlimited") -> tuple[str, bool]:
         """Its digest, and whether it had a file in that folder open."""
         had_file = False
-        with subprocess.Popen(["sh", "-c", f'ulimit -f {limit}; exec "$@"', "sh", self.program,
+        with subprocess.Popen(["sh", "-c", f'ulimit -f {limit}; exec "$@"', "sh", PROGRAM,
                                *LONG], env={**os.environ, "TMPDIR": folder},
                               stdout=subprocess.PIPE, text=True) as running:
             while True:
@@ -52,5 +47,4 @@ class Shelf(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    Shelf.program = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,19 +1,13 @@
-"""The museum: every switch has an exhibit, and what the verb says of them.
-
-    museum_test.py PROGRAM [unittest's arguments]
-"""
+"""The museum: every switch has an exhibit, and what the verb says of them."""
 
 import json
 import os
 import re
 import runpy
 import shlex
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import ROOT, SCENARIOS, Case, main, odradek
 
 # Switches that no exhibit shows, each with the reason. A switch that has one does not belong here.
 WITHOUT_EXHIBIT = {
@@ -212,7 +206,7 @@ class Visit(Case):
 
 
 class FoundInKafka(Case):
-    PAGE = os.path.join(cli_test.HERE, "..", "..", "scenarios", "found-in-kafka.md")
+    PAGE = SCENARIOS / "found-in-kafka.md"
 
     def test_the_page_has_every_flaw_that_is_open_and_the_command_that_shows_it(self):
         with open(self.PAGE, encoding="utf-8") as file:
@@ -223,7 +217,7 @@ class FoundInKafka(Case):
                               else f"`odradek museum run {exhibit['name']}", page)
 
     def test_the_published_counts_follow_from_the_index_and_the_museum(self):
-        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/scripts/claims.py"))
+        claims = runpy.run_path(os.path.join(ROOT, "tools/scripts/claims.py"))
         exhibits = {exhibit["name"]: exhibit for exhibit in
                     self.loads(0, "museum", "list", "--format", "json")["exhibits"]}
         for path, text in claims["current_pages"](len(exhibits)).items():
@@ -245,7 +239,7 @@ class FoundInKafka(Case):
                 self.assertRegex(entry, rf"{bug.exhibit} --real |There is no `--real` command: ")
 
     def test_the_counts_separate_harm_and_discovery_and_omit_arguable_entries(self):
-        claims = runpy.run_path(os.path.join(cli_test.HERE, "../../tools/scripts/claims.py"))
+        claims = runpy.run_path(os.path.join(ROOT, "tools/scripts/claims.py"))
         text = claims["bug_counts"]([claims["Bug"]("x", "KRaft", *row) for row in (
             ("", "simulation", "loses", ""), ("", "reading", "blocks", "4.4.0"),
             ("", "not recorded", "other", ""), ("", "simulation", "not counted", "4.4.0"),
@@ -290,7 +284,7 @@ class Tournament(Case):
         found = [match for match in matches[1:] if match["starts"][0]["caught"]]
         self.assertTrue(found)
         repeat = shlex.split(found[0]["starts"][0]["repeat"])[1:]
-        again = json.loads(cli_test.odradek(*repeat, "--format", "json").stdout)
+        again = json.loads(odradek(*repeat, "--format", "json").stdout)
         run = again["variants"][0]["runs"][0]
         self.assertIn(found[0]["killers"][0], json.dumps(run))
 
@@ -301,7 +295,7 @@ class Tournament(Case):
         self.assertTrue(match["starts"][0]["caught"])
         repeat = shlex.split(match["starts"][0]["repeat"])[1:]
         for options, violated in (([], True), (["--with-fix"], False)):
-            again = json.loads(cli_test.odradek(*repeat, *options, "--format", "json").stdout)
+            again = json.loads(odradek(*repeat, *options, "--format", "json").stdout)
             names = {one["name"] for one in again["variants"][0]["runs"][0]["violations"]}
             self.assertEqual(bool(names & set(match["killers"])), violated)
 
@@ -337,5 +331,4 @@ class Examples(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -5,13 +5,9 @@ from __future__ import annotations
 import json
 import os
 import re
-import subprocess
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import HERE, Case
+from harness import HERE, Case, main
 
 DESCRIBED = os.path.join(HERE, "described")
 TOPICS = os.path.join(DESCRIBED, "topics.txt")
@@ -135,12 +131,10 @@ class New(Case):
 
     def test_it_reads_what_a_pipe_gives(self):
         with open(TOPICS, "rb") as file:
-            done = subprocess.run([cli_test.PROGRAM, "new", "-q", "--from", "-"], stdin=file,
-                                  capture_output=True, check=True, timeout=60)
-        without_comments = re.sub(r"^\s*//.*$", "", done.stdout.decode(), flags=re.M)
+            done = self.exits(0, "new", "-q", "--from", "-", stdin=file)
+        without_comments = re.sub(r"^\s*//.*$", "", done.stdout, flags=re.M)
         self.assertIn("orders", json.loads(without_comments)["topics"])
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

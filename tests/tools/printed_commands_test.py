@@ -1,7 +1,5 @@
 """Every command that the help prints works as it is pasted, in a folder that is no checkout.
 
-    printed_commands_test.py PROGRAM [unittest's arguments]
-
 Of thousands of runs it is only said what they would be.
 """
 
@@ -9,12 +7,10 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 
-PROGRAM = "odradek"
-HERE = os.path.dirname(os.path.abspath(__file__))
+from harness import HERE, PROGRAM, main
 
 
 def examples(text):
@@ -68,6 +64,4 @@ class Printed(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) > 1:
-        PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

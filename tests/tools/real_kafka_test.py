@@ -1,6 +1,6 @@
 """A real Kafka starts on the files that a run has left, and serves what the run had.
 
-    ODRADEK_KAFKA=/opt/kafka/libs real_kafka_test.py PROGRAM
+    ODRADEK_KAFKA=/opt/kafka/libs real_kafka_test.py
 
 ODRADEK_KAFKA is the folder with Kafka's jars. Without it, or without Java, the test is skipped. The
 servers listen on loopback, from ODRADEK_KAFKA_PORT on if that is set, else where there is room.
@@ -16,8 +16,8 @@ import tempfile
 import time
 import unittest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-PROGRAM = "odradek"
+from harness import main, odradek
+
 JARS = os.environ.get("ODRADEK_KAFKA", "")
 SKIPPED = 77
 SERVER = "kafka.Kafka"
@@ -55,9 +55,8 @@ class RealKafka(unittest.TestCase):
 
     def run_scenario(self):
         out = os.path.join(self.folder, "out")
-        subprocess.run([PROGRAM, "run", "left-to-a-real-cluster.json", "-q", "--backend", "posix",
-                        "--data", self.data, "--out", out], cwd=HERE, check=True,
-                       stdout=subprocess.DEVNULL)
+        odradek("run", "left-to-a-real-cluster.json", "-q", "--backend", "posix",
+                "--data", self.data, "--out", out, code=0)
         return os.path.join(out, "left-to-a-real-cluster", "latest")
 
     def log_dirs(self, node):
@@ -113,9 +112,7 @@ class RealKafka(unittest.TestCase):
         return text
 
     def ask_the_run(self, tool, *arguments):
-        done = subprocess.run([PROGRAM, tool, *arguments, "--run", self.run_folder], check=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-        return done.stdout
+        return odradek(tool, *arguments, "--run", self.run_folder, code=0).stdout
 
     @staticmethod
     def cells(text, columns):
@@ -154,8 +151,7 @@ class RealKafka(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
     if not JARS or shutil.which("java") is None:
         print("ODRADEK_KAFKA does not name the folder of Kafka's jars, or there is no Java")
         sys.exit(SKIPPED)
-    unittest.main()
+    main()

@@ -1,7 +1,5 @@
 """The recipes of tools/recipes/: what they run gives the result of one machine.
 
-    recipes_test.py PROGRAM [unittest's arguments]
-
 GNU parallel and Slurm are used where they are installed. Of Slurm one node is set up, for this test
 alone; that takes root.
 """
@@ -11,19 +9,17 @@ import shutil
 import signal
 import socket
 import subprocess
-import sys
 import tempfile
 import unittest
+
+from harness import HERE, PROGRAM, ROOT, main
 
 try:
     import yaml
 except ImportError:
     yaml = None
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-ROOT = os.path.dirname(os.path.dirname(HERE))
 RECIPES = os.path.join(ROOT, "tools", "recipes")
-PROGRAM = "odradek"
 SWEEP = [os.path.join(HERE, "lossy.json"), "--seeds", "1..12", "--keep-going"]
 
 SLURM = """\
@@ -205,5 +201,4 @@ class Recipes(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main(verbosity=2)
+    main()

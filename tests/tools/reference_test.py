@@ -1,7 +1,4 @@
-"""The command groups, `invariants`, `examples` and the generated reference pages are complete.
-
-    reference_test.py PROGRAM [unittest's arguments]
-"""
+"""The command groups, `invariants`, `examples` and the generated reference pages are complete."""
 
 import json
 import os
@@ -11,14 +8,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-import cli_test
-from cli_test import Case, odradek
+from harness import PROGRAM, ROOT, Case, main, odradek
 
-GENERATOR = Path(cli_test.HERE).parents[1] / "tools/manual/generate.py"
+GENERATOR = ROOT / "tools/manual/generate.py"
 
 
 def declared_options() -> dict[str, list[str]]:
@@ -94,7 +89,7 @@ class Pages(Case):
     @classmethod
     def check(cls, update: str) -> subprocess.CompletedProcess:
         return subprocess.run(
-            [sys.executable, str(cls.folder / GENERATOR.name), cli_test.PROGRAM, "--check"],
+            [sys.executable, str(cls.folder / GENERATOR.name), PROGRAM, "--check"],
             env={**os.environ, "ODRADEK_UPDATE": update}, capture_output=True, text=True)
 
     @classmethod
@@ -140,5 +135,4 @@ class Pages(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

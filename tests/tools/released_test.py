@@ -1,7 +1,4 @@
-"""What earlier releases have written and promised: tests/released/ was made by one of them.
-
-    released_test.py PROGRAM [unittest's arguments]
-"""
+"""What earlier releases have written and promised: tests/released/ was made by one of them."""
 
 import glob
 import json
@@ -11,12 +8,10 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import HERE, Case, main, odradek
 
-RELEASED = os.path.join(os.path.dirname(cli_test.HERE), "released")
+RELEASED = os.path.join(os.path.dirname(HERE), "released")
 RUNS = os.path.join(RELEASED, "runs")
 TODAY = "this output comes from a new simulation with build"
 
@@ -65,7 +60,7 @@ class Folders(Case):
 
     def test_a_run_that_is_another_one_by_the_rules_of_today_names_the_build_that_wrote_it(self):
         for _, run in self.each():
-            done = cli_test.odradek("replay", run)
+            done = odradek("replay", run)
             self.assertIn(done.returncode, (0, 1, 3))
             if done.returncode == 3:
                 self.assertIn(f"build {load(run, 'run.json')['build']} saved the run", done.stderr)
@@ -104,7 +99,7 @@ class Scenarios(Case):
                 subprocess.run(["tar", "-xf", "-", "-C", folder], input=archive, check=True)
                 files = glob.glob(os.path.join(folder, "**", "*.json"), recursive=True)
                 self.assertGreater(len(files), 200)
-                done = cli_test.odradek("validate", *files, "--format", "json")
+                done = odradek("validate", *files, "--format", "json")
                 errors = [e for file in json.loads(done.stdout)["files"] for e in file["errors"]]
                 self.assertEqual(errors, [])
 
@@ -149,5 +144,4 @@ class Formats(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,7 +1,4 @@
-"""Runs that are repeated, compared and gone through.
-
-    replay_test.py PROGRAM [unittest's arguments]
-"""
+"""Runs that are repeated, compared and gone through."""
 
 import json
 import os
@@ -9,12 +6,9 @@ import pty
 import re
 import shutil
 import signal
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import BUILD, HERE, PROGRAM, Case, main, odradek
 
 CRASH = '{"do":"crash","target":"leader:orders-0","for":"2s"}'
 
@@ -26,7 +20,7 @@ class Saved(Case):
     def setUpClass(cls):
         cls.temporary = tempfile.TemporaryDirectory()
         cls.addClassCleanup(cls.temporary.cleanup)
-        done = cli_test.odradek("run", "quiet.json", "--out", cls.temporary.name)
+        done = odradek("run", "quiet.json", "--out", cls.temporary.name)
         assert done.returncode == 0, done.stderr
         cls.saved = os.path.join(cls.temporary.name, "quiet", "-", "7")
         cls.line = done.stderr.splitlines()[-1]
@@ -201,8 +195,7 @@ class Determinism(Case):
         self.exits(64, *sweep, "none")
 
     def test_a_machine_that_miscounts_is_found_out_and_the_event_is_named(self):
-        library = os.path.join(
-            os.path.dirname(cli_test.PROGRAM), "..", "tests", "libmiscount.so")
+        library = str(BUILD / "tests/libmiscount.so")
         if not os.path.exists(library):
             self.skipTest("libmiscount.so is for Linux, and is built with the tests")
         done = self.exits(3, "run", "--check-determinism", "quiet.json",
@@ -225,9 +218,9 @@ class Typed:
     def __init__(self, *arguments):
         self.pid, self.terminal = pty.fork()
         if self.pid == 0:
-            os.chdir(cli_test.HERE)
+            os.chdir(HERE)
             os.environ["TERM"] = "dumb"
-            os.execv(cli_test.PROGRAM, [cli_test.PROGRAM, *arguments])
+            os.execv(PROGRAM, [PROGRAM, *arguments])
         self.said = self.read()
 
     def read(self):
@@ -356,5 +349,4 @@ class Debug(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

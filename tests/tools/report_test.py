@@ -1,18 +1,12 @@
-"""Reports of runs: --report FORMAT=FILE.
-
-    report_test.py PROGRAM [unittest's arguments]
-"""
+"""Reports of runs: --report FORMAT=FILE."""
 
 import json
 import os
 import re
 import struct
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import HERE, Case, main
 
 # What each list of changes holds behind the time, in the order in which it stands there.
 CHANGES = {"controller": 2, "leader": 2, "isr": 1, "replicas": 1, "state": 2, "owners": 1,
@@ -152,7 +146,7 @@ class OfOneRun(Reports):
         self.assertIn("701 partitions; the report shows the 500", run["summary"][-1])
 
     def test_names_stay_texts(self):
-        with open(os.path.join(cli_test.HERE, "odd-names.json"), encoding="utf-8") as file:
+        with open(os.path.join(HERE, "odd-names.json"), encoding="utf-8") as file:
             scenario = json.load(file)
         odd = "</script><script>alert(1)</script>&amp;<!--\u2028\r\n"
         scenario["sweep"] = {"/workloads/shop/config/client.id": [odd, "b"]}
@@ -298,5 +292,4 @@ class Usage(Reports):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

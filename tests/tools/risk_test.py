@@ -5,15 +5,11 @@ from __future__ import annotations
 import csv
 import io
 import json
-import os
 import shlex
 import signal
 import subprocess
-import sys
-import unittest
 
-import cli_test
-from cli_test import Case, unwrapped
+from harness import HERE, PROGRAM, Case, main, unwrapped
 
 # A leader dies with what only it has.
 LOSSY = ("risk", "lossy.json", "-q")
@@ -76,8 +72,8 @@ class Ties(Case):
                 self.assertIn(part, text, form)
 
     def test_the_warning_arrives_while_seeds_remain(self):
-        command = [cli_test.PROGRAM, *TIED, "--seeds", "5000", "--jobs", "1", "--format", "json"]
-        with subprocess.Popen(command, cwd=cli_test.HERE, text=True, stdout=subprocess.PIPE,
+        command = [PROGRAM, *TIED, "--seeds", "5000", "--jobs", "1", "--format", "json"]
+        with subprocess.Popen(command, cwd=HERE, text=True, stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE) as process:
             warned = any("after 3 of 5000 seeds" in line for line in process.stderr or ())
             process.send_signal(signal.SIGINT)
@@ -126,5 +122,4 @@ class Ties(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

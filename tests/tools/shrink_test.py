@@ -1,7 +1,4 @@
-"""From a run that fails to the smallest scenario that fails in the same way.
-
-    shrink_test.py PROGRAM [unittest's arguments]
-"""
+"""From a run that fails to the smallest scenario that fails in the same way."""
 
 import json
 import os
@@ -9,14 +6,10 @@ import re
 import shlex
 import shutil
 import subprocess
-import sys
 import tempfile
-import unittest
 
-import cli_test
-from cli_test import HERE, Case
+from harness import HERE, ROOT, Case, main, odradek
 
-ROOT = os.path.dirname(os.path.dirname(HERE))
 FLAWED = "flawed-under-chaos.json"
 # Some of what was acknowledged is lost, and that is expected.
 EXPECTED = '[{"violation":"lost-write"},{"violation":"inconsistent-offsets"}]'
@@ -38,7 +31,7 @@ class Shrunk(Case):
 
     @staticmethod
     def shrink(*arguments):
-        return cli_test.odradek("shrink", FLAWED, "-q", "--format", "json", *arguments)
+        return odradek("shrink", FLAWED, "-q", "--format", "json", *arguments)
 
     def test_what_is_left_is_small_and_says_nothing_of_chance(self):
         before, after = self.told["before"], self.told["after"]
@@ -155,6 +148,4 @@ class Asked(Case):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) > 1:
-        cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,15 +1,8 @@
-"""A group that has stopped consuming fails its final states, and the result gives the reason.
+"""A group that has stopped consuming fails its final states, and the result gives the reason."""
 
-    stalled_groups_test.py PROGRAM [unittest's arguments]
-"""
 
-import os
-import sys
-import unittest
-
-import cli_test
 from causes_test import scenario
-from cli_test import Case
+from harness import Case, main
 
 FINAL_STATES = ["groups-stable", "lag-zero"]
 
@@ -60,5 +53,4 @@ class StalledGroups(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,7 +1,4 @@
-"""Runs over real files and over a library, as users make them, and what is left of killed ones.
-
-    storage_test.py PROGRAM [LIBRARY] [unittest's arguments]
-"""
+"""Runs over real files and over a library, as users make them, and what is left of killed ones."""
 
 import json
 import os
@@ -9,51 +6,20 @@ import random
 import resource
 import shutil
 import signal
-import subprocess
-import sys
 import tempfile
-import unittest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-SCENARIOS = os.path.join(HERE, "..", "..", "scenarios")
-PROGRAM = "odradek"
-LIBRARY = None
+from harness import LMDB_BACKEND, SCENARIOS, Case, main, start
 
 
 def scenario(name):
     return os.path.join(SCENARIOS, name + ".json")
 
 
-def start(*arguments, **options):
-    environment = {"PATH": os.environ.get("PATH", "/usr/bin:/bin"), "LC_ALL": "C", "CI": "1"}
-    return subprocess.Popen(
-        [PROGRAM, *arguments],
-        cwd=HERE,
-        env=environment,
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
-        **options,
-    )
-
-
-def odradek(*arguments, **options):
-    process = start(*arguments, **options)
-    try:
-        process.stdout_text, process.stderr_text = process.communicate(timeout=300)
-    except BaseException:
-        process.kill()
-        process.communicate()
-        raise
-    return process
-
-
 def runs_of(result):
     return [run for variant in json.loads(result)["variants"] for run in variant["runs"]]
 
 
-class Case(unittest.TestCase):
+class StorageCase(Case):
     def setUp(self):
         self.folder = tempfile.mkdtemp(prefix="odradek-test-")
         self.addCleanup(shutil.rmtree, self.folder)
@@ -61,22 +27,16 @@ class Case(unittest.TestCase):
     def path(self, *parts):
         return os.path.join(self.folder, *parts)
 
-    def exits(self, code, *arguments, **options):
-        done = odradek(*arguments, **options)
-        said = f"{arguments}\n{done.stdout_text[-2000:]}{done.stderr_text[-2000:]}"
-        self.assertEqual(done.returncode, code, said)
-        return done
-
     def digests(self, *arguments):
         done = self.exits(0, "run", *arguments, "--format", "json", "-q")
-        return [run["digest"] for run in runs_of(done.stdout_text)]
+        return [run["digest"] for run in runs_of(done.stdout)]
 
     def verifies(self, code, *parts):
         text = self.exits(code, "storage", "verify", self.path(*parts), "--format", "json")
-        return json.loads(text.stdout_text)
+        return json.loads(text.stdout)
 
 
-class Posix(Case):
+class Posix(StorageCase):
     def test_a_run_is_the_same_on_every_backend(self):
         for name in ("replication/leader-crash", "replication/power-loss-of-all-replicas"):
             arguments = (scenario(name), "--seeds", "1", "--no-fsync")
@@ -84,8 +44,9 @@ class Posix(Case):
             self.assertTrue(memory)
             self.assertEqual(memory, self.digests(*arguments, "--backend", "posix",
                                                   "--data", self.path(name, "p")))
-            if LIBRARY:
-                self.assertEqual(memory, self.digests(*arguments, "--backend", "plugin:" + LIBRARY,
+            if LMDB_BACKEND:
+                plugin = "plugin:" + LMDB_BACKEND
+                self.assertEqual(memory, self.digests(*arguments, "--backend", plugin,
                                                       "--data", self.path(name, "l")))
 
     def test_files_lie_under_their_hosts_as_kafka_names_them(self):
@@ -132,8 +93,8 @@ class Posix(Case):
             done = self.exits(65, "run", "quiet.json", "--set",
                               f'/cluster/config/log.dirs="{directory}"', "--backend", "posix",
                               "--data", self.path("d"))
-            self.assertIn("log.dirs of broker 1", done.stderr_text)
-            self.assertIn("cannot be stored under --data", done.stderr_text)
+            self.assertIn("log.dirs of broker 1", done.stderr)
+            self.assertIn("cannot be stored under --data", done.stderr)
             self.assertFalse(os.path.exists(self.path("d")))
 
     def test_the_metadata_log_lies_among_the_files_that_kafka_has(self):
@@ -158,15 +119,15 @@ class Posix(Case):
         for name in names:
             if name.endswith((".log", ".index", ".timeindex", ".snapshot", ".checkpoint")):
                 done = self.exits(0, "kafka-dump-log", "--files", os.path.join(folder, name))
-                self.assertTrue(done.stdout_text.startswith("Dumping "), done.stdout_text)
+                self.assertTrue(done.stdout.startswith("Dumping "), done.stdout)
 
     def test_the_scenario_may_ask_for_it_and_then_needs_a_directory(self):
         arguments = ("run", "quiet.json", "--set", '/storage/backend="file"')
         done = self.exits(64, *arguments)
         self.assertIn("the storage backend posix needs a directory "
-                      "(the scenario selects this backend)", done.stderr_text)
+                      "(the scenario selects this backend)", done.stderr)
         done = self.exits(0, *arguments, "--data", self.path("d"))
-        self.assertTrue(done.stderr_text.rstrip().endswith("--backend memory"), done.stderr_text)
+        self.assertTrue(done.stderr.rstrip().endswith("--backend memory"), done.stderr)
         self.verifies(0, "d")
 
     def test_options_that_make_no_sense_are_refused(self):
@@ -176,10 +137,10 @@ class Posix(Case):
             (("--backend", "posix"), "the storage backend posix needs a directory"),
             (("--backend", "oracle"), '--backend: unknown storage backend "oracle"'),
         ):
-            self.assertIn(said, self.exits(64, "run", "quiet.json", *more).stderr_text)
+            self.assertIn(said, self.exits(64, "run", "quiet.json", *more).stderr)
         done = self.exits(74, "run", "quiet.json", "--data", self.path("d"), "--backend",
                           "plugin:/nowhere/lib.so")
-        self.assertIn("/nowhere/lib.so: does not exist", done.stderr_text)
+        self.assertIn("/nowhere/lib.so: does not exist", done.stderr)
         self.assertFalse(os.path.exists(self.path("d")))
 
     def test_a_directory_that_is_not_ours_or_not_empty_is_left_alone(self):
@@ -189,12 +150,12 @@ class Posix(Case):
             file.write("years")
         done = self.exits(74, *arguments)
         self.assertIn("is not empty and is not an Odradek data directory, so it was not modified",
-                      done.stderr_text)
+                      done.stderr)
         self.assertEqual(os.listdir(self.path("d")), ["thesis.txt"])
         os.remove(self.path("d", "thesis.txt"))
         self.exits(0, *arguments)
         done = self.exits(74, *arguments)
-        self.assertIn("contains the files of an earlier run (scenario quiet, ", done.stderr_text)
+        self.assertIn("contains the files of an earlier run (scenario quiet, ", done.stderr)
 
     def test_of_several_runs_each_has_a_directory(self):
         self.exits(0, "run", "quiet.json", "--seeds", "3..5", "--backend", "posix", "--no-fsync",
@@ -204,7 +165,7 @@ class Posix(Case):
             self.assertEqual(self.verifies(0, "d", "-", seed)["run"]["seed"], seed)
         done = self.exits(74, "run", "quiet.json", "--seeds", "1..2", "--backend", "posix",
                           "--data", self.path("d", "-", "3"))
-        self.assertIn("contains the files of a single run", done.stderr_text)
+        self.assertIn("contains the files of a single run", done.stderr)
 
     def test_what_goes_wrong_on_this_machine_is_reported_and_no_part_of_the_run(self):
         memory = self.digests("quiet.json")
@@ -215,11 +176,11 @@ class Posix(Case):
 
         done = self.exits(74, "run", "quiet.json", "--backend", "posix", "--data", self.path("d"),
                           "--format", "json", preexec_fn=small_disk, restore_signals=False)
-        (run,) = runs_of(done.stdout_text)
+        (run,) = runs_of(done.stdout)
         self.assertEqual([run["digest"]], memory)
         self.assertIn("File too large", run["storageFailure"])
         self.assertIn("the result is valid, but the files of the run are incomplete",
-                      done.stderr_text)
+                      done.stderr)
         self.assertFalse(self.verifies(0, "d")["closed"])
 
     def test_damage_is_found_and_named(self):
@@ -245,20 +206,20 @@ class Posix(Case):
                 pass
             process.send_signal(signal.SIGSTOP)
             done = self.exits(74, "storage", "verify", self.path("d"))
-            self.assertIn(f"is in use by process {process.pid}", done.stderr_text)
+            self.assertIn(f"is in use by process {process.pid}", done.stderr)
         finally:
             process.kill()
             process.communicate()
 
     def test_verify_says_what_it_cannot_read(self):
-        self.assertIn("does not exist", self.exits(74, "storage", "verify", "/nowhere").stderr_text)
+        self.assertIn("does not exist", self.exits(74, "storage", "verify", "/nowhere").stderr)
         self.assertIn("contains no odradek.meta",
-                      self.exits(74, "storage", "verify", self.folder).stderr_text)
+                      self.exits(74, "storage", "verify", self.folder).stderr)
         self.exits(64, "storage")
         self.exits(64, "storage", "mend", self.folder)
 
 
-class Killed(Case):
+class Killed(StorageCase):
     def test_what_a_killed_run_leaves_is_whole_to_a_step(self):
         # Where it is killed is told by the journal's length, not by a clock.
         dice = random.Random(20261124)
@@ -308,7 +269,4 @@ class Killed(Case):
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    if len(sys.argv) > 1 and sys.argv[1].endswith(".so"):
-        LIBRARY = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,18 +1,11 @@
-"""The default summary of `run` fits one screen and keeps the facts that affect the verdict.
-
-    summary_test.py PROGRAM [unittest's arguments]
-"""
+"""The default summary of `run` fits one screen and keeps the facts that affect the verdict."""
 
 import json
-import os
 import re
 import shlex
-import sys
-import unittest
 
-import cli_test
 from causes_test import SLOW_VOTER, scenario
-from cli_test import Case, unwrapped
+from harness import Case, main, unwrapped
 
 MIN_ISR = "/topics/orders/config/min.insync.replicas"
 
@@ -130,5 +123,4 @@ class Summary(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

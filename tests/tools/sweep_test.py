@@ -1,7 +1,4 @@
-"""Many runs in many processes, their results on disk, and the shards of a sweep put together.
-
-    sweep_test.py PROGRAM [unittest's arguments]
-"""
+"""Many runs in many processes, their results on disk, and the shards of a sweep put together."""
 
 import csv
 import filecmp
@@ -14,21 +11,10 @@ import shlex
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
-import unittest
 import xml.etree.ElementTree
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-PROGRAM = "odradek"
-
-
-def start(*arguments, env=None):
-    environment = {"PATH": os.environ.get("PATH", "/usr/bin:/bin"), "LC_ALL": "C", "CI": "1"}
-    environment.update(env or {})
-    return subprocess.Popen([PROGRAM, *arguments], cwd=HERE, env=environment, text=True,
-                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                            stderr=subprocess.PIPE)
+from harness import HERE, PROGRAM, Case, main, start
 
 
 def differences(left, right):
@@ -46,7 +32,7 @@ def differences(left, right):
     return found
 
 
-class Case(unittest.TestCase):
+class SweepCase(Case):
     def setUp(self):
         self.folder = tempfile.mkdtemp(prefix="odradek-test-")
         self.addCleanup(shutil.rmtree, self.folder)
@@ -54,19 +40,12 @@ class Case(unittest.TestCase):
     def path(self, *parts):
         return os.path.join(self.folder, *parts)
 
-    def exits(self, code, *arguments, **options):
-        process = start(*arguments, **options)
-        process.out, process.err = process.communicate(timeout=300)
-        said = f"{arguments}\n{process.out[-3000:]}{process.err[-3000:]}"
-        self.assertEqual(process.returncode, code, said)
-        return process
-
     def lines(self, *parts):
         with open(self.path(*parts), encoding="utf-8") as file:
             return [json.loads(line) for line in file]
 
 
-class Equal(Case):
+class Equal(SweepCase):
     """One machine or many, one process or many, in one go or with interruptions."""
 
     def same_everywhere(self, code, *arguments):
@@ -77,14 +56,14 @@ class Equal(Case):
             start("sweep", *arguments, "--shard", f"{number}/4", "--out", shard).communicate()
         merged = self.exits(code, "merge", *reversed(shards), "--out", self.path("merged"))
         for other, folder in ((two, "two"), (merged, "merged")):
-            self.assertEqual(other.out, one.out)
+            self.assertEqual(other.stdout, one.stdout)
             self.assertEqual(differences(self.path("one"), self.path(folder)), [])
         return one
 
     def test_processes_and_shards_do_not_show(self):
         done = self.same_everywhere(1, "lossy.json", "variants.json", "never-reached.json",
                                     "--seeds", "1..9", "--keep-going")
-        self.assertIn("a hundred elections", done.out)
+        self.assertIn("a hundred elections", done.stdout)
         runs = self.lines("one", "runs.ndjson")
         self.assertEqual([run["run"] for run in runs], list(range(6 * 9)))
         # A story is kept of what failed, and of nothing else.
@@ -106,7 +85,7 @@ class Equal(Case):
     def test_seeds_are_chosen_one_by_one_and_in_ranges(self):
         done = self.same_everywhere(1, "lossy.json", "variants.json", "--keep-going",
                                     "--seeds", "9,2,5,11..13,12")
-        self.assertIn("seeds 2,5,9,11..13", done.out)
+        self.assertIn("seeds 2,5,9,11..13", done.stdout)
         seeds = [run["seed"] for run in self.lines("one", "runs.ndjson")]
         self.assertEqual(seeds, ["2", "5", "9", "11", "12", "13"] * 5)
         repeat = json.loads(open(self.path("one", "sweep.json"), encoding="utf-8").read())
@@ -116,7 +95,7 @@ class Equal(Case):
         self.exits(1, "sweep", "--out", self.path("one"))
         self.assertEqual(differences(self.path("one"), self.path("two")), [])
         runs = json.loads(self.exits(1, "run", "lossy.json", "--seeds", "9,2,5,11..13",
-                                     "--format", "json").out)["variants"][0]["runs"]
+                                     "--format", "json").stdout)["variants"][0]["runs"]
         self.assertEqual([run["seed"] for run in runs], ["2", "5", "9", "11", "12", "13"])
 
     def test_shards_are_equal_parts_of_every_variant(self):
@@ -128,9 +107,9 @@ class Equal(Case):
                            "--shard", f"{number}/{shards}", "--out", folder)
                 done = self.exits(0, "sweep", "variants.json", "--seeds", "1..16", "--plan",
                                   "--shard", f"{number}/{shards}")
-                counts = [int(runs) for runs in re.findall(r"seeds 1\.\.16  (\d+) run", done.out)]
-                self.assertEqual(len(counts), 4, done.out)
-                self.assertTrue(all(abs(count - 16 / shards) < 1 for count in counts), done.out)
+                counts = list(map(int, re.findall(r"seeds 1\.\.16  (\d+) run", done.stdout)))
+                self.assertEqual(len(counts), 4, done.stdout)
+                self.assertTrue(all(abs(count - 16 / shards) < 1 for count in counts), done.stdout)
 
     def test_shards_of_an_earlier_release_are_put_together_and_never_mixed(self):
         arguments = ("sweep", "variants.json", "--seeds", "1..4", "--out")
@@ -143,9 +122,9 @@ class Equal(Case):
         with open(plan, "w", encoding="utf-8") as file:
             file.write(text.replace('  "dealt": "evenly",\n', ""))
         self.assertIn("is not a shard of the sweep in",
-                      self.exits(74, "merge", self.path("1"), self.path("2")).err)
+                      self.exits(74, "merge", self.path("1"), self.path("2")).stderr)
         done = self.exits(74, *arguments, self.path("1"), "--shard", "1/2")
-        self.assertIn("assigned runs to shards differently", done.err)
+        self.assertIn("assigned runs to shards differently", done.stderr)
 
     def test_results_of_an_older_sweep_are_never_taken_for_new_ones(self):
         old, new = (("sweep", "quiet.json", "--seeds", seeds) for seeds in ("1..4", "5..8"))
@@ -155,24 +134,24 @@ class Equal(Case):
         self.exits(0, "merge", *shards)
         # A nightly job that does not look at the exit codes of its shards.
         refused = self.exits(74, *new, "--shard", "1/2", "--out", shards[0])
-        self.assertIn("overwrite it with --replace", refused.err)
+        self.assertIn("overwrite it with --replace", refused.stderr)
         self.assertIn("was not allowed to overwrite them: odradek sweep quiet.json --seeds 5..8",
-                      self.exits(74, "merge", *shards).err)
+                      self.exits(74, "merge", *shards).stderr)
         # Nor where the new one makes no sense.
         self.exits(0, *old, "--shard", "1/2", "--out", shards[0])
         self.exits(0, "merge", *shards)
         self.exits(65, "sweep", "misspelt.json", "--shard", "2/2", "--out", shards[1])
-        self.assertIn("odradek sweep misspelt.json", self.exits(74, "merge", *shards).err)
+        self.assertIn("odradek sweep misspelt.json", self.exits(74, "merge", *shards).stderr)
         self.exits(0, *old, "--shard", "2/2", "--out", shards[1])
         # Nor where no shard was ever begun: what is to be run was written down before.
         self.exits(0, *old, "--shard", "1/2", "--out", shards[0])
         self.exits(0, *new, "--plan", "--out", self.path("all"))
         self.assertIn("contains a different sweep",
-                      self.exits(74, "merge", *shards, "--out", self.path("all")).err)
+                      self.exits(74, "merge", *shards, "--out", self.path("all")).stderr)
         for number, shard in enumerate(shards, 1):
             self.exits(0, *new, "--replace", "--shard", f"{number}/2", "--out", shard)
-        self.assertEqual(self.exits(0, "merge", *shards, "--out", self.path("all")).out,
-                         self.exits(0, *new, "--out", self.path("one")).out)
+        self.assertEqual(self.exits(0, "merge", *shards, "--out", self.path("all")).stdout,
+                         self.exits(0, *new, "--out", self.path("one")).stdout)
         self.assertEqual(differences(self.path("one"), self.path("all")), [])
 
     def test_what_replaces_a_sweep_leaves_nothing_of_it(self):
@@ -203,8 +182,8 @@ class Equal(Case):
             # The first time as it was begun, the second time by what the folder says.
             again = arguments if how == signal.SIGKILL else ("sweep",)
             resumed = self.exits(1, *again, "--out", folder)
-            self.assertRegex(resumed.err, r"\d+ runs were already complete")
-            self.assertEqual(resumed.out, whole.out)
+            self.assertRegex(resumed.stderr, r"\d+ runs were already complete")
+            self.assertEqual(resumed.stdout, whole.stdout)
             self.assertEqual(differences(self.path("whole"), folder), [])
 
     def test_two_sweeps_do_not_write_into_one_folder(self):
@@ -215,7 +194,7 @@ class Equal(Case):
         runs = self.path("one", "runs.ndjson")
         while process.poll() is None and not (os.path.exists(runs) and os.path.getsize(runs)):
             pass
-        self.assertIn("is in use by another sweep", self.exits(74, *arguments).err)
+        self.assertIn("is in use by another sweep", self.exits(74, *arguments).stderr)
 
     def test_a_shard_that_is_missing_or_not_complete_is_named(self):
         arguments = ("sweep", "quiet.json", "--seeds", "1..12", "--out")
@@ -225,8 +204,8 @@ class Equal(Case):
             file.truncate(file.read().index("\n") + 10)
         # A machine that was lost has no folder.
         done = self.exits(2, "merge", *map(self.path, "123"), "--out", self.path("all"))
-        self.assertIn("shard 2 of 3 is missing (4 runs)", done.err)
-        self.assertIn("shard 3 of 3 is incomplete: 3 runs are missing", done.err)
+        self.assertIn("shard 2 of 3 is missing (4 runs)", done.stderr)
+        self.assertIn("shard 3 of 3 is incomplete: 3 runs are missing", done.stderr)
         # What is there is whole enough to go on with.
         self.exits(0, "sweep", "--out", self.path("all"))
         self.exits(0, *arguments, self.path("one"))
@@ -234,10 +213,10 @@ class Equal(Case):
         self.exits(0, "sweep", "quiet.json", "--seeds", "2..13", "--shard", "2/3", "--out",
                    self.path("2"))
         done = self.exits(74, "merge", self.path("1"), self.path("2"))
-        self.assertIn("is not a shard of the sweep in", done.err)
+        self.assertIn("is not a shard of the sweep in", done.stderr)
 
 
-class Findings(Case):
+class Findings(SweepCase):
     def test_a_process_that_is_killed_is_a_finding_with_its_seed(self):
         if not os.path.exists("/proc/self/task"):
             self.skipTest("the system does not tell who is whose child")
@@ -259,30 +238,30 @@ class Findings(Case):
     def test_a_run_that_takes_too_long_is_ended(self):
         done = self.exits(70, "sweep", "quiet.json", "--set", "/run/duration=90000s",
                           "--run-limit", "1s")
-        self.assertIn("exceeded the limit of 1 s of CPU time", done.out)
+        self.assertIn("exceeded the limit of 1 s of CPU time", done.stdout)
 
     def test_a_failure_is_repeated_by_the_line_that_is_printed(self):
         done = self.exits(1, "sweep", "lossy.json", "--seeds", "1..40", "--format", "json",
                           "--set", "/workloads/payments/config/acks=[all,1]")
-        result = json.loads(done.out)
+        result = json.loads(done.stdout)
         failure = result["failures"][0]
         self.assertEqual(failure["variant"], "acks=1")
-        repeat = done.err.splitlines()[-1].removeprefix("repeat: ")
+        repeat = done.stderr.splitlines()[-1].removeprefix("repeat: ")
         self.assertEqual(repeat, failure["repeat"])
         again = self.exits(1, *shlex.split(repeat)[1:], "--format", "json")
-        run = json.loads(again.out)["variants"][0]["runs"][0]
+        run = json.loads(again.stdout)["variants"][0]["runs"][0]
         self.assertEqual(run["digest"], failure["digest"])
 
     def test_a_time_budget_ends_a_sweep_and_what_was_not_tried_has_not_passed(self):
         done = self.exits(2, "sweep", "quiet.json", "--seeds", "1000000", "--time-budget", "300ms")
-        self.assertRegex(done.out, r"\d+ of 1000000 runs did not run, so the sweep cannot pass")
-        self.assertRegex(done.out, r"INCONCLUSIVE  \d+ runs? of 1000000  0 violated")
-        self.assertRegex(done.err, r"the time budget of 300ms expired after \d+ of 1000000 runs")
+        self.assertRegex(done.stdout, r"\d+ of 1000000 runs did not run, so the sweep cannot pass")
+        self.assertRegex(done.stdout, r"INCONCLUSIVE  \d+ runs? of 1000000  0 violated")
+        self.assertRegex(done.stderr, r"the time budget of 300ms expired after \d+ of 1000000 runs")
         # What it was enough for has passed.
         self.exits(0, "sweep", "quiet.json", "--seeds", "2", "--time-budget", "1h")
 
 
-class ThisMachine(Case):
+class ThisMachine(SweepCase):
     """What is wrong with it is said as that, and the verdict all the same."""
 
     def exits_within(self, code, limit, size, *arguments):
@@ -290,10 +269,7 @@ class ThisMachine(Case):
             resource.setrlimit(limit, (size, size))
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
 
-        done = subprocess.run([PROGRAM, *arguments], cwd=HERE, text=True, capture_output=True,
-                              preexec_fn=confine, timeout=300, check=False)
-        self.assertEqual(done.returncode, code, done.stdout[-2000:] + done.stderr[-2000:])
-        return done
+        return self.exits(code, *arguments, preexec_fn=confine)
 
     def test_a_file_that_cannot_be_written_does_not_hide_the_verdict(self):
         done = self.exits_within(1, resource.RLIMIT_FSIZE, 20_000, "run", "lossy.json", "--seed",
@@ -313,8 +289,8 @@ class ThisMachine(Case):
                           ("shrink", "flawed-under-chaos.json", "-o", nowhere),
                           ("shrink", "flawed-under-chaos.json", "--doctest", nowhere)):
             done = self.exits(74, *arguments)
-            self.assertIn("cannot be written: No such file or directory", done.err)
-            self.assertLess(len(done.err.splitlines()), 3)
+            self.assertIn("cannot be written: No such file or directory", done.stderr)
+            self.assertLess(len(done.stderr.splitlines()), 3)
 
     def test_too_little_memory_is_no_bug_of_ours(self):
         for verb in ("run", "sweep"):
@@ -324,14 +300,14 @@ class ThisMachine(Case):
             self.assertNotIn("bug", done.stdout + done.stderr)
 
 
-class Tables(Case):
+class Tables(SweepCase):
     """What variants came to, side by side."""
 
     SLOW = ("sweep", "lossy.json", "--set", "/network/links/0/is/latency=[\"1ms\",\"200ms\"]",
             "--set", "/workloads/payments/config/acks=all", "--seeds", "1..2")
 
     def test_a_sweep_begins_with_its_variants_and_marks_the_best_and_the_worst(self):
-        text = self.exits(0, *self.SLOW).out
+        text = self.exits(0, *self.SLOW).stdout
         table = text[: text.index("  2 ok")].splitlines()
         quick, slow = (next(line for line in table if line.startswith(f"  latency={latency}"))
                        for latency in ("1ms", "200ms"))
@@ -343,16 +319,16 @@ class Tables(Case):
 
     def test_programs_get_the_same_table_in_plain_numbers(self):
         rows = list(csv.DictReader(io.StringIO(
-            self.exits(0, *self.SLOW, "--format", "variants").out)))
+            self.exits(0, *self.SLOW, "--format", "variants").stdout)))
         self.assertEqual([row["runs"] for row in rows], ["2", "2"])
         self.assertGreater(int(rows[1]["latencyP50Us"]), int(rows[0]["latencyP50Us"]) + 150_000)
         self.assertGreater(int(rows[0]["leaderlessUs"]), 1_000_000)  # Its leader dies.
-        told = json.loads(self.exits(0, *self.SLOW, "--format", "json").out)["table"]
+        told = json.loads(self.exits(0, *self.SLOW, "--format", "json").stdout)["table"]
         self.assertEqual([{name: str(value) for name, value in row.items()} for row in told],
                          [{name: value for name, value in row.items() if value} for row in rows])
 
 
-class Forms(Case):
+class Forms(SweepCase):
     def test_every_form_tells_the_same_failures(self):
         forms = ("json", "csv", "junit", "tap", "markdown")
         arguments = ["sweep", "lossy.json", "never-reached.json", "--seeds", "1..12",
@@ -391,7 +367,7 @@ class Forms(Case):
         with open(summary, encoding="utf-8") as file:
             self.assertEqual(file.read(), texts["markdown"])
         annotations = re.findall(r"^::error file=lossy\.json,title=lossy%2C seed (\d+)::",
-                                 done.err, re.MULTILINE)
+                                 done.stderr, re.MULTILINE)
         self.assertEqual(set(annotations), seeds)
 
     # Of elements, what the schema of Jenkins' xUnit plugin knows.
@@ -407,7 +383,7 @@ class Forms(Case):
     def test_junit_is_what_jenkins_and_gitlab_take(self):
         done = self.exits(1, "sweep", "lossy.json", "variants.json", "--seeds", "1..12",
                           "--keep-going", "--format", "junit")
-        suites = xml.etree.ElementTree.fromstring(done.out)
+        suites = xml.etree.ElementTree.fromstring(done.stdout)
         for element in suites.iter():
             self.assertLessEqual(set(element.attrib), self.ATTRIBUTES[element.tag])
         for suite in suites:
@@ -428,7 +404,7 @@ class Forms(Case):
         done = self.exits(2, "sweep", "quiet.json", "--seeds", "100000", "--time-budget", "300ms",
                           "--format", "junit")
         cases = {case.get("name"): case
-                 for case in xml.etree.ElementTree.fromstring(done.out).iter("testcase")}
+                 for case in xml.etree.ElementTree.fromstring(done.stdout).iter("testcase")}
         self.assertIn("not run", cases["seeds 7..100006"].find("skipped").get("message"))
 
     def test_names_that_somebody_gave_are_text_in_every_form(self):
@@ -437,7 +413,7 @@ class Forms(Case):
         texts = {}
         for form in ("text", "json", "csv", "junit", "tap", "markdown"):
             texts[form] = self.exits(1, "sweep", "odd-names.json", "--keep-going", "-v", "--format",
-                                     form).out
+                                     form).stdout
             # Those that end a line, colour a terminal or turn the direction of writing.
             self.assertIsNone(re.search("[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u202e]",
                                         "" if form in ("json", "csv") else texts[form]), form)
@@ -486,21 +462,20 @@ class Forms(Case):
         ):
             with self.subTest(arguments=arguments):
                 done = self.exits(code, *arguments)
-                self.assertIn(said, done.err)
-                self.assertEqual(done.out, "")
+                self.assertIn(said, done.stderr)
+                self.assertEqual(done.stdout, "")
 
     def test_folders_and_the_gallery_are_named_in_one_word(self):
         os.mkdir(self.path("mine"))
         for name in ("quiet.json", "variants.json"):
             shutil.copy(os.path.join(HERE, name), self.path("mine"))
         done = self.exits(0, "sweep", self.path("mine"))
-        self.assertIn("2 scenarios, 5 variants", done.out)
+        self.assertIn("2 scenarios, 5 variants", done.stdout)
         # Nothing was run, so nothing is known.
         done = self.exits(2, "sweep", "directories", "--time-budget", "0s")
-        self.assertRegex(done.out, r"^sweep  \d scenarios, ")
-        self.assertIn("INCONCLUSIVE  0 runs of ", done.out)
+        self.assertRegex(done.stdout, r"^sweep  \d scenarios, ")
+        self.assertIn("INCONCLUSIVE  0 runs of ", done.stdout)
 
 
 if __name__ == "__main__":
-    PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,16 +1,9 @@
-"""Files as people save them, and texts that they write into them.
-
-    texts_test.py PROGRAM [unittest's arguments]
-"""
+"""Files as people save them, and texts that they write into them."""
 
 import json
 import os
-import subprocess
-import sys
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import HERE, Case, main, odradek
 
 # Colours, a bell, lines of their own, a turned direction of writing.
 RAW = "\u001b[31mRED\u001b[0m \u0007 one\n::error::two\r\n\u202etxt"
@@ -60,17 +53,10 @@ def hidden_in(text):
 
 class Texts(Case):
     def given(self, text, *arguments):
-        return subprocess.run(
-            [cli_test.PROGRAM, *arguments],
-            input=text,
-            capture_output=True,
-            check=False,
-            cwd=cli_test.HERE,
-            env={"PATH": os.environ.get("PATH", "/usr/bin:/bin"), "CI": "1"},
-        )
+        return odradek(*arguments, input=text, encoding=None)
 
     def test_a_scenario_comes_through_stdin_as_a_history_does(self):
-        with open(os.path.join(cli_test.HERE, "quiet.json"), "rb") as file:
+        with open(os.path.join(HERE, "quiet.json"), "rb") as file:
             text = file.read()
         done = self.given(text, "run", "-", "-v")
         self.assertEqual(done.returncode, 0, done.stderr)
@@ -101,5 +87,4 @@ class Texts(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

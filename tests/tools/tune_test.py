@@ -4,12 +4,8 @@ from __future__ import annotations
 
 import csv
 import io
-import os
-import sys
-import unittest
 
-import cli_test
-from cli_test import Case
+from harness import Case, main
 
 LIGHT = ("tune", "quiet.json", "--set", "/run/settle=1s", "-q")
 
@@ -83,5 +79,4 @@ class Mistakes(Case):
 
 
 if __name__ == "__main__":
-    cli_test.PROGRAM = os.path.abspath(sys.argv.pop(1))
-    unittest.main()
+    main()

@@ -1,15 +1,13 @@
-"""A run reports its losses, outages and incidents as they happened.
-
-    verdicts_test.py PROGRAM [unittest's arguments]
-"""
+"""A run reports its losses, outages and incidents as they happened."""
 
 import json
-import subprocess
 import sys
-import tempfile
 import unittest
+from pathlib import Path
 
-PROGRAM = ""
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import VERDICTS, call, main
+
 EARLIEST = {"auto.offset.reset": "earliest"}
 READER = {"type": "reader", "topics": ["t"], "start": "5s", "config": EARLIEST}
 KEYS = {"gen": "uniform", "cardinality": 20}
@@ -43,18 +41,13 @@ def scenario(*steps, brokers=2, duration=60, topic=None, config=None, **workload
     }
 
 
-def call(command, given, *arguments):
-    with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
-        json.dump(given, file)
-        file.flush()
-        done = subprocess.run([PROGRAM, command, file.name, *arguments], capture_output=True,
-                              text=True, check=False)
-    assert done.returncode in (0, 1, 2), done.stderr
+def show(command, given, *arguments):
+    done = call(command, given, *arguments, code=VERDICTS)
     return json.loads(done.stdout) if "json" in arguments else " ".join(done.stdout.split())
 
 
 def run(given):
-    return call("run", given, "--format", "json")["variants"][0]["runs"][0]
+    return show("run", given, "--format", "json")["variants"][0]["runs"][0]
 
 
 def notice(result, name):
@@ -106,17 +99,17 @@ class Account(unittest.TestCase):
         given = unclean_election(r=READER) | {"expect": {"invariants": ["duplicate"]}}
         self.assertEqual(run(given)["outcome"], "held")
         for command in ("run", "explain"):
-            text = call(command, given)
+            text = show(command, given)
             self.assertIn("400 acknowledged records are lost", text)
             self.assertNotRegex(text, "No records were lost|No violations")
-        risk = call("risk", given, "--seeds", "3", "--try", "acks=all", "--format", "json")
+        risk = show("risk", given, "--seeds", "3", "--try", "acks=all", "--format", "json")
         self.assertEqual(risk["configurations"][0]["loss"]["runs"], 3)
 
     def test_an_unfinished_run_has_no_account_and_lowers_no_risk(self):
         given = unclean_election()
         given["run"]["maxEvents"] = 1000
         self.assertNotIn("records", run(given))
-        risk = call("risk", given, "--seeds", "3", "--try", "acks=all", "--format", "json")
+        risk = show("risk", given, "--seeds", "3", "--try", "acks=all", "--format", "json")
         row = risk["configurations"][0]
         self.assertEqual((row["runs"], row["unfinished"]), (0, 3))
 
@@ -206,7 +199,7 @@ class Incidents(unittest.TestCase):
         self.assertIn("not registered within 60 s", notice(result, "server-halted"))
         full = scenario(p=producer(value={"size": 10000}))
         full["storage"] = {"default": {"capacity": "5MB"}}
-        self.assertIn("the disk is full", call("explain", full))
+        self.assertIn("the disk is full", show("explain", full))
         result = run(full)
         self.assertEqual((result["records"]["lost"], result["records"]["unreadable"]),
                          (0, result["clients"][0]["recordsAcknowledged"]))
@@ -255,7 +248,7 @@ class Incidents(unittest.TestCase):
                          p=producer(rate="1/s", start="10s"))
         longest = run(given)["clients"][0]["latencyUs"]["max"]
         self.assertGreater(longest, 19e6)
-        text = call("explain", given)
+        text = show("explain", given)
         self.assertIn(f"slowest record took {longest / 1e6:.1f}", text)
         self.assertIn("send() was blocked", text)
 
@@ -292,10 +285,9 @@ class Bounds(unittest.TestCase):
 class LenientConfig(unittest.TestCase):
     def test_an_ignored_key_does_not_prevent_topic_creation(self):
         given = scenario(topic={"errors.deadletterqueue.group.enable": True})
-        result = call("run", given, "--lenient-config", "--format", "json")
+        result = show("run", given, "--lenient-config", "--format", "json")
         self.assertEqual(result["variants"][0]["runs"][0]["outcome"], "held")
 
 
 if __name__ == "__main__":
-    PROGRAM = sys.argv.pop(1)
-    unittest.main()
+    main()

@@ -6,10 +6,12 @@ import json
 import os
 import pathlib
 import re
+import sys
 import tempfile
 import unittest
 from xml.etree import ElementTree
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from launcher import ROOT, call, call_json, main, odradek
 
 BUGS = "known-kafka-bugs"

@@ -3,7 +3,7 @@
 The schedules share no code with the search: their targets, times, durations and seeds are random,
 and they run on the full scenario. Only the disks of a quorum's majority are spared.
 
-    explore_schedules_test.py PROGRAM --clusters 1..200 --schedules 60 --faults 2
+    explore_schedules_test.py --clusters 1..200 --schedules 60 --faults 2
 """
 
 import argparse
@@ -11,7 +11,9 @@ import collections
 import json
 import random
 import sys
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import call_json
 
 FEATURES = ("plain", "group", "transactions", "share", "tiered", "disks", "compact", "transform")
@@ -197,7 +199,6 @@ def check_cluster(seed, faults, schedules, totals):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program")
     parser.add_argument("--clusters", default="1..8", help="the seeds of the clusters")
     parser.add_argument("--schedules", type=int, default=6, help="for each cluster that passes")
     parser.add_argument("--faults", type=int, default=1)

@@ -8,9 +8,11 @@ import json
 import os
 import pathlib
 import shlex
+import sys
 import tempfile
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from launcher import ROOT, main, odradek
 
 SEEDS = os.environ.get("GATE_SEEDS", "1..4")

@@ -1,8 +1,11 @@
 """Rules of Kafka that decide a verdict, and the notices for the remaining differences."""
 
 import random
+import sys
 import unittest
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import call, call_json, main
 
 PRODUCER: dict = {"type": "producer", "topic": "t", "rate": "5/s", "start": "5s"}

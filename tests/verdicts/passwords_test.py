@@ -2,9 +2,11 @@
 
 import json
 import pathlib
+import sys
 import tempfile
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from launcher import main, odradek
 
 SECRET = "hunter2"

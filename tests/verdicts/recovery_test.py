@@ -1,8 +1,11 @@
 """A run waits for Kafka's timeouts, and passes only if it recovered and had something to check."""
 
 import json
+import sys
 import unittest
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import ROOT, call, call_json, main
 
 SECOND = 10**9

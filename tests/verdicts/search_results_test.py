@@ -1,9 +1,12 @@
 """`explore`, `risk` and `shrink` report the failures that exist, and claim nothing untested."""
 
 import json
+import sys
 import unittest
+from pathlib import Path
 from xml.etree import ElementTree
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import call, call_json, main
 
 

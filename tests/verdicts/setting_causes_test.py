@@ -1,8 +1,11 @@
 """A group's skipped records are accounted for, and an unsafe setting is named as the cause."""
 
 import json
+import sys
 import unittest
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from launcher import ROOT, call_json, main, odradek
 
 EARLIEST = {"auto.offset.reset": "earliest"}

@@ -1,28 +1,19 @@
-"""Verdicts in situations where a failure can look healthy, or a healthy run can look stuck.
+"""Verdicts in situations where a failure can look healthy, or a healthy run can look stuck."""
 
-    verdicts_test.py PROGRAM
-"""
-
-import json
-import pathlib
-import subprocess
 import sys
 import unittest
+from pathlib import Path
 
-PROGRAM = ""
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from launcher import ROOT, call, first_run, main, overrides
 
 
 def run(name):
-    path = pathlib.Path(__file__).parent / "stalls" / f"{name}.json"
-    done = subprocess.run([PROGRAM, "run", path, "--format", "json"], capture_output=True,
-                          check=False)
-    return json.loads(done.stdout)["variants"][0]["runs"][0]
+    return first_run(ROOT / f"tests/verdicts/stalls/{name}.json")
 
 
 def exit_code(example, settings, *options):
-    sets = [f"--set={pointer}={json.dumps(value)}" for pointer, value in settings.items()]
-    return subprocess.run([PROGRAM, "run", example, *sets, *options], capture_output=True,
-                          check=False).returncode
+    return call("run", example, *overrides(settings), *options).returncode
 
 
 def names(entries):
@@ -56,9 +47,7 @@ class Verdicts(unittest.TestCase):
         self.assertIn("tiering-unfinished", names(run("every-upload-fails")["notices"]))
 
     def test_a_lookup_from_a_stale_log_start_offset_has_a_cause(self):
-        done = subprocess.run([PROGRAM, "run", "tiered-chaos", "--seed", "1396", "--format=json"],
-                              capture_output=True, check=False)
-        [violation] = json.loads(done.stdout)["variants"][0]["runs"][0]["violations"]
+        [violation] = first_run("tiered-chaos", "--seed", "1396")["violations"]
         self.assertEqual(violation["cause"]["name"], "log-start-written-at-once")
 
     def test_directory_bounds_cover_the_whole_run_and_need_valid_labels(self):
@@ -80,5 +69,4 @@ class Verdicts(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = sys.argv.pop(1)
-    unittest.main()
+    main()

@@ -1,7 +1,5 @@
 """Our segments are read by kafka-python, which nobody here wrote, and batches that it has written
-are read by `odradek kafka-dump-log`: every codec, every record, both ways.
-
-usage: independent_reader_test.py WRITE_BATCHES ODRADEK"""
+are read by `odradek kafka-dump-log`: every codec, every record, both ways."""
 
 import base64
 import json
@@ -9,9 +7,13 @@ import os
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 from kafka.record import MemoryRecords
 from kafka.record.default_records import DefaultRecordBatchBuilder
+
+sys.path.append(str(Path(__file__).resolve().parents[3]))
+from launcher import BUILD, PROGRAM
 
 CODECS = ["none", "gzip", "snappy", "lz4", "zstd"]
 
@@ -132,13 +134,11 @@ def read_theirs(odradek, folder):
 
 
 def main():
-    write_batches, odradek = sys.argv[1:3]
     with tempfile.TemporaryDirectory() as folder:
-        batches, records = read_ours(write_batches, folder)
+        batches, records = read_ours(BUILD / "tests/write_batches", folder)
         print(f"kafka-python has read {batches} batches of ours, {records} records")
-        if odradek != "none":
-            batches, records = read_theirs(odradek, folder)
-            print(f"we have read {batches} batches of kafka-python, {records} records")
+        batches, records = read_theirs(PROGRAM, folder)
+        print(f"we have read {batches} batches of kafka-python, {records} records")
 
 
 main()
