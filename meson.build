@@ -12,6 +12,8 @@ project('odradek', 'cpp',
 )
 
 cxx = meson.get_compiler('cpp')
+fs = import('fs')
+python = import('python').find_installation()
 
 add_project_arguments(
   cxx.get_supported_arguments([
@@ -48,7 +50,6 @@ if jumbo and cxx.get_id() == 'gcc'
   # other builds: tools that read their commands with clang do not know the option.
   jumbo_args += cxx.get_supported_arguments('-mstringop-strategy=libcall')
 endif
-one_file = files('tools/scripts/one_file.cpp.in')
 
 # For sim/ and model/, where tools/optimize builds. What was counted lies in the build directory.
 profile = get_option('profile')
@@ -88,13 +89,22 @@ add_project_link_arguments(profile_args, language: 'cpp')
 # nothing else: the library and its header.
 as_library = meson.is_subproject()
 optimization = as_library ? '3' : get_option('optimization')
-library_options = as_library ? ['debug=false', 'unity=on', 'unity_size=12'] : []
+library_options = as_library ? ['debug=false'] : []
 if as_library
   jumbo_args = ['-w']
 endif
 
 subdir('sim')
+# Each folder adds its files to `sources`, and tools/compile turns them into libraries.
+root_file = files('meson.build')[0]
+sources = []
+generated_headers = []
+cli_deps = []
 subdir('model')
+if not as_library
+  subdir('tools/cli')
+endif
+subdir('tools/compile')
 subdir('tools/library')
 if as_library
   subdir_done()

@@ -312,7 +312,7 @@ jumbo() {
 compilers() {
   count=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
   each=1
-  [ ! -f "$1/model/running.cpp" ] || each=2
+  [ ! -f "$1/tools/compile/running.cpp" ] || each=2
   room=$(memory Available)
   if [ -n "$room" ] && [ "$((room / each))" -lt "$count" ]; then
     count=$((room / each))

@@ -1,4 +1,4 @@
-// What nearly every test of the model includes, parsed once; see model/precompiled/model.h.
+// The headers that nearly every test of the model includes.
 #include <algorithm>
 #include <functional>
 #include <map>

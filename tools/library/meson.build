@@ -1,12 +1,11 @@
 # The simulator as a library, for tests in C++: one header, one static library, and what finds them,
 # for pkg-config and for CMake.
-threads_dep = dependency('threads')
 
 # The gallery travels with the library and with the program; a scenario that is added or changed is
 # taken up by itself.
 gallery_source = custom_target('gallery',
   command: [
-    import('python').find_installation('python3'),
+    python,
     files('../scripts/embed_scenarios.py'),
     meson.project_source_root() / 'scenarios',
     '@OUTPUT@',
@@ -16,16 +15,26 @@ gallery_source = custom_target('gallery',
   depfile: 'gallery_scenarios.d',
 )
 
+gallery_lib = static_library('gallery', gallery_source,
+  include_directories: include_directories('../..'),
+  dependencies: fmt_dep,
+  override_options: [cold_optimization] + library_options,
+)
+
 odradek_library = static_library('odradek',
-  'odradek.cpp', '../cli/runner/loading/gallery.cpp', '../cli/host/jobs.cpp', '../cli/runner/loading/load.cpp',
-  '../cli/runner/folders/folder_mark.cpp', '../cli/output/values.cpp', '../cli/host/whole_file.cpp',
-  gallery_source,
-  link_whole: [sim_lib] + model_libs,
+  'odradek.cpp',
+  '../cli/host/jobs.cpp',
+  '../cli/host/whole_file.cpp',
+  '../cli/output/values.cpp',
+  '../cli/runner/folders/folder_mark.cpp',
+  '../cli/runner/loading/gallery.cpp',
+  '../cli/runner/loading/load.cpp',
+  objects: objects_of['model'],
+  link_whole: [sim_lib, gallery_lib],
   cpp_args: jumbo_args,
-  override_options: ['optimization=' + (optimization == '3' ? '1' : optimization)] +
-    library_options,
-  dependencies: [model_dep.partial_dependency(compile_args: true, includes: true), fmt_dep, dl_dep,
-    threads_dep],
+  override_options: [cold_optimization, 'unity=on', 'unity_size=12'] + library_options,
+  include_directories: include_directories('../..'),
+  dependencies: [fmt_dep, dl_dep, threads_dep],
   install: true,
 )
 install_headers('odradek/odradek.h', subdir: 'odradek')

@@ -1,104 +1,13 @@
-# Runs on real Kafka.
-real_options = ['unity=on', 'unity_size=' + (jumbo ? '1000' : '4'), tools_optimization]
-
 # The readers of a real cluster's files are portable. The kafka-* commands use them too.
-real_logs_sources = files(
-  'logs/cluster_on_disk.cpp',
-  'logs/file_state.cpp',
-  'logs/group_record.cpp',
-  'logs/growing_log.cpp',
-  'logs/log_folders.cpp',
-  'logs/metadata_in_file.cpp',
-  'logs/metadata_tail.cpp',
-  'logs/records_in_file.cpp',
-  'logs/remote_tier.cpp',
-  'logs/replica_tails.cpp',
-  'logs/saved_real.cpp',
-  'logs/server_log.cpp',
-  'logs/znode_log.cpp',
-  'logs/zookeeper_metadata.cpp',
-  'workloads/client_facts.cpp',
-)
-real_logs_lib = static_library('real_logs', real_logs_sources,
-  cpp_pch: jumbo ? [] : '../precompiled/tools.h',
-  cpp_args: jumbo_args,
-  override_options: real_options,
-  dependencies: tools_deps,
-  build_by_default: false,
-)
+subdir('logs')
 if not with_real
   subdir_done()
 endif
 
-real_sources = files(
-  'comparison/compared_metrics.cpp',
-  'comparison/controller_gaps.cpp',
-  'comparison/migration_history.cpp',
-  'comparison/real_json.cpp',
-  'comparison/run_metrics.cpp',
-  'comparison/seed_range.cpp',
-  'comparison/side_by_side.cpp',
-  'comparison/without_leader.cpp',
-  'host/child.cpp',
-  'host/class_archive.cpp',
-  'host/cluster_folder.cpp',
-  'host/file_lock.cpp',
-  'host/free_port.cpp',
-  'host/java.cpp',
-  'host/kafka_home.cpp',
-  'host/line_reader.cpp',
-  'host/log_watcher.cpp',
-  'host/published_kafka.cpp',
-  'host/real_clock.cpp',
-  'host/resource_estimate.cpp',
-  'logs/migration_log.cpp',
-  'real_command.cpp',
-  'real_folder.cpp',
-  'real_run.cpp',
-  'relay/client_id_rewriter.cpp',
-  'relay/relay_caller.cpp',
-  'relay/relay_connection.cpp',
-  'relay/relay_lane.cpp',
-  'relay/relay_path.cpp',
-  'relay/relay_socket.cpp',
-  'relay/relays.cpp',
-  'servers/ensemble_files.cpp',
-  'servers/formatted_storage.cpp',
-  'servers/health_check.cpp',
-  'servers/power_loss.cpp',
-  'servers/process_roster.cpp',
-  'servers/server_files.cpp',
-  'servers/servers.cpp',
-  'servers/store_folder.cpp',
-  'timeline/directory_steps.cpp',
-  'timeline/network_faults.cpp',
-  'timeline/real_drivers.cpp',
-  'timeline/real_processes.cpp',
-  'timeline/stage.cpp',
-  'unsupported.cpp',
-  'verdict/evaluation.cpp',
-  'verdict/facts_in_order.cpp',
-  'verdict/group_facts.cpp',
-  'verdict/journal.cpp',
-  'verdict/real_metrics.cpp',
-  'verdict/real_state.cpp',
-  'verdict/send_baseline.cpp',
-  'verdict/share_facts.cpp',
-  'verdict/storage_results.cpp',
-  'verdict/tier_checker.cpp',
-  'verdict/transaction_facts.cpp',
-  'workloads/admin_commands.cpp',
-  'workloads/client_commands.cpp',
-  'workloads/client_program.cpp',
-  'workloads/client_results.cpp',
-  'workloads/clients.cpp',
-  'workloads/quota_identities.cpp',
-)
-
 # The program carries its Java sources along: they are compiled against the Kafka that is to run.
-clients_source = custom_target('clients',
+embedded_sources += custom_target('clients',
   command: [
-    import('python').find_installation('python3'),
+    python,
     files('embed_java.py'),
     meson.current_source_dir() / 'clients',
     '@OUTPUT@',
@@ -107,12 +16,12 @@ clients_source = custom_target('clients',
   output: 'client_sources.cpp',
   depfile: 'client_sources.d',
 )
-real_sources += clients_source
 
-real_lib = static_library('real', real_sources,
-  cpp_pch: jumbo ? [] : '../precompiled/tools.h',
-  cpp_args: jumbo_args,
-  override_options: real_options,
-  dependencies: tools_deps,
-  build_by_default: false,
-)
+sources += files('real_command.cpp', 'real_folder.cpp', 'real_run.cpp', 'unsupported.cpp')
+subdir('comparison')
+subdir('host')
+subdir('relay')
+subdir('servers')
+subdir('timeline')
+subdir('verdict')
+subdir('workloads')

@@ -4,38 +4,20 @@ seccomp_dep = dependency('libseccomp', version: '>=2.5.1',
     error_message: 'virtual time for programs needs Linux on x86-64'),
 )
 with_virtual_time = seccomp_dep.found()
-supervisor_libs = []
+cli_deps += declare_dependency(dependencies: seccomp_dep,
+  compile_args: '-DODRADEK_VIRTUAL_TIME=@0@'.format(with_virtual_time.to_int()))
 if not with_virtual_time
   subdir_done()
 endif
 
-supervisor_libs += static_library('supervisor',
-  'calls/call.cpp',
-  'calls/call_table.cpp',
-  'calls/exec.cpp',
-  'calls/files.cpp',
-  'calls/futex.cpp',
-  'calls/paths.cpp',
-  'calls/poll.cpp',
-  'calls/processes.cpp',
-  'calls/signals.cpp',
-  'calls/sockets.cpp',
-  'calls/system.cpp',
-  'calls/time.cpp',
+sources += files(
   'channels.cpp',
   'clock.cpp',
-  'host/call_filter.cpp',
-  'host/cpu_claim.cpp',
-  'host/spawn.cpp',
-  'host/tracee.cpp',
-  'host/watchdog.cpp',
   'machine.cpp',
   'program.cpp',
   'scheduler.cpp',
   'supervisor.cpp',
   'thread.cpp',
-  override_options: ['unity=on', 'unity_size=40',
-    'optimization=' + (optimization == '3' ? '2' : optimization)],
-  dependencies: [tools_deps, seccomp_dep],
-  build_by_default: false,
 )
+subdir('calls')
+subdir('host')

@@ -1,5 +1,5 @@
 // What nearly every file of the command line includes, parsed once; see
-// model/precompiled/model.h.
+// model.h.
 #include <algorithm>
 #include <functional>
 #include <map>

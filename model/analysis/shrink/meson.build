@@ -1,0 +1,8 @@
+sources += files(
+  'ddmin.cpp',
+  'simpler_cluster.cpp',
+  'simpler_few.cpp',
+  'simpler_steps.cpp',
+  'simpler_words.cpp',
+  'written_out.cpp',
+)

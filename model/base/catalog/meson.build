@@ -1,0 +1,1 @@
+sources += files('cause_names.cpp', 'vocabulary.cpp')

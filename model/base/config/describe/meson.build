@@ -1,0 +1,1 @@
+sources += files('descriptions.cpp', 'java_double.cpp')

@@ -1,0 +1,20 @@
+sources += files(
+  'check.cpp',
+  'check_groups.cpp',
+  'check_storage.cpp',
+  'client_config.cpp',
+  'fill.cpp',
+  'keys.cpp',
+  'machine_config.cpp',
+  'reconfiguration.cpp',
+  'server_config.cpp',
+  'table_client.cpp',
+  'table_coordinator.cpp',
+  'table_group.cpp',
+  'table_security.cpp',
+  'table_server.cpp',
+  'table_topic.cpp',
+  'values.cpp',
+  'written.cpp',
+)
+subdir('describe')

@@ -1,0 +1,2 @@
+sources += files('any.cpp')
+subdir('zk')

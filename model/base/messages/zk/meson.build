@@ -1,0 +1,1 @@
+sources += files('zab.cpp', 'zookeeper.cpp')

@@ -1,0 +1,1 @@
+sources += files('records.cpp', 'records_bytes.cpp', 'records_snapshot.cpp')

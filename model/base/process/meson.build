@@ -1,0 +1,1 @@
+sources += files('names.cpp', 'owners.cpp')

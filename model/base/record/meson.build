@@ -1,0 +1,7 @@
+sources += files(
+  'external_records.cpp',
+  'key_table.cpp',
+  'record.cpp',
+  'record_packing.cpp',
+  'record_shape.cpp',
+)

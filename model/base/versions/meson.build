@@ -1,0 +1,1 @@
+sources += files('metadata_version.cpp', 'missing_features.cpp', 'version.cpp')

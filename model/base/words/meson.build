@@ -1,0 +1,28 @@
+sources += files(
+  'admin.cpp',
+  'broker.cpp',
+  'client.cpp',
+  'configuration.cpp',
+  'connection.cpp',
+  'consumer.cpp',
+  'controller.cpp',
+  'coordinator.cpp',
+  'group.cpp',
+  'kafka_server.cpp',
+  'leader.cpp',
+  'log.cpp',
+  'migration.cpp',
+  'name.cpp',
+  'partition.cpp',
+  'producer.cpp',
+  'quorum.cpp',
+  'replica.cpp',
+  'topic.cpp',
+  'topic_names.cpp',
+  'transaction.cpp',
+  'zk_controller.cpp',
+  'zookeeper.cpp',
+)
+subdir('moves')
+subdir('share')
+subdir('tiered')

@@ -1,0 +1,1 @@
+sources += files('move_words.cpp')

@@ -1,0 +1,1 @@
+sources += files('remote_log.cpp')

@@ -1,0 +1,1 @@
+sources += files('consumer_patterns.cpp', 'detector.cpp')

@@ -1,0 +1,1 @@
+sources += files('tier_causes.cpp', 'tier_detector.cpp')

@@ -1,0 +1,9 @@
+sources += files(
+  'client_history.cpp',
+  'key_order.cpp',
+  'polls.cpp',
+  'quotas.cpp',
+  'run_history.cpp',
+  'send_order.cpp',
+  'sequences.cpp',
+)

@@ -1,0 +1,9 @@
+sources += files(
+  'committed_offsets.cpp',
+  'group_accounts.cpp',
+  'group_coordinators.cpp',
+  'group_offsets.cpp',
+  'group_progress.cpp',
+  'groups.cpp',
+  'resets.cpp',
+)

@@ -1,0 +1,8 @@
+sources += files(
+  'ensemble.cpp',
+  'metadata.cpp',
+  'migration.cpp',
+  'quorum.cpp',
+  'registrations.cpp',
+  'zookeeper.cpp',
+)

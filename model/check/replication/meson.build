@@ -1,0 +1,1 @@
+sources += files('isr_laws.cpp', 'ledger.cpp', 'replication.cpp', 'sessions.cpp')

@@ -1,0 +1,1 @@
+sources += files('compaction.cpp', 'deletion.cpp', 'recovery.cpp', 'removals.cpp', 'storage.cpp')

@@ -1,0 +1,7 @@
+sources += files(
+  'fates.cpp',
+  'fencing.cpp',
+  'open_transactions.cpp',
+  'transactions.cpp',
+  'transformations.cpp',
+)

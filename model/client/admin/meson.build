@@ -1,0 +1,1 @@
+sources += files('admin.cpp', 'admin_brokers.cpp', 'admin_groups.cpp', 'group_reset.cpp')

@@ -1,0 +1,10 @@
+sources += files(
+  'assigned_partition.cpp',
+  'fetch_collector.cpp',
+  'fetch_request_manager.cpp',
+  'polled_work.cpp',
+  'positions.cpp',
+  'read_replicas.cpp',
+  'reader.cpp',
+  'reader_group.cpp',
+)

@@ -1,0 +1,6 @@
+sources += files('cluster_view.cpp', 'latency_histogram.cpp', 'metadata.cpp', 'transformer.cpp')
+subdir('admin')
+subdir('consumer')
+subdir('membership')
+subdir('producer')
+subdir('share')

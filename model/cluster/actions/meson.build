@@ -1,0 +1,7 @@
+sources += files(
+  'migration_phases.cpp',
+  'process_lifecycle.cpp',
+  'rolling_restarts.cpp',
+  'sequencer.cpp',
+)
+subdir('simulated')

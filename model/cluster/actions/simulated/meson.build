@@ -1,0 +1,9 @@
+sources += files(
+  'clients.cpp',
+  'faults.cpp',
+  'processes.cpp',
+  'server_supervisor.cpp',
+  'steps.cpp',
+  'strimzi_roller.cpp',
+  'upgrades.cpp',
+)

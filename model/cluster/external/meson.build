@@ -1,0 +1,1 @@
+sources += files('cluster_inputs.cpp')

@@ -1,0 +1,8 @@
+sources += files(
+  'chaos.cpp',
+  'chaos_budget.cpp',
+  'faults.cpp',
+  'host_faults.cpp',
+  'link_faults.cpp',
+  'request_faults.cpp',
+)

@@ -1,0 +1,16 @@
+sources += files(
+  'availability.cpp',
+  'client_errors.cpp',
+  'external_figures.cpp',
+  'figures.cpp',
+  'group_figures.cpp',
+  'measure.cpp',
+  'measures.cpp',
+  'metric_subjects.cpp',
+  'metrics.cpp',
+  'outage_figures.cpp',
+  'reading_figures.cpp',
+  'receipts.cpp',
+  'transaction_figures.cpp',
+)
+subdir('outages')

@@ -1,0 +1,1 @@
+sources += files('outage.cpp', 'outage_cause.cpp', 'write_path.cpp', 'write_stalls.cpp')

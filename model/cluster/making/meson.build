@@ -1,0 +1,9 @@
+sources += files(
+  'kraft_servers.cpp',
+  'machines.cpp',
+  'populate.cpp',
+  'qualities.cpp',
+  'workload_clients.cpp',
+  'zookeeper_servers.cpp',
+)
+subdir('tiered')

@@ -1,0 +1,1 @@
+sources += files('factories.cpp')

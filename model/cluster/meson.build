@@ -1,0 +1,27 @@
+sources += files(
+  'action_wiring.cpp',
+  'cluster.cpp',
+  'controllers.cpp',
+  'deed.cpp',
+  'differences.cpp',
+  'docket.cpp',
+  'end_of_run.cpp',
+  'machine_updater.cpp',
+  'observation_dispatch.cpp',
+  'process.cpp',
+  'process_names.cpp',
+  'repeated_facts.cpp',
+  'roster.cpp',
+  'situation.cpp',
+  'story.cpp',
+)
+subdir('actions')
+subdir('external')
+subdir('faults')
+subdir('figures')
+subdir('making')
+subdir('moves')
+subdir('outcome')
+subdir('share')
+subdir('steps')
+subdir('tiered')

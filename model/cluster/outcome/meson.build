@@ -1,0 +1,18 @@
+sources += files(
+  'client_work.cpp',
+  'cluster_end.cpp',
+  'consumer_status.cpp',
+  'expectations.cpp',
+  'final_states.cpp',
+  'machine_results.cpp',
+  'notices.cpp',
+  'notices_of_records.cpp',
+  'replica_comparison.cpp',
+  'results.cpp',
+  'saturation.cpp',
+  'server_incidents.cpp',
+  'server_work.cpp',
+  'settle_extension.cpp',
+  'simulated_state.cpp',
+  'workload_notices.cpp',
+)

@@ -1,0 +1,1 @@
+sources += files('group_monitor.cpp', 'report.cpp', 'simulated_monitor.cpp')

@@ -1,0 +1,19 @@
+sources += files(
+  'add_partitions_manager.cpp',
+  'auto_topics.cpp',
+  'broker.cpp',
+  'broker_control.cpp',
+  'broker_coordinators.cpp',
+  'broker_groups.cpp',
+  'broker_metadata.cpp',
+  'broker_requests.cpp',
+  'broker_services.cpp',
+  'broker_transactions.cpp',
+  'client_quota_manager.cpp',
+  'directory_assignments.cpp',
+  'metadata_requests.cpp',
+  'producer_ids.cpp',
+)
+subdir('moves')
+subdir('share')
+subdir('tiered')

@@ -1,0 +1,1 @@
+sources += files('move_service.cpp', 'move_threads.cpp')

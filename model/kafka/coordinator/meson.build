@@ -1,0 +1,1 @@
+sources += files('coordinator.cpp', 'coordinator_record.cpp', 'coordinator_runtime.cpp')

@@ -1,0 +1,22 @@
+sources += files(
+  'classic_group.cpp',
+  'classic_group_joins.cpp',
+  'classic_group_rebalances.cpp',
+  'classic_group_time.cpp',
+  'consumer_group.cpp',
+  'consumer_group_change.cpp',
+  'consumer_group_classic.cpp',
+  'consumer_group_migration.cpp',
+  'consumer_group_reconciliation.cpp',
+  'consumer_group_records.cpp',
+  'consumer_group_time.cpp',
+  'consumer_groups.cpp',
+  'group_coordinator.cpp',
+  'group_metadata.cpp',
+  'group_offsets.cpp',
+  'group_records.cpp',
+  'group_requests.cpp',
+  'group_shard.cpp',
+  'offset_store.cpp',
+)
+subdir('share')

@@ -1,0 +1,1 @@
+sources += files('future_logs.cpp')

@@ -1,0 +1,16 @@
+sources += files(
+  'broker_lifecycle.cpp',
+  'controlled_shutdown.cpp',
+  'kafka_raft_server.cpp',
+  'kafka_server.cpp',
+  'kafka_server_control.cpp',
+  'kafka_server_life.cpp',
+  'kafka_server_migration.cpp',
+  'kraft_registration.cpp',
+  'metadata_loader.cpp',
+  'replica_assignment.cpp',
+  'zk_admin_manager.cpp',
+  'zk_admin_work.cpp',
+  'zk_config_manager.cpp',
+  'zk_registration.cpp',
+)

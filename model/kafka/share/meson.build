@@ -1,0 +1,3 @@
+subdir('coordinator')
+subdir('leader')
+subdir('persister')

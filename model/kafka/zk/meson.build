@@ -1,0 +1,3 @@
+subdir('migration')
+subdir('zk_controller')
+subdir('zookeeper')

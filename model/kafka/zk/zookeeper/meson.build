@@ -1,0 +1,16 @@
+sources += files(
+  'client.cpp',
+  'client_connections.cpp',
+  'data_tree.cpp',
+  'election.cpp',
+  'follower.cpp',
+  'leader.cpp',
+  'leader_followers.cpp',
+  'replica.cpp',
+  'request_preparer.cpp',
+  'resumable_task.cpp',
+  'server.cpp',
+  'shell.cpp',
+  'snapshot.cpp',
+  'transaction_log.cpp',
+)

@@ -1,0 +1,11 @@
+sources += files(
+  'flow_checker.cpp',
+  'flow_review.cpp',
+  'id_location.cpp',
+  'item_stream.cpp',
+  'line_pattern.cpp',
+  'missing_outputs.cpp',
+  'partition_history.cpp',
+  'program_activity.cpp',
+  'unexpected_outputs.cpp',
+)

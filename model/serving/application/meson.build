@@ -1,0 +1,2 @@
+subdir('flows')
+subdir('progress')

@@ -1,0 +1,1 @@
+sources += files('client_observer.cpp', 'gateway.cpp', 'request_intake.cpp')

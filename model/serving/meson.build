@@ -1,0 +1,9 @@
+if as_library
+  subdir_done()
+endif
+subdir('application')
+subdir('gateway')
+subdir('observer')
+subdir('programs')
+subdir('restore')
+subdir('wire')

@@ -1,0 +1,1 @@
+sources += files('program_instance.cpp', 'program_phases.cpp', 'program_text.cpp')

@@ -1,0 +1,1 @@
+sources += files('call.cpp', 'forwarder.cpp', 'listener.cpp')

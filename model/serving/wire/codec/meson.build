@@ -1,0 +1,1 @@
+sources += files('codec.cpp', 'frame.cpp')

@@ -1,0 +1,18 @@
+sources += files(
+  'alter_configs.cpp',
+  'broker_configs.cpp',
+  'config_changes.cpp',
+  'config_resources.cpp',
+  'create_topics.cpp',
+  'delete_topics.cpp',
+  'describe_configs.cpp',
+  'elect_leaders.cpp',
+  'forwarding.cpp',
+  'quorum.cpp',
+  'quota_values.cpp',
+  'quotas.cpp',
+  'reassignments.cpp',
+  'replica_log_dirs.cpp',
+  'resource_limits.cpp',
+  'update_features.cpp',
+)

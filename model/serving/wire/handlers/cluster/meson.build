@@ -1,0 +1,1 @@
+sources += files('api_versions.cpp', 'metadata.cpp')

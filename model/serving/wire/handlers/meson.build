@@ -1,0 +1,6 @@
+sources += files('error_messages.cpp')
+subdir('admin')
+subdir('cluster')
+subdir('groups')
+subdir('records')
+subdir('transactions')

@@ -1,0 +1,1 @@
+sources += files('describe_transactions.cpp', 'producer_requests.cpp')

@@ -1,0 +1,1 @@
+sources += files('packed_blobs.cpp', 'packing.cpp', 'shelf.cpp')

@@ -1,0 +1,1 @@
+sources += files('chance.cpp', 'distribution.cpp', 'distribution_text.cpp')

@@ -1,0 +1,1 @@
+sources += files('digest.cpp', 'note.cpp', 'one_line.cpp', 'story.cpp')

@@ -1,0 +1,3 @@
+subdir('explain')
+subdir('guided')
+subdir('shrink')

@@ -1,0 +1,18 @@
+test_sources += files(
+  'alter_partition_test.cpp',
+  'configs_test.cpp',
+  'directories_test.cpp',
+  'election_test.cpp',
+  'elections_test.cpp',
+  'features_test.cpp',
+  'image_test.cpp',
+  'leadership_test.cpp',
+  'partition_change_test.cpp',
+  'partition_set_test.cpp',
+  'placement_test.cpp',
+  'reassignment_test.cpp',
+  'registration_test.cpp',
+  'topic_words_test.cpp',
+  'topics_test.cpp',
+  'words_test.cpp',
+)

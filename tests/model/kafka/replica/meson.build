@@ -1,0 +1,16 @@
+test_sources += files(
+  'alter_partition_manager_test.cpp',
+  'client_quotas_test.cpp',
+  'fetch_session_test.cpp',
+  'log_dirs_test.cpp',
+  'partition_test.cpp',
+  'read_replica_test.cpp',
+  'replica_fetcher_test.cpp',
+  'replica_manager_test.cpp',
+  'replica_offsets_test.cpp',
+  'replica_words_test.cpp',
+  'replication_quota_test.cpp',
+  'replication_switches_test.cpp',
+  'slot_index_test.cpp',
+  'truncation_designs_test.cpp',
+)

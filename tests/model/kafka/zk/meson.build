@@ -1,0 +1,3 @@
+subdir('server')
+subdir('zk_controller')
+subdir('zookeeper')

@@ -1,0 +1,1 @@
+sources += files('check.cpp', 'json.cpp', 'text.cpp')

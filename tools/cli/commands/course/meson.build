@@ -1,0 +1,13 @@
+sources += files(
+  'browser.cpp',
+  'course.cpp',
+  'lesson.cpp',
+  'lesson_html.cpp',
+  'lesson_run.cpp',
+  'lesson_site.cpp',
+  'lesson_text.cpp',
+  'local_server.cpp',
+  'markdown.cpp',
+  'pages.cpp',
+  'web_address.cpp',
+)

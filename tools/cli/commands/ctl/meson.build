@@ -1,0 +1,1 @@
+sources += files('ctl.cpp', 'ctl_request.cpp', 'ctl_text.cpp')

@@ -1,0 +1,1 @@
+sources += files('explain.cpp', 'likely_turn.cpp')

@@ -1,0 +1,4 @@
+sources += files('explore.cpp')
+subdir('output')
+subdir('search')
+subdir('space')

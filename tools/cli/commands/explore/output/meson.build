@@ -1,0 +1,1 @@
+sources += files('files.cpp', 'json.cpp', 'junit.cpp', 'text.cpp')

@@ -1,0 +1,10 @@
+sources += files(
+  'class_search.cpp',
+  'exploration.cpp',
+  'internal_topics.cpp',
+  'own_timeline.cpp',
+  'portable.cpp',
+  'remedies.cpp',
+  'symptoms.cpp',
+  'trial.cpp',
+)

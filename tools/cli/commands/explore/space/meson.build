@@ -1,0 +1,8 @@
+sources += files(
+  'baseline.cpp',
+  'branches.cpp',
+  'classes.cpp',
+  'faults.cpp',
+  'features.cpp',
+  'reduction.cpp',
+)

@@ -1,0 +1,8 @@
+sources += files(
+  'configs.cpp',
+  'examples.cpp',
+  'invariants.cpp',
+  'schema.cpp',
+  'switches.cpp',
+  'validate.cpp',
+)

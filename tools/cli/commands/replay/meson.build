@@ -1,0 +1,10 @@
+sources += files(
+  'debug.cpp',
+  'debug_session.cpp',
+  'diff.cpp',
+  'narrow_text.cpp',
+  'program_change.cpp',
+  'replay.cpp',
+  'views.cpp',
+  'walk.cpp',
+)

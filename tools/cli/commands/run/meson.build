@@ -1,0 +1,1 @@
+sources += files('reckoning.cpp', 'run.cpp', 'storage.cpp')

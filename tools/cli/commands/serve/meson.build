@@ -1,0 +1,2 @@
+sources += files('live_server.cpp', 'serve.cpp', 'serve_settings.cpp')
+subdir('fixture')

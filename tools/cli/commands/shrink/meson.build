@@ -1,0 +1,2 @@
+sources += files('report.cpp', 'shrink.cpp', 'shrinking.cpp', 'words.cpp')
+subdir('programs')

@@ -1,0 +1,1 @@
+sources += files('merge.cpp', 'search_executor.cpp', 'sweep.cpp')

@@ -1,0 +1,1 @@
+sources += files('http_client.cpp', 'http_server.cpp')

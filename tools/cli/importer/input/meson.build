@@ -1,0 +1,11 @@
+sources += files(
+  'env_files.cpp',
+  'formats.cpp',
+  'input_error.cpp',
+  'input_file.cpp',
+  'pattern.cpp',
+  'properties.cpp',
+  'read_inputs.cpp',
+  'secrets.cpp',
+  'variables.cpp',
+)

@@ -1,0 +1,15 @@
+sources += files(
+  'internal_topics.cpp',
+  'inventory.cpp',
+  'key_support.cpp',
+  'ledger.cpp',
+  'min_isr.cpp',
+  'optional_features.cpp',
+  'plan.cpp',
+  'server_configs.cpp',
+  'settings.cpp',
+  'topic_records.cpp',
+  'topics.cpp',
+  'topology.cpp',
+  'version.cpp',
+)

@@ -1,0 +1,8 @@
+cli_deps += dependency('yaml-cpp')
+subdir('clients')
+subdir('input')
+subdir('live')
+subdir('merge')
+subdir('output')
+subdir('text')
+subdir('yaml')

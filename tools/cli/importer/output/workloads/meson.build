@@ -1,0 +1,1 @@
+sources += files('consumer_plan.cpp', 'planned_client.cpp', 'producer_plan.cpp')

@@ -1,0 +1,1 @@
+sources += files('bitnami_reader.cpp', 'bitnami_topics.cpp')

@@ -1,0 +1,6 @@
+sources += files(
+  'compose_project.cpp',
+  'compose_reader.cpp',
+  'compose_server.cpp',
+  'properties_source.cpp',
+)

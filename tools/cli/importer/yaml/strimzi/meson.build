@@ -1,0 +1,1 @@
+sources += files('strimzi_nodes.cpp', 'strimzi_reader.cpp')

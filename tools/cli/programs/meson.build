@@ -1,0 +1,2 @@
+sources += files('program_choice.cpp', 'program_run.cpp')
+subdir('run')

@@ -1,0 +1,14 @@
+sources += files(
+  'child.cpp',
+  'class_archive.cpp',
+  'cluster_folder.cpp',
+  'file_lock.cpp',
+  'free_port.cpp',
+  'java.cpp',
+  'kafka_home.cpp',
+  'line_reader.cpp',
+  'log_watcher.cpp',
+  'published_kafka.cpp',
+  'real_clock.cpp',
+  'resource_estimate.cpp',
+)

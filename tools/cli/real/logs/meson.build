@@ -1,0 +1,17 @@
+sources += files(
+  'cluster_on_disk.cpp',
+  'file_state.cpp',
+  'group_record.cpp',
+  'growing_log.cpp',
+  'log_folders.cpp',
+  'metadata_in_file.cpp',
+  'metadata_tail.cpp',
+  'migration_log.cpp',
+  'records_in_file.cpp',
+  'remote_tier.cpp',
+  'replica_tails.cpp',
+  'saved_real.cpp',
+  'server_log.cpp',
+  'znode_log.cpp',
+  'zookeeper_metadata.cpp',
+)

@@ -1,0 +1,9 @@
+sources += files(
+  'client_id_rewriter.cpp',
+  'relay_caller.cpp',
+  'relay_connection.cpp',
+  'relay_lane.cpp',
+  'relay_path.cpp',
+  'relay_socket.cpp',
+  'relays.cpp',
+)

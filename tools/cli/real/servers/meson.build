@@ -1,0 +1,10 @@
+sources += files(
+  'ensemble_files.cpp',
+  'formatted_storage.cpp',
+  'health_check.cpp',
+  'power_loss.cpp',
+  'process_roster.cpp',
+  'server_files.cpp',
+  'servers.cpp',
+  'store_folder.cpp',
+)

@@ -1,0 +1,12 @@
+sources += files(
+  'cases.cpp',
+  'cause_summary.cpp',
+  'data.cpp',
+  'github.cpp',
+  'output.cpp',
+  'search_output.cpp',
+  'test_report.cpp',
+  'test_table.cpp',
+  'test_text.cpp',
+  'text.cpp',
+)

@@ -1,0 +1,22 @@
+sources += files(
+  'charts.cpp',
+  'explained.cpp',
+  'groups_over_time.cpp',
+  'logs_over_time.cpp',
+  'messages_around.cpp',
+  'page.cpp',
+  'partitions_over_time.cpp',
+  'perfetto.cpp',
+  'processes_over_time.cpp',
+  'program_output.cpp',
+  'recording.cpp',
+  'report_data.cpp',
+  'reports_of_runs.cpp',
+  'run_reports.cpp',
+  'shiviz.cpp',
+  'steps_of_run.cpp',
+  'trimmed.cpp',
+  'written_reports.cpp',
+)
+subdir('campaign')
+subdir('explanation')

@@ -1,0 +1,1 @@
+sources += files('data_storage.cpp', 'folder.cpp', 'folder_mark.cpp')

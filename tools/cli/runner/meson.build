@@ -1,0 +1,6 @@
+subdir('campaign')
+subdir('folders')
+subdir('loading')
+subdir('options')
+subdir('results')
+subdir('runs')

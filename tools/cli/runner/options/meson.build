@@ -1,0 +1,1 @@
+sources += files('options.cpp', 'program_options.cpp', 'report_files.cpp')

@@ -1,0 +1,10 @@
+sources += files(
+  'activity_feed.cpp',
+  'cluster_health.cpp',
+  'folder_lock.cpp',
+  'input_recorder.cpp',
+  'recorded_cluster.cpp',
+  'served_cluster.cpp',
+  'served_run.cpp',
+  'step_status.cpp',
+)

@@ -1,0 +1,6 @@
+sources += files('server_log.cpp')
+subdir('cluster')
+subdir('control')
+subdir('data')
+subdir('recording')
+subdir('transport')

@@ -1,0 +1,1 @@
+sources += files('input_file.cpp', 'reader.cpp', 'setup_file.cpp', 'writer.cpp')

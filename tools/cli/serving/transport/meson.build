@@ -1,0 +1,8 @@
+sources += files(
+  'addresses.cpp',
+  'broker_listener.cpp',
+  'client_connection.cpp',
+  'event_loop.cpp',
+  'frame_buffer.cpp',
+  'tcp_transport.cpp',
+)

@@ -1,0 +1,130 @@
+# Compiles `sources`, the files of model/ and tools/cli/.
+
+# With `jumbo`, each row is compiled as one file. A folder that no row names belongs to the unit of
+# its parent. The base program links the libraries `model` and `cli_base`.
+# unit, library, optimization in a release build, folders
+units = [
+  ['running', 'model', '2', ['model/cluster', 'model/kafka/machine']],
+  ['client', 'model', '2', ['model/client']],
+  ['replica', 'model', '2', ['model/base/metadata', 'model/kafka/log', 'model/kafka/metadata',
+    'model/kafka/replica']],
+  ['server', 'model', '2', ['model/base/messages', 'model/base/network', 'model/base/observations',
+    'model/base/process', 'model/base/record', 'model/kafka/server']],
+  ['outcome', 'model', '1', ['model/causes', 'model/cluster/actions', 'model/cluster/faults',
+    'model/cluster/making', 'model/cluster/moves', 'model/cluster/outcome', 'model/cluster/share',
+    'model/cluster/tiered']],
+  ['check', 'model', '1', ['model/check']],
+  ['controller', 'model', '1', ['model/base', 'model/kafka/controller', 'model/kafka/kraft',
+    'model/kafka/zk']],
+  ['broker', 'model', '1', ['model/kafka']],
+  ['scenario', 'model', 'g', ['model/base/switches', 'model/base/words', 'model/scenario']],
+  ['analysis', 'analysis', '1', ['model/analysis']],
+  ['gateway', 'serving', '2', ['model/serving/gateway', 'model/serving/observer',
+    'model/serving/wire', 'model/serving/wire/handlers/records']],
+  ['handlers', 'serving', 'g', ['model/serving', 'model/serving/wire/handlers']],
+  ['runner', 'cli_base', 'g', ['tools/cli/app', 'tools/cli/commands/reference',
+    'tools/cli/commands/run', 'tools/cli/host', 'tools/cli/output', 'tools/cli/runner']],
+  ['supervisor', 'cli', '2', ['tools/cli/host/supervisor']],
+  ['sockets', 'cli', 'g', ['tools/cli/host/http', 'tools/cli/serving/transport']],
+  ['serve', 'cli', 'g', ['tools/cli/commands/course', 'tools/cli/commands/ctl',
+    'tools/cli/commands/serve', 'tools/cli/commands/test', 'tools/cli/programs',
+    'tools/cli/serving']],
+  ['real', 'cli', 'g', ['tools/cli/real']],
+  ['importer', 'cli', 'g', ['tools/cli/commands/new', 'tools/cli/importer']],
+  ['campaigns', 'cli', 'g', ['tools/cli/commands/check', 'tools/cli/commands/explore',
+    'tools/cli/commands/risk', 'tools/cli/commands/shrink', 'tools/cli/commands/sweep',
+    'tools/cli/commands/tune', 'tools/cli/report/campaign', 'tools/cli/runner/campaign',
+    'tools/cli/runner/trials']],
+  ['commands', 'cli', 'g', ['tools/cli']],
+]
+unit_of = {'model': 'broker'}
+foreach row : units
+  foreach folder : row[3]
+    unit_of += {folder: row[0]}
+  endforeach
+endforeach
+
+# In a subproject, the path of a file starts with the subproject's folder.
+root_length = as_library ? fs.parent(root_file).split('/').length() : 0
+unit_template = files('unit.cpp.in')
+includes_of = {}
+sources_of = {}
+foreach source : sources
+  folder = ''
+  names = fs.parent(source).split('/')
+  foreach depth : range(root_length, names.length())
+    folder = folder / names[depth]
+    if folder in unit_of
+      unit = unit_of[folder]
+    endif
+  endforeach
+  if (jumbo or as_library) and folder not in get_option('separate')
+    line = '#include "@0@"\n'.format(folder / fs.name(source))
+    includes_of += {unit: includes_of.get(unit, '') + line}
+  else
+    sources_of += {unit: sources_of.get(unit, []) + source}
+  endif
+endforeach
+foreach unit, includes : includes_of
+  sources_of += {unit: sources_of.get(unit, []) +
+    configure_file(input: unit_template, output: unit + '.cpp', configuration: {'files': includes})}
+endforeach
+
+# Meson precompiles a header for each target, so all units with the same flags share one target.
+cold_level = as_library or profile != 'none' ? '1' : 'g'
+cold_level = optimization == '3' ? cold_level : optimization
+cold_optimization = 'optimization=' + cold_level
+level_of = {}
+sources_at = {cold_level: as_library ? [] : main_source}
+foreach row : units
+  level = optimization != '3' or row[2] == 'g' ? cold_level : row[2]
+  if profile != 'none' and row[1] == 'model' and row[2] != 'g'
+    level = 'profiled'
+  endif
+  level_of += {row[0]: level}
+  sources_at += {level: sources_at.get(level, []) + sources_of.get(row[0], [])}
+endforeach
+
+args_at = {'profiled': profile_args}
+if jumbo and optimization == '3' and cxx.get_id() == 'gcc'
+  # These passes of -O2 take a quarter of the time, and make a run only 3 % faster.
+  args_at += {'2': ['-fno-code-hoisting', '-fno-gcse', '-fno-inline-functions', '-fno-ipa-cp',
+    '-fno-ipa-icf', '-fno-ipa-sra', '-fno-tree-pre', '-fno-tree-vectorize', '-fno-tree-vrp']}
+endif
+header_deps = []
+foreach dep : model_deps + cli_deps
+  header_deps += dep.partial_dependency(compile_args: true, includes: true)
+endforeach
+target_at = {}
+foreach level, level_sources : sources_at
+  target_at += {level: static_library('level_' + level, level_sources, generated_headers,
+    cpp_pch: 'precompiled' / (level == cold_level and optimization == '3' ? 'tools.h' : 'model.h'),
+    cpp_args: jumbo_args + args_at.get(level, []),
+    dependencies: header_deps,
+    override_options: ['optimization=' + (level == 'profiled' ? '2' : level), 'unity=off'] +
+      library_options,
+    build_by_default: false,
+  )}
+endforeach
+
+objects_of = {}
+foreach row : units
+  if row[0] in sources_of
+    objects = target_at[level_of[row[0]]].extract_objects(sources_of[row[0]])
+    objects_of += {row[1]: objects_of.get(row[1], []) + objects}
+  endif
+endforeach
+if as_library
+  subdir_done()
+endif
+
+model_lib = static_library('model', objects: objects_of['model'])
+analysis_lib = static_library('analysis', objects: objects_of['analysis'])
+serving_lib = static_library('serving', wire_messages,
+  objects: objects_of['serving'],
+  cpp_args: jumbo_args,
+  dependencies: header_deps,
+  override_options: cold_optimization,
+)
+main_lib = static_library('main', objects: target_at[cold_level].extract_objects(main_source))
+model_dep = declare_dependency(link_with: model_lib, dependencies: model_deps)
