@@ -8,10 +8,10 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/app/app.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/command_line.h"
 
 namespace odradek::cli {
 

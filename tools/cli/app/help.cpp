@@ -6,9 +6,9 @@
 
 #include "model/base/config/values.h"
 #include "model/base/text/spelling.h"
-#include "tools/cli/app/app.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/runner/options/command_line.h"
 
 namespace odradek::cli {
 

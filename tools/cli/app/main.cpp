@@ -10,7 +10,6 @@
 #include "sim/containers/shelf.h"
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
-#include "tools/cli/app/app.h"
 #include "tools/cli/app/help.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/build_version.h"
@@ -19,6 +18,7 @@
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/runner/options/command_line.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {

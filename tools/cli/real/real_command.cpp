@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/app/app.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/error_text.h"
@@ -23,6 +22,7 @@
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/options/command_line.h"
 #include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/runner/runs/entry_points.h"
 

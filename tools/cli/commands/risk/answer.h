@@ -11,8 +11,8 @@
 #include "sim/time.h"
 #include "tools/cli/commands/risk/fault_summary.h"
 #include "tools/cli/output/terminal.h"
-#include "tools/cli/runner/loading/grid.h"
 #include "tools/cli/runner/runs/one_run.h"
+#include "tools/cli/runner/trials/grid.h"
 
 namespace odradek::cli {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/scenario/scenario.h"
-#include "tools/cli/runner/loading/grid.h"
+#include "tools/cli/runner/trials/grid.h"
 
 namespace odradek::cli {
 

@@ -19,7 +19,7 @@
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
-#include "tools/cli/runner/loading/read_for_trial.h"
+#include "tools/cli/runner/trials/read_for_trial.h"
 
 namespace odradek::cli {
 

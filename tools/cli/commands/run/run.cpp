@@ -9,7 +9,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/app/app.h"
 #include "tools/cli/commands/run/reckoning.h"
 #include "tools/cli/commands/run/run.h"
 #include "tools/cli/commands/verbs.h"
@@ -26,6 +25,7 @@
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/loading/named_run.h"
+#include "tools/cli/runner/options/command_line.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/result_text.h"

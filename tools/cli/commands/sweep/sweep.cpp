@@ -1,6 +1,6 @@
 // `odradek sweep FILE...`: many files, variants and seeds, in as many processes as there are cores.
 // What ends such a process is a finding like any other, with the seed that did it.
-#include "tools/cli/commands/sweep/sweep.h"
+#include "tools/cli/report/campaign/command.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 
 #include "tools/cli/commands/run/run.h"
-#include "tools/cli/commands/sweep/sweep.h"
 #include "tools/cli/commands/test/program_executor.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/supervisor/supervisor.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/report/campaign/command.h"
 #include "tools/cli/report/campaign/output.h"
 #include "tools/cli/runner/campaign/folder.h"
 #include "tools/cli/runner/folders/folder.h"

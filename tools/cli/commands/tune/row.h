@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/runner/loading/grid.h"
 #include "tools/cli/runner/runs/one_run.h"
+#include "tools/cli/runner/trials/grid.h"
 
 namespace odradek::cli {
 

@@ -6,7 +6,7 @@
 
 #include "tools/cli/commands/tune/row.h"
 #include "tools/cli/output/terminal.h"
-#include "tools/cli/runner/loading/grid.h"
+#include "tools/cli/runner/trials/grid.h"
 
 namespace odradek::cli {
 

@@ -9,7 +9,7 @@
 
 #include "tools/cli/host/signals.h"
 #include "tools/cli/report/campaign/search_output.h"
-#include "tools/cli/runner/campaign/guided/search_details.h"
+#include "tools/cli/runner/results/search_details.h"
 
 namespace odradek::cli {
 

@@ -9,12 +9,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "tools/cli/runner/campaign/guided/search_details.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/client_sum.h"
 #include "tools/cli/runner/results/counts.h"
 #include "tools/cli/runner/results/record_numbers.h"
 #include "tools/cli/runner/results/result_json.h"
+#include "tools/cli/runner/results/search_details.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli {

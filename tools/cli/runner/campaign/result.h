@@ -9,8 +9,8 @@
 
 #include "sim/random/ratio.h"
 #include "tools/cli/runner/campaign/campaign.h"
-#include "tools/cli/runner/campaign/guided/search_details.h"
 #include "tools/cli/runner/campaign/tested_laws.h"
+#include "tools/cli/runner/results/search_details.h"
 
 namespace odradek::cli {
 

@@ -2,10 +2,8 @@ sources += files(
   'chosen_variants.cpp',
   'exhibits.cpp',
   'gallery.cpp',
-  'grid.cpp',
   'java_properties.cpp',
   'load.cpp',
   'more_steps.cpp',
   'named_run.cpp',
-  'read_for_trial.cpp',
 )

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/cli/output/counted.h"
-#include "tools/cli/runner/campaign/guided/search_details.h"
 #include "tools/cli/runner/results/failure_kinds.h"
+#include "tools/cli/runner/results/search_details.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli {

@@ -14,6 +14,7 @@ sources += files(
   'result_json.cpp',
   'result_numbers.cpp',
   'result_text.cpp',
+  'search_details.cpp',
   'section_output.cpp',
   'story_choice.cpp',
   'summary.cpp',

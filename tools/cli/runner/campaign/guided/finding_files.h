@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "tools/cli/runner/campaign/guided/search_details.h"
 #include "tools/cli/runner/campaign/result.h"
+#include "tools/cli/runner/results/search_details.h"
 
 namespace odradek::cli {
 

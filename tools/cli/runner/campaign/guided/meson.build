@@ -1,1 +1,1 @@
-sources += files('finding_files.cpp', 'search_details.cpp', 'search_totals.cpp')
+sources += files('finding_files.cpp', 'search_totals.cpp')

@@ -5,7 +5,7 @@
 
 #include "model/analysis/guided/search.h"
 #include "sim/trace/digest.h"
-#include "tools/cli/runner/campaign/guided/search_details.h"
+#include "tools/cli/runner/results/search_details.h"
 
 namespace odradek::cli {
 

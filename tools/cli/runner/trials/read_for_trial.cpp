@@ -1,4 +1,4 @@
-#include "tools/cli/runner/loading/read_for_trial.h"
+#include "tools/cli/runner/trials/read_for_trial.h"
 
 #include <cstdio>
 #include <utility>

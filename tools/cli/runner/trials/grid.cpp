@@ -1,4 +1,4 @@
-#include "tools/cli/runner/loading/grid.h"
+#include "tools/cli/runner/trials/grid.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "tools/cli/app/app.h"
+#include "tools/cli/runner/options/command_line.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -11,9 +11,9 @@
 
 #include "model/base/text/spelling.h"
 #include "model/scenario/passwords.h"
-#include "tools/cli/app/done_elsewhere.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
+#include "tools/cli/runner/options/done_elsewhere.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {

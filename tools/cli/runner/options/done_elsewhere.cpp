@@ -1,4 +1,4 @@
-#include "tools/cli/app/done_elsewhere.h"
+#include "tools/cli/runner/options/done_elsewhere.h"
 
 namespace odradek::cli {
 

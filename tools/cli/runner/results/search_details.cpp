@@ -1,4 +1,4 @@
-#include "tools/cli/runner/campaign/guided/search_details.h"
+#include "tools/cli/runner/results/search_details.h"
 
 #include <utility>
 

@@ -1,0 +1,1 @@
+sources += files('grid.cpp', 'read_for_trial.cpp')
