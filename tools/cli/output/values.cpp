@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <random>
 #include <thread>
 
 #include <fmt/format.h>
@@ -216,6 +217,14 @@ std::string shell_word(std::string_view text)
             word += c;
     }
     return word + "'";
+}
+
+std::uint64_t random_seed()
+{
+    std::random_device device;
+    std::uint64_t const high = device();
+    std::uint64_t const low = device();
+    return (high << 32) | (low & 0xffffffff);
 }
 
 }  // namespace odradek::cli

@@ -23,6 +23,9 @@ ExitCodeStyle read_exit_code_style(std::string_view value);
 // Decimal, or hexadecimal with 0x, up to 2^64-1.
 std::uint64_t read_seed(std::string_view option, std::string_view value);
 
+// The only randomness outside a run. Print the seed, so that the run can be repeated.
+std::uint64_t random_seed();
+
 struct SeedRange {
     bool has_first{false};  // False: from the scenario's own seed on.
     std::uint64_t first{0};

@@ -9,7 +9,6 @@
 
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/output/error_text.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/real/comparison/real_json.h"
@@ -22,7 +21,6 @@
 #include "tools/cli/runner/loading/exhibits.h"
 #include "tools/cli/runner/loading/load.h"
 #include "tools/cli/runner/loading/named_run.h"
-#include "tools/cli/runner/options/command_line.h"
 #include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
@@ -152,12 +150,8 @@ ExitCode run_beside_real(RunArguments const& arguments)
     std::string const file =
         arguments.files.empty() ? need_exhibit(arguments.exhibit).file : arguments.files.front();
     kafka::ReadResult const read = load(file, as_real);
-    Paint const paint{shows_color(arguments.color, stderr)};
     auto const complain = [&](std::vector<kafka::Diagnostic> const& what) {
-        if (json)
-            fmt::print("{}", errors_json(what, ExitCode::invalid));
-        else
-            fmt::print(stderr, "{}", paint_diagnostics(kafka::render(what), paint));
+        print_diagnostics(what, true, arguments);
         return ExitCode::invalid;
     };
     if (read.has_errors()) {

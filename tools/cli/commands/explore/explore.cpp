@@ -13,9 +13,9 @@
 #include "tools/cli/commands/explore/space/features.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
+#include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/csv_line.h"
-#include "tools/cli/output/error_text.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/load.h"
@@ -49,15 +49,9 @@ std::optional<kafka::Scenario> load_explored_scenario(ExploreArguments const& ar
                           "try `odradek explore first-failure`");
     std::string const& file = arguments.files.front();
     kafka::ReadResult read = refuse_external_workloads(load(file, arguments), file);
-    if (read.has_errors() && arguments.format == "json")
-        fmt::print("{}", errors_json(read.diagnostics, ExitCode::invalid));
-    else if (read.has_errors() || !arguments.quiet)
-        fmt::print(stderr, "{}",
-                   paint_diagnostics(kafka::render(read.diagnostics),
-                                     Paint{shows_color(arguments.color, stderr)}));
+    print_load_diagnostics(file, read, arguments);
     if (read.has_errors())
         return {};
-    tell_version(file, read, arguments);
     std::vector<std::size_t> const variants = chosen_variants(read.variants, arguments.variant);
     if (variants.size() != 1)
         throw usage_error(

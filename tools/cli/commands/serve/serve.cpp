@@ -8,7 +8,6 @@
 #include "model/scenario/shapes.h"
 #include "model/scenario/units.h"
 #include "sim/trace/one_line.h"
-#include "tools/cli/commands/run/run.h"
 #include "tools/cli/commands/serve/live_server.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/signals.h"
@@ -17,6 +16,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/chosen_variants.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/results/summary.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {

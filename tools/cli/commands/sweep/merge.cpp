@@ -14,6 +14,7 @@
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
+#include "tools/cli/report/campaign/formats.h"
 #include "tools/cli/report/campaign/output.h"
 #include "tools/cli/runner/campaign/folder.h"
 #include "tools/cli/runner/campaign/guided/finding_files.h"
@@ -202,7 +203,7 @@ static ExitCode merge(SweepArguments const& arguments)
     if (!complete && result.code == ExitCode::held)
         result.code = ExitCode::inconclusive;
     if (folder)
-        folder->finish(result);
+        folder->finish(result, campaign_csv(result), campaign_json(result));
     put_out(result, arguments);
     fmt::print(stderr, "repeat: {}\n", result.repeat());
     return result.code;

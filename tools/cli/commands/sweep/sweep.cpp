@@ -1,46 +1,22 @@
 // `odradek sweep FILE...`: many files, variants and seeds, in as many processes as there are cores.
 // What ends such a process is a finding like any other, with the seed that did it.
-#include "tools/cli/report/campaign/command.h"
 
-#include <algorithm>
 #include <cstdio>
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "tools/cli/commands/sweep/search_executor.h"
 #include "tools/cli/commands/verbs.h"
-#include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/output/error_text.h"
-#include "tools/cli/output/terminal.h"
-#include "tools/cli/output/values.h"
-#include "tools/cli/report/campaign/formats.h"
+#include "tools/cli/report/campaign/command.h"
 #include "tools/cli/report/campaign/output.h"
-#include "tools/cli/runner/campaign/conductor.h"
 #include "tools/cli/runner/campaign/folder.h"
-#include "tools/cli/runner/campaign/guided/finding_files.h"
 #include "tools/cli/runner/campaign/plan.h"
 #include "tools/cli/runner/campaign/simulation_executor.h"
-#include "tools/cli/runner/runs/determinism.h"
 
 namespace odradek::cli {
 
 namespace {
-
-std::unique_ptr<Campaign> read_scenarios(SweepArguments const& arguments)
-{
-    std::vector<kafka::Diagnostic> diagnostics;
-    std::unique_ptr<Campaign> campaign = plan_campaign(arguments, diagnostics);
-    if (campaign == nullptr && arguments.format == "json")
-        fmt::print("{}", errors_json(diagnostics, ExitCode::invalid));
-    else if (campaign == nullptr || !arguments.quiet)
-        fmt::print(stderr, "{}",
-                   paint_diagnostics(kafka::render(diagnostics),
-                                     Paint{shows_color(arguments.color, stderr)}));
-    return campaign;
-}
 
 // Without a file: what DIR holds already.
 SweepPlan plan_in_folder(SweepArguments const& arguments)
@@ -64,128 +40,7 @@ SweepPlan plan_in_folder(SweepArguments const& arguments)
     return plan;
 }
 
-// Why the folder is not complete; empty if it is.
-std::string failure_to_finish(SweepFolder& folder, CampaignResult const& result)
-{
-    try {
-        folder.finish(result);
-        return {};
-    } catch (UserError const& error) {
-        return error.file + ": " + error.message;
-    }
-}
-
-void print_tail(CampaignResult const& result, Conductor const& conductor,
-                SweepArguments const& arguments, bool keep_going)
-{
-    if (!arguments.quiet) {
-        Progress const& shown = conductor.shown();
-        std::int64_t const ms = conductor.milliseconds();
-        if (conductor.taken_up() != 0)
-            fmt::print(stderr, "{} {} were already complete\n", conductor.taken_up(),
-                       result.campaign->units());
-        if (shown.runs_done != 0)
-            fmt::print(stderr, "{} in {}.{:03} s ({}x real time), {} ms of CPU time each\n",
-                       result.campaign->count_text(shown.runs_done), ms / 1000, ms % 1000,
-                       shown.virtual_ns / 1'000'000 / std::max<std::int64_t>(ms, 1),
-                       conductor.cpu_us() / 1000 / static_cast<std::int64_t>(shown.runs_done));
-        std::size_t const left = result.planned_count() - result.run_count();
-        std::string const out =
-            arguments.out.empty() || arguments.with_programs
-                ? ""
-                : fmt::format(": odradek sweep --out {}", shell_word(arguments.out));
-        bool const stopped = !keep_going && result.code != ExitCode::interrupted &&
-                             !conductor.out_of_time() && left != 0;
-        if (conductor.out_of_time() && left != 0)
-            fmt::print(stderr, "the time budget of {} expired after {} of {} {}\n",
-                       arguments.time_budget, result.run_count(), result.planned_count(),
-                       result.campaign->units());
-        if (stopped)
-            fmt::print(stderr,
-                       "stopped at the first failure; --keep-going runs the remaining {}{}\n", left,
-                       out.empty() ? "" : out + " --keep-going");
-        else if (left != 0 && !out.empty())
-            fmt::print(stderr, "to resume the remaining {}{}\n", left, out);
-    }
-    // The text of a failed test already has this command.
-    if (!arguments.with_programs || arguments.format != "text" || result.code != ExitCode::violated)
-        fmt::print(stderr, "repeat: {}\n", result.repeat());
-}
-
 }  // namespace
-
-SweepOptions read_sweep_options(SweepArguments const& arguments)
-{
-    SweepOptions options;
-    options.jobs = read_jobs(arguments.jobs);
-    options.keep_going = arguments.keep_going;
-    options.quiet = arguments.quiet;
-    if (!arguments.time_budget.empty())
-        options.budget_ms = read_time("--time-budget", arguments.time_budget).ns / 1'000'000;
-    if (!arguments.run_limit.empty())
-        options.run_limit_s =
-            (read_time("--run-limit", arguments.run_limit).ns + 999'999'999) / 1'000'000'000;
-    if (!arguments.shard.empty())
-        options.shard = read_shard(arguments.shard);
-    if (!arguments.check_determinism.empty())
-        options.run_twice = read_share("--check-determinism", arguments.check_determinism.back());
-    return options;
-}
-
-std::unique_ptr<Campaign> read_or_refuse(SweepArguments const& arguments)
-{
-    auto const refuse = [&] {
-        std::string command = arguments.with_programs ? "odradek test" : "odradek sweep";
-        for (std::string const& file : arguments.files)
-            command += " " + shell_word(file);
-        if (!arguments.out.empty())
-            note_refusal(arguments.out, command);
-    };
-    try {
-        std::unique_ptr<Campaign> campaign = read_scenarios(arguments);
-        if (campaign == nullptr)
-            refuse();
-        return campaign;
-    } catch (UserError const&) {
-        refuse();
-        throw;
-    }
-}
-
-ExitCode run_campaign(Campaign const& campaign, SweepArguments const& arguments,
-                      SweepOptions const& options, RunExecutor const& executor)
-{
-    std::optional<SweepFolder> folder;
-    if (!arguments.out.empty())
-        folder.emplace(
-            arguments.out, campaign,
-            FolderUse{
-                options.shard, options.keep_going, arguments.replace, {}, arguments.with_programs});
-    if (arguments.plan_only) {
-        fmt::print("{}", campaign_plan(sum_up(campaign, options.shard, {}, false)));
-        return ExitCode::held;
-    }
-    Conductor conductor(campaign, options, executor, folder ? &*folder : nullptr);
-    if (folder)
-        conductor.take_up(folder->runs(campaign));
-    RunsDone done = conductor.perform();
-    executor.finish(done);
-    save_findings(campaign, done, arguments.out);
-    CampaignResult result = sum_up(campaign, options.shard, std::move(done), interrupted_flag(),
-                                   read_max_inconclusive(arguments));
-    std::string not_written = conductor.folder_failure();
-    if (folder && not_written.empty() && !interrupted_flag())
-        not_written = failure_to_finish(*folder, result);
-    if (!not_written.empty() &&
-        (result.code == ExitCode::held || result.code == ExitCode::inconclusive))
-        result.code = ExitCode::io;
-    put_out(result, arguments);
-    if (!not_written.empty())
-        fmt::print(stderr, "odradek: {}; the result is valid, but the --out folder is incomplete\n",
-                   not_written);
-    print_tail(result, conductor, arguments, options.keep_going);
-    return result.code;
-}
 
 static ExitCode sweep(SweepArguments const& arguments)
 {
@@ -206,36 +61,6 @@ static ExitCode sweep(SweepArguments const& arguments)
         return run_campaign(*campaign, arguments, options, SearchExecutor{*campaign, options});
     return run_campaign(*campaign, arguments, options,
                         SimulationExecutor{*campaign, options, arguments.out});
-}
-
-void add_run_selection(Options& options, SweepArguments& a)
-{
-    options.value("--seeds", a.seeds, "N|A..B|A,B,...",
-                  "Run each variant with N consecutive seeds starting at the scenario's seed, the "
-                  "range A to B, or a list such as 2,5,9..12.");
-    options.value(
-        "--variant", a.variant, "N|NAME",
-        "Run only this variant of each scenario's sweep, given by name or zero-based index.");
-    options.value("--set", a.set, "/POINTER=VALUE",
-                  "Override a field in every scenario. A list creates one variant per value, as in "
-                  "--set /run/kafka=[3.9,4.4]. May be repeated.");
-}
-
-void add_sweep_control(Options& options, SweepArguments& a)
-{
-    options.flag("--replace", a.replace,
-                 "Overwrite a different sweep in the --out folder instead of failing.");
-    options.flag(
-        "--plan", a.plan_only,
-        "List the planned runs and initialize the --out folder, without running anything.");
-    options.flag("--keep-going", a.keep_going, "Continue after a run fails.");
-    options.value("--time-budget", a.time_budget, "TIME",
-                  "Stop after this much wall-clock time, such as 10m, and report the completed "
-                  "runs. An incomplete sweep without failures is inconclusive.");
-    options.value("--run-limit", a.run_limit, "TIME",
-                  "Fail any run that uses more CPU time than this, such as 60s.");
-    options.value("--shard", a.shard, "I/N",
-                  "Run shard I of N, counting from 1. Combine the shards with `odradek merge`.");
 }
 
 static void sweep_options(Options& options, SweepArguments& a)

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/commands/run/run.h"
 #include "tools/cli/commands/test/program_executor.h"
 #include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/supervisor/supervisor.h"

@@ -1,6 +1,7 @@
 sources += files(
   'cases.cpp',
   'cause_summary.cpp',
+  'command.cpp',
   'data.cpp',
   'github.cpp',
   'output.cpp',

@@ -25,20 +25,6 @@ namespace {
 
 constexpr std::size_t findings_in_report = 4;
 
-// Different searches reach many of the same states, so their state counts cannot be added.
-SearchCounts combined_counts(std::vector<RunRecord const*> const& searches)
-{
-    SearchCounts total;
-    for (RunRecord const* search : searches) {
-        SearchCounts const& counts = search_details(*search).counts;
-        total.runs += counts.runs;
-        total.failed_runs += counts.failed_runs;
-        total.inconclusive_runs += counts.inconclusive_runs;
-        total.states = std::max(total.states, counts.states);
-    }
-    return total;
-}
-
 struct SearchFailure {
     FailureKind kind;              // `first` is the search.
     SearchFinding const* finding;  // Null if only the whole search reproduces it.
@@ -114,13 +100,6 @@ std::vector<report::RunToRecord> findings_to_record(CampaignResult const& result
 }
 
 }  // namespace
-
-std::string search_counts_text(std::vector<RunRecord const*> const& searches)
-{
-    SearchCounts const counts = combined_counts(searches);
-    return fmt::format("{}, {} failed, up to {} per search", counted(counts.runs, "run"),
-                       counts.failed_runs, counted(counts.states, "state"));
-}
 
 Table search_table(std::vector<VariantRuns> const& variants)
 {

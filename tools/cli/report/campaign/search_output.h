@@ -14,8 +14,6 @@
 
 namespace odradek::cli {
 
-// "412 runs, 3 failed, up to 950 states per search"
-std::string search_counts_text(std::vector<RunRecord const*> const& searches);
 Table search_table(std::vector<VariantRuns> const& variants);
 
 // Each cause in each variant, from the search that needed the fewest steps.

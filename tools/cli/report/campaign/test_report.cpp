@@ -7,7 +7,7 @@
 #include "tools/cli/report/campaign/test_text.h"
 #include "tools/cli/report/written_reports.h"
 #include "tools/cli/runner/campaign/test_details.h"
-#include "tools/cli/serving/recording/recording.h"
+#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -22,7 +22,7 @@ void write_test_reports(std::vector<ReportFile> const& files, report::ReportData
     std::vector<std::size_t> const shown = report::runs_to_show(candidates, runs.size());
     for (std::size_t i = 0; i < runs.size(); ++i) {
         RunRecord const& record = *candidates[shown[i]].record;
-        runs[i].scenario = with_recording(*runs[i].scenario, record.test->folder, {});
+        runs[i].scenario = entry_points.recording(*runs[i].scenario, record.test->folder, {});
         if (has_failed(record))
             data.summary.push_back(fmt::format("Seed {}: {}.", record.seed, test_title(record)));
     }

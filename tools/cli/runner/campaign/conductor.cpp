@@ -8,7 +8,6 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/cli/host/signals.h"
-#include "tools/cli/report/campaign/search_output.h"
 #include "tools/cli/runner/results/search_details.h"
 
 namespace odradek::cli {

@@ -21,7 +21,6 @@
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/values.h"
-#include "tools/cli/report/campaign/formats.h"
 #include "tools/cli/runner/campaign/plan.h"
 #include "tools/cli/runner/folders/folder.h"
 
@@ -392,7 +391,8 @@ void SweepFolder::add(std::string const& line)
         fail(path_ + "/runs.ndjson", "cannot be written");
 }
 
-void SweepFolder::finish(CampaignResult const& result)
+void SweepFolder::finish(CampaignResult const& result, std::string const& csv,
+                         std::string const& json)
 {
     fs::path const folder(path_);
     Campaign const& campaign = *result.campaign;
@@ -404,8 +404,8 @@ void SweepFolder::finish(CampaignResult const& result)
             lines += write_run_line(line, Cost::left_out) + "\n";
         }
     replace_file(folder / "runs.ndjson", lines);
-    replace_file(folder / "runs.csv", campaign_csv(result));
-    replace_file(folder / "result.json", campaign_json(result));
+    replace_file(folder / "runs.csv", csv);
+    replace_file(folder / "result.json", json);
 }
 
 std::vector<std::size_t> runs_to_keep(Campaign const& campaign, RunsDone const& done)

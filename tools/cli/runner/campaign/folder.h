@@ -62,7 +62,7 @@ public:
     // Is there when it returns, whatever becomes of this process.
     void add(std::string const& line);
     // Puts all in order, as if it had been run in order.
-    void finish(CampaignResult const& result);
+    void finish(CampaignResult const& result, std::string const& csv, std::string const& json);
 
 private:
     std::string path_;

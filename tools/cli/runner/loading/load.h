@@ -33,4 +33,11 @@ kafka::ReadResult refuse_external_workloads(kafka::ReadResult read, std::string 
 void tell_version(std::string const& file, kafka::ReadResult const& read,
                   ScenarioArguments const& arguments);
 
+// Prints errors in the requested format. Prints warnings on stderr, unless --quiet is given.
+void print_diagnostics(std::vector<kafka::Diagnostic> const& diagnostics, bool invalid,
+                       OutputArguments const& arguments);
+// The same for one file, followed by tell_version() if it is valid.
+void print_load_diagnostics(std::string const& file, kafka::ReadResult const& read,
+                            ScenarioArguments const& arguments);
+
 }  // namespace odradek::cli

@@ -1,9 +1,11 @@
 #include "tools/cli/runner/results/search_details.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <nlohmann/json.hpp>
 
+#include "tools/cli/output/counted.h"
 #include "tools/cli/runner/results/violation_causes.h"
 
 namespace odradek::cli {
@@ -68,6 +70,27 @@ SearchDetails read_search_details(nlohmann::ordered_json const& json)
     if (json.contains("causes"))
         details.causes = read_cause_counts(json["causes"]);
     return details;
+}
+
+// Different searches reach many of the same states, so their state counts cannot be added.
+SearchCounts combined_counts(std::vector<RunRecord const*> const& searches)
+{
+    SearchCounts total;
+    for (RunRecord const* search : searches) {
+        SearchCounts const& counts = search_details(*search).counts;
+        total.runs += counts.runs;
+        total.failed_runs += counts.failed_runs;
+        total.inconclusive_runs += counts.inconclusive_runs;
+        total.states = std::max(total.states, counts.states);
+    }
+    return total;
+}
+
+std::string search_counts_text(std::vector<RunRecord const*> const& searches)
+{
+    SearchCounts const counts = combined_counts(searches);
+    return fmt::format("{}, {} failed, up to {} per search", counted(counts.runs, "run"),
+                       counts.failed_runs, counted(counts.states, "state"));
 }
 
 }  // namespace odradek::cli

@@ -48,4 +48,8 @@ nlohmann::ordered_json search_counts_json(SearchCounts const& counts);
 nlohmann::ordered_json search_details_json(SearchDetails const& details);
 SearchDetails read_search_details(nlohmann::ordered_json const& json);
 
+SearchCounts combined_counts(std::vector<RunRecord const*> const& searches);
+// "412 runs, 3 failed, up to 950 states per search"
+std::string search_counts_text(std::vector<RunRecord const*> const& searches);
+
 }  // namespace odradek::cli

@@ -13,6 +13,7 @@
 #include "tools/cli/runner/results/failure_kinds.h"
 #include "tools/cli/runner/results/headline.h"
 #include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/result_json.h"
 #include "tools/cli/runner/results/result_numbers.h"
 #include "tools/cli/runner/results/result_text.h"
 #include "tools/cli/runner/results/section_output.h"
@@ -343,6 +344,24 @@ std::string run_summary(Report const& report, std::string const& next, Paint con
            (runs.size() == 1 ? section_summaries(runs.front()->result.sections) : "") +
            "  Add -v for the full result.\n" + (next.empty() ? "" : "  next: " + next + "\n") +
            "\n" + result_footer(report, paint);
+}
+
+void print_run_result(Report const& report, OutputArguments const& arguments, bool traced)
+{
+    Paint const paint{shows_color(arguments.color, stdout)};
+    if (arguments.format == "json")
+        fmt::print("{}", report_json(report));
+    else if (arguments.verbose)
+        fmt::print("{}", report_text(report, true, paint));
+    else
+        fmt::print("{}", run_summary(report, suggested_command(report, traced), paint));
+    std::fflush(stdout);
+    for (RunRecord const& run : report.runs)
+        if (!run.storage_failure.empty())
+            fmt::print(
+                stderr,
+                "odradek: {}; the result is valid, but the files of the run are incomplete\n",
+                run.storage_failure);
 }
 
 }  // namespace odradek::cli

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/options/arguments.h"
 #include "tools/cli/runner/runs/all_runs.h"
 
 namespace odradek::cli {
@@ -14,5 +15,8 @@ std::string run_summary(Report const& report, std::string const& next, Paint con
 
 // A command that examines the run that the summary describes. `traced`: --story was already given.
 std::string suggested_command(Report const& report, bool traced);
+
+// Prints the result in the requested format, and reports incomplete files on stderr.
+void print_run_result(Report const& report, OutputArguments const& arguments, bool traced = false);
 
 }  // namespace odradek::cli

@@ -6,9 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/base/catalog/vocabulary.h"
-#include "model/causes/acceptance.h"
 #include "sim/trace/one_line.h"
-#include "tools/cli/host/signals.h"
 #include "tools/cli/output/paragraph.h"
 #include "tools/cli/runner/results/cause_counts.h"
 
@@ -23,19 +21,6 @@ nlohmann::ordered_json allow_entry(kafka::explain::Cause const& cause)
 {
     return {{"cause", cause.name},
             {"because", cause.ticket.empty() ? "accepted risk" : cause.ticket}};
-}
-
-bool is_cause_search_interrupted() { return interrupted_flag().load(); }
-
-Attributions warn_if_search_fails(std::uint64_t seed, std::function<Attributions()> const& search)
-{
-    Attributions found;
-    RunRecord reruns;
-    keep_failure(reruns, [&] { found = search(); });
-    if (reruns.outcome == Outcome::broken)
-        fmt::print(stderr, "warning: the search for causes failed for seed {}: {}\n", seed,
-                   reruns.error);
-    return found;
 }
 
 }  // namespace
@@ -81,30 +66,6 @@ std::string failing_causes_text(RunRecord const& record)
         if (each.cause && !each.accepted)
             text += (text.empty() ? "cause: " : "; cause: ") + cause_title(*each.cause);
     return text;
-}
-
-Attributions causes_of(kafka::explain::FailedRun const& run,
-                       std::vector<std::string> const& invariants)
-{
-    return warn_if_search_fails(run.seed, [&] {
-        return kafka::explain::attribute_violations(run, invariants, is_cause_search_interrupted);
-    });
-}
-
-void name_causes(RunRecord& record, kafka::explain::FailedRun const& run)
-{
-    if (record.causes || !kafka::explain::is_repeatable(*run.scenario) ||
-        !kafka::explain::needs_causes(run.scenario->expect, record.result))
-        return;
-    record.causes = warn_if_search_fails(run.seed, [&] {
-        return kafka::explain::find_and_accept_causes(run, record.violation_partitions,
-                                                      record.result, is_cause_search_interrupted);
-    });
-    if (!run.scenario->expect.allow_causes.empty() && record.outcome != Outcome::broken &&
-        record.outcome != Outcome::interrupted)
-        record.outcome = outcome_of(record.result);
-    if (record.outcome == Outcome::held)  // Only a final state failed, and it was accepted.
-        record.outcome = Outcome::expected;
 }
 
 Attribution const* find_cause(Attributions const& all, std::string const& invariant,

@@ -6,20 +6,9 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "model/causes/attribution.h"
-#include "tools/cli/runner/runs/one_run.h"
+#include "tools/cli/runner/runs/cause_search.h"
 
 namespace odradek::cli {
-
-using Attributions = std::vector<kafka::explain::Attribution>;
-
-// Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
-// scenario allows. If a rerun fails, the verdict stands without causes.
-void name_causes(RunRecord& record, kafka::explain::FailedRun const& run);
-
-// The same for the violations of these invariants, expected or not. Accepts nothing.
-Attributions causes_of(kafka::explain::FailedRun const& run,
-                       std::vector<std::string> const& invariants);
 
 // Null: no cause was found.
 kafka::explain::Attribution const* find_cause(Attributions const& all, std::string const& invariant,

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/runner/options/arguments.h"
+#include "tools/cli/runner/options/options.h"
 
 namespace odradek::cli {
 
@@ -24,6 +24,8 @@ struct RunArguments : ScenarioArguments {
     std::vector<std::string> check_determinism;
     bool check_reckoning{false};
 };
+
+void run_options(Options& options, RunArguments& a);
 
 // Of a line that repeats a run, without the name of the program; UserError if it calls another
 // verb.

@@ -1,1 +1,9 @@
-sources += files('all_runs.cpp', 'causes.cpp', 'determinism.cpp', 'lockstep.cpp', 'one_run.cpp')
+sources += files(
+  'all_runs.cpp',
+  'arguments.cpp',
+  'cause_search.cpp',
+  'causes.cpp',
+  'determinism.cpp',
+  'lockstep.cpp',
+  'one_run.cpp',
+)

@@ -14,7 +14,7 @@
 #include "sim/trace/story.h"
 #include "tools/cli/host/cpu_time.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/runner/results/violation_causes.h"
+#include "tools/cli/runner/runs/cause_search.h"
 
 namespace odradek::cli {
 

@@ -1,13 +1,6 @@
 #include "tools/cli/runner/trials/read_for_trial.h"
 
-#include <cstdio>
 #include <utility>
-
-#include <fmt/format.h>
-
-#include "tools/cli/output/error_text.h"
-#include "tools/cli/output/terminal.h"
-#include "tools/cli/runner/results/result_json.h"
 
 namespace odradek::cli {
 
@@ -22,12 +15,8 @@ std::optional<kafka::Scenario> read_for_trial(ScenarioText const& text,
     kafka::ReadResult read = refuse_external_workloads(read_text(text, options), text.name);
     bool const refuses = read.has_errors() && told != Told::nothing;
     bool const warns = told == Told::warnings_too && !arguments.quiet;
-    if (refuses && arguments.format == "json")
-        fmt::print("{}", errors_json(read.diagnostics, ExitCode::invalid));
-    else if (refuses || warns)
-        fmt::print(stderr, "{}",
-                   paint_diagnostics(kafka::render(read.diagnostics),
-                                     Paint{shows_color(arguments.color, stderr)}));
+    if (refuses || warns)
+        print_diagnostics(read.diagnostics, refuses, arguments);
     if (read.has_errors())
         return {};
     if (warns && sets.empty())

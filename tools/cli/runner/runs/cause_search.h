@@ -1,0 +1,19 @@
+// Finds the causes of violations by repeating the run.
+#pragma once
+
+#include "model/causes/attribution.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+using Attributions = std::vector<kafka::explain::Attribution>;
+
+// Fills in `record.causes` if the run has an unexpected violation, and accepts the causes that the
+// scenario allows. If a rerun fails, the verdict stands without causes.
+void name_causes(RunRecord& record, kafka::explain::FailedRun const& run);
+
+// The same for the violations of these invariants, expected or not. Accepts nothing.
+Attributions causes_of(kafka::explain::FailedRun const& run,
+                       std::vector<std::string> const& invariants);
+
+}  // namespace odradek::cli
