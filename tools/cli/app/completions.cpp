@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/commands/verbs.h"
+#include "tools/cli/app/help.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/command_line.h"
@@ -266,7 +266,7 @@ static ExitCode completions(CompletionsArguments const& arguments)
     if (arguments.shell.empty())
         throw usage_error("completions needs a shell", "choose bash, zsh or fish");
     std::string_view const shell = choose("SHELL", arguments.shell, {"bash", "zsh", "fish"});
-    std::vector<VerbInfo> const commands = describe_commands();
+    std::vector<VerbInfo> const commands = describe_commands(verbs());
     if (shell == "bash")
         print_bash(commands);
     else if (shell == "zsh")

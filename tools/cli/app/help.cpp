@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "model/base/config/values.h"
 #include "model/base/text/spelling.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/paragraph.h"
@@ -15,28 +14,6 @@ namespace odradek::cli {
 namespace {
 
 constexpr std::size_t indent = 30;
-
-struct CommandGroup {
-    std::string_view title;
-    std::string_view commands;  // Separated by spaces.
-};
-
-// In the order of --help. Every command belongs to exactly one group.
-constexpr CommandGroup command_groups[] = {
-    {"Write and run scenarios", "examples new validate run sweep merge"},
-    {"Test real clients", "test serve ctl"},
-    {"Debug a failure", "explain shrink replay diff debug"},
-    {"Compare settings", "tune risk explore"},
-    {"Learn about Kafka", "course museum"},
-    {"Check recorded data", "check storage"},
-    {"Kafka's command-line tools, reimplemented",
-     "kafka-topics kafka-consumer-groups kafka-share-groups "
-     "kafka-configs kafka-features kafka-metadata-quorum "
-     "kafka-leader-election kafka-reassign-partitions kafka-get-offsets kafka-delete-records "
-     "kafka-log-dirs kafka-transactions kafka-dump-log kafka-producer-perf-test "
-     "kafka-consumer-perf-test"},
-    {"Reference", "invariants switches configs schema completions help"},
-};
 
 // `left` and, beside it from column `indent` on, `right`.
 std::string row(std::string const& left, std::string_view right)
@@ -250,18 +227,17 @@ char const* examples_of(std::string_view verb)
     return "";
 }
 
-std::string verb_rows(std::vector<VerbInfo> const& commands)
+std::string verb_rows()
 {
     std::string text;
-    for (CommandGroup const& group : command_groups) {
-        text += fmt::format("{}:\n", group.title);
-        for (std::string_view const name : kafka::split(group.commands, ' '))
-            for (VerbInfo const& verb : commands)
-                if (verb.name == name)
-                    text += row(verb.name, verb.doc);
-        text += "\n";
+    std::string_view group;
+    for (Verb const& verb : verbs()) {
+        if (group != verb.group)
+            text += fmt::format("{}{}:\n", text.empty() ? "" : "\n", verb.group);
+        group = verb.group;
+        text += row(verb.name, verb.doc);
     }
-    return text;
+    return text + "\n";
 }
 
 }  // namespace
@@ -271,18 +247,18 @@ std::string short_help()
     return fmt::format(
         "odradek: what would Kafka do?\n\n  odradek run first-failure\n  odradek run leader-crash "
         "--seed 7 --story\n\n{}Run `odradek help COMMAND` for options and examples.\n",
-        verb_rows(describe_commands()));
+        verb_rows());
 }
 
 std::string help_of(std::string_view name)
 {
-    std::vector<VerbInfo> const commands = describe_commands();
+    std::vector<VerbInfo> const commands = describe_commands(verbs());
     std::vector<std::string_view> names;
     for (VerbInfo const& verb : commands) {
         if (verb.name == name) {
             if (name.empty())
                 return fmt::format("{}\n\nUsage: odradek COMMAND [OPTION]...\n\n{}Options:\n{}",
-                                   verb.doc, verb_rows(commands), options_of(verb));
+                                   verb.doc, verb_rows(), options_of(verb));
             std::string const examples = examples_of(name);
             std::string about;
             flow(about, 0, 0, verb.doc);

@@ -11,7 +11,6 @@
 #include "sim/ensure.h"
 #include "sim/storage/storage.h"
 #include "tools/cli/app/help.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/temporary_shelf.h"

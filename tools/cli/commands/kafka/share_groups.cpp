@@ -340,7 +340,11 @@ ExitCode kafka_share_groups(Arguments const& arguments)
 
 }  // namespace odradek::cli::share_groups
 
-odradek::cli::Verb odradek::cli::kafka_share_groups_verb()
+namespace odradek::cli {
+
+Verb kafka_share_groups_verb()
 {
     return {kafka_share_groups_options, share_groups::kafka_share_groups};
 }
+
+}  // namespace odradek::cli

@@ -11,10 +11,8 @@
 
 #include "model/base/text/spelling.h"
 #include "model/scenario/passwords.h"
-#include "tools/cli/commands/verbs.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/runner/options/done_elsewhere.h"
-#include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
 
@@ -196,8 +194,8 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
             return !word.starts_with('-') && word != "help";
         });
     for (Verb const& verb : verbs)
-        if (named != words.end() && *named == verb.name && !verb.is_linked)
-            require_complete_program();
+        if (named != words.end() && *named == verb.name && verb.prepare != nullptr)
+            verb.prepare();
     mask_setting_arguments(words);
     std::vector<char const*> pointers;
     for (std::string const& word : words)
@@ -232,9 +230,9 @@ Command parse_command(int argc, char const* const* given, std::vector<Verb> cons
     return std::move(line.typed);
 }
 
-std::vector<VerbInfo> describe_commands()
+std::vector<VerbInfo> describe_commands(std::vector<Verb> const& verbs)
 {
-    Line const line(verbs());
+    Line const line(verbs);
     std::vector<VerbInfo> commands{info_of(line.app, {})};
     for (CLI::App const* verb : line.app.get_subcommands({})) {
         commands.push_back(info_of(*verb, verb->get_name()));

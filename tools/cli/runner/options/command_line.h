@@ -35,6 +35,6 @@ struct VerbInfo {
 };
 
 // The program first, then its verbs in the order of the help.
-std::vector<VerbInfo> describe_commands();
+std::vector<VerbInfo> describe_commands(std::vector<Verb> const& verbs);
 
 }  // namespace odradek::cli

@@ -1,5 +1,6 @@
 // A command of the command line. The file that implements it provides its options and its function;
-// tools/cli/app/verbs.cpp adds its name and summary.
+// tools/cli/app/verbs.cpp adds its name and summary. The function prints its result on stdout and
+// returns the exit code. It throws UserError for invalid input.
 #pragma once
 
 #include <functional>
@@ -29,7 +30,8 @@ struct Verb {
 
     char const* name{""};
     char const* doc{""};
-    bool is_linked{true};  // False: only the complete program has it.
+    char const* group{""};       // Its heading in the help.
+    void (*prepare)(){nullptr};  // Called before its arguments are parsed.
     std::function<Deed(Options&)> declare;
 };
 
