@@ -13,13 +13,13 @@
 #include "tools/cli/commands/museum/tournament_report.h"
 #include "tools/cli/commands/museum/visits_report.h"
 #include "tools/cli/commands/verbs.h"
-#include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/runs/all_runs.h"
+#include "tools/cli/runner/runs/campaign_runner.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
 namespace odradek::cli {
@@ -88,7 +88,7 @@ VisitPlan plan_for(FoundExhibit const& found, MuseumOptions const& options)
 ExitCode code_of(std::vector<Visit> const& visits)
 {
     auto const any = [&](auto const& is) { return std::any_of(visits.begin(), visits.end(), is); };
-    if (any([](Visit const& visit) { return visit.interrupted; }))
+    if (interrupted_flag() || any([](Visit const& visit) { return visit.interrupted; }))
         return ExitCode::interrupted;
     if (any([](Visit const& visit) { return visit.broken() != nullptr; }))
         return ExitCode::internal;
@@ -100,39 +100,23 @@ ExitCode code_of(std::vector<Visit> const& visits)
 std::vector<Visit> visit_all(std::vector<FoundExhibit> const& exhibits,
                              MuseumOptions const& options, bool quiet)
 {
-    catch_interrupts();
+    CampaignRunner runner(options.jobs, quiet);
     catch_crashes(number(ExitCode::internal, options.style));
-    Watch watch{interrupted_flag()};
-    ProgressLine progress(!quiet);
-    Progress shown;
-    shown.runs = exhibits.size();
-    auto const show = [&] {
-        shown.events = watch.events;
-        shown.virtual_ns = watch.virtual_ns;
-        progress.show(shown);
-    };
     std::vector<VisitPlan> plans;
     for (FoundExhibit const& found : exhibits)
         plans.push_back(plan_for(found, options));
-    std::vector<Visit> visits(exhibits.size());
-    std::size_t done = 0;
-    if (exhibits.size() == 1) {
-        visits.front() = visit_exhibit(exhibits.front(), plans.front(), watch, show);
-        done = 1;
-    } else {
-        done = in_order(
-            exhibits.size(), options.jobs,
-            [&](std::size_t i) {
+    std::vector<Visit> visits;
+    runner.run(
+        exhibits.size(),
+        [&](std::size_t i) {
+            if (exhibits.size() > 1)
                 plans[i].jobs = 1;
-                visits[i] = visit_exhibit(exhibits[i], plans[i], watch, [] {});
-            },
-            [&](std::size_t i) {
-                ++shown.runs_done;
-                shown.failed += !visits[i].good();
-            },
-            show, interrupted_flag());
-    }
-    visits.resize(done);
+            return visit_exhibit(exhibits[i], plans[i], runner.watch);
+        },
+        [&](std::size_t, Visit visit) {
+            runner.totals.failed += !visit.good();
+            visits.push_back(std::move(visit));
+        });
     return visits;
 }
 
@@ -220,28 +204,16 @@ ExitCode hold_tournament(MuseumArguments const& arguments,
         result.plan.seeds = options.seeds->count;
     if (!arguments.starts.empty())
         result.plan.starts = read_count("--starts", arguments.starts);
-    catch_interrupts();
+    CampaignRunner runner(options.jobs, arguments.quiet);
     catch_crashes(number(ExitCode::internal, options.style));
-    Watch watch{interrupted_flag()};
-    ProgressLine progress(!arguments.quiet);
-    Progress shown;
-    shown.runs = exhibits.size() * searches.size();
-    result.matches.resize(shown.runs);
-    std::size_t const done = in_order(
-        result.matches.size(), options.jobs,
+    runner.run(
+        exhibits.size() * searches.size(),
         [&](std::size_t i) {
-            result.matches[i] = play(exhibits[i / searches.size()], searches[i % searches.size()],
-                                     result.plan, watch);
+            return play(exhibits[i / searches.size()], searches[i % searches.size()], result.plan,
+                        runner.watch);
         },
-        [&](std::size_t) { ++shown.runs_done; },
-        [&] {
-            shown.events = watch.events;
-            shown.virtual_ns = watch.virtual_ns;
-            progress.show(shown);
-        },
-        interrupted_flag());
-    result.matches.resize(done - done % searches.size());
-    progress.clear();
+        [&](std::size_t, Match match) { result.matches.push_back(std::move(match)); });
+    result.matches.resize(result.matches.size() / searches.size() * searches.size());
     fmt::print("{}", options.format == Format::json ? tournament_json(result)
                      : options.format == Format::tsv
                          ? tournament_tsv(result)

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -69,8 +68,7 @@ struct Visit {
 // What its judges said of a run.
 Attempt attempt_of(kafka::Exhibit const& exhibit, RunRecord const& record);
 
-// Runs an exhibit, flaw and fix. `tick` is called now and then on the caller's thread.
-Visit visit_exhibit(FoundExhibit const& found, VisitPlan const& plan, Watch& watch,
-                    std::function<void()> const& tick);
+// Runs an exhibit, flaw and fix.
+Visit visit_exhibit(FoundExhibit const& found, VisitPlan const& plan, Watch& watch);
 
 }  // namespace odradek::cli

@@ -52,8 +52,7 @@ std::optional<Verdict> verdict_of(std::string const& judge, RunRecord const& rec
 
 // Runs the seeds and stops, if asked, at the first catch. The result does not depend on `jobs`.
 std::vector<Attempt> run_seeds(FoundExhibit const& found, bool with_fix, VisitPlan const& plan,
-                               std::uint64_t first, std::uint64_t count, Watch& watch,
-                               std::function<void()> const& tick)
+                               std::uint64_t first, std::uint64_t count, Watch& watch)
 {
     auto const scenario = read_exhibit(found, with_fix);
     std::vector<Attempt> attempts(count);
@@ -78,7 +77,6 @@ std::vector<Attempt> run_seeds(FoundExhibit const& found, bool with_fix, VisitPl
             stop = true;
     };
     auto const look = [&] {
-        tick();
         if (watch.interrupted)
             stop = true;
     };
@@ -196,16 +194,15 @@ bool Visit::inconclusive() const
            });
 }
 
-Visit visit_exhibit(FoundExhibit const& found, VisitPlan const& plan, Watch& watch,
-                    std::function<void()> const& tick)
+Visit visit_exhibit(FoundExhibit const& found, VisitPlan const& plan, Watch& watch)
 {
     Visit visit{found, plan, {}, {}, false};
-    visit.flawed = run_seeds(found, false, plan, plan.first_seed, plan.seeds, watch, tick);
+    visit.flawed = run_seeds(found, false, plan, plan.first_seed, plan.seeds, watch);
     std::uint64_t const tried = visit.flawed.size();
     std::uint64_t const compared = std::min(tried, plan.fix_seeds);
     if (compared != 0 && !watch.interrupted)
         visit.fixed =
-            run_seeds(found, true, plan, plan.first_seed + tried - compared, compared, watch, tick);
+            run_seeds(found, true, plan, plan.first_seed + tried - compared, compared, watch);
     visit.interrupted = watch.interrupted;
     return visit;
 }

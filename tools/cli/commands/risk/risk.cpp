@@ -13,12 +13,12 @@
 #include "tools/cli/commands/risk/doubts.h"
 #include "tools/cli/commands/risk/ties.h"
 #include "tools/cli/commands/verbs.h"
-#include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/runs/campaign_runner.h"
 #include "tools/cli/runner/trials/read_for_trial.h"
 
 namespace odradek::cli {
@@ -70,10 +70,7 @@ void warn_of_early_ties(Risks const& risks, std::uint64_t seeds, ProgressLine& p
 void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> const& scenarios,
               SeedRange const& seeds, RiskArguments const& arguments)
 {
-    catch_interrupts();
-    Watch watch{interrupted_flag()};
-    Progress shown;
-    ProgressLine progress(!arguments.quiet);
+    CampaignRunner runner(read_jobs(arguments.jobs), arguments.quiet);
     std::size_t const configurations = scenarios.size();
     constexpr std::size_t most = 1'000'000;
     if (seeds.count == 0 || seeds.count > most / std::max<std::size_t>(configurations, 1))
@@ -81,32 +78,20 @@ void run_each(Risks& risks, std::vector<std::shared_ptr<kafka::Scenario const>> 
             fmt::format("--seeds: the limit is {} runs per command", most),
             fmt::format("each seed is run in {} configurations; use fewer seeds", configurations));
     std::size_t const count = configurations * seeds.count;
-    shown.runs = count;
-    std::vector<std::unique_ptr<RunRecord>> records(count);
-    in_order(
-        count, read_jobs(arguments.jobs),
+    runner.run(
+        count,
         [&](std::size_t i) {
             std::uint64_t const nth = i / configurations;
             std::uint64_t const seed = seeds.chosen.empty() ? seeds.first + nth : seeds.chosen[nth];
-            records[i] = std::make_unique<RunRecord>(
-                run_one({scenarios[i % configurations], seed, {}, {}}, watch));
+            return run_one({scenarios[i % configurations], seed, {}, {}}, runner.watch);
         },
-        [&](std::size_t i) {
-            if (records[i]->outcome != Outcome::interrupted)
-                risks.rows[i % configurations].add(*records[i], risks.bound, risks.rows.front());
-            records[i].reset();
-            ++shown.runs_done;
+        [&](std::size_t i, RunRecord const& record) {
+            if (record.outcome != Outcome::interrupted)
+                risks.rows[i % configurations].add(record, risks.bound, risks.rows.front());
             if (!arguments.quiet && i + 1 < count &&
                 i + 1 == configurations * seeds_before_warning(risks.faults))
-                warn_of_early_ties(risks, seeds.count, progress);
-        },
-        [&] {
-            shown.events = watch.events;
-            shown.virtual_ns = watch.virtual_ns;
-            progress.show(shown);
-        },
-        interrupted_flag());
-    progress.clear();
+                warn_of_early_ties(risks, seeds.count, runner.progress);
+        });
 }
 
 std::string in_form(Risks const& risks, RiskArguments const& arguments)

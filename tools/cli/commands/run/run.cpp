@@ -10,10 +10,10 @@
 
 #include "tools/cli/commands/run/reckoning.h"
 #include "tools/cli/commands/verbs.h"
-#include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
+#include "tools/cli/output/counted.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/folders/data_storage.h"
@@ -30,6 +30,7 @@
 #include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/runner/runs/campaign_runner.h"
 #include "tools/cli/runner/runs/determinism.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
@@ -189,142 +190,96 @@ private:
     std::deque<std::string> texts_;  // By run.
 };
 
-class Runner {
-public:
-    Runner(RunArguments const& arguments, RunOptions const& options, Sweep const& sweep,
-           DataPlan const& data)
-        : arguments_(arguments),
-          options_(options),
-          sweep_(sweep),
-          data_(data),
-          stories_(arguments.story, options.json, sweep),
-          watch_{interrupted_flag()},
-          progress_(!arguments.quiet && !(stories_.wanted() && shows_color("auto", stdout)))
-    {
-        records_.resize(sweep.run_count());
-        shown_.runs = sweep.run_count();
-    }
-
-    Report perform()
-    {
-        catch_interrupts();
-        catch_crashes(number(ExitCode::internal, options_.style));
-        std::size_t const done = in_order(
-            records_.size(), options_.jobs, [this](std::size_t run) { work(run); },
-            [this](std::size_t run) { finished(run); }, [this] { show_progress(); },
-            interrupted_flag());
-        progress_.clear();
-        Report report{&sweep_, {}, interrupted_flag(), {}, ExitCode::held};
-        for (std::size_t run = 0; run < done; ++run)
-            report.runs.push_back(std::move(records_[run]));
-        judge(report);
-        return report;
-    }
-
-    std::int64_t virtual_ns() const { return watch_.virtual_ns; }
-
-private:
-    void work(std::size_t run)
-    {
-        std::size_t const number = sweep_.variant_of(run);
-        RunRequest request{sweep_.variants[number].scenario,
-                           sweep_.seed_of(run),
-                           options_.until,
-                           {},
-                           arguments_.verbose};
-        CrashNote const note("repeat: " + sweep_.command(run));
-        std::unique_ptr<sim::Storage> const storage =
-            open_data(data_, *request.scenario, request.seed);
-        request.storage = storage.get();
-        std::optional<RunFolder> folder;
-        std::string not_kept;  // Why the folder is not complete; the run goes on.
-        try {
-            if (!arguments_.out.empty())
-                folder.emplace(arguments_.out, *request.scenario, request.seed);
-        } catch (UserError const& error) {
-            if (!is_full_disk(error))
-                throw;
-            not_kept = error.file + ": " + error.message;
-        }
-        if (folder || stories_.wanted())
-            request.story = [&](sim::StoryEvent const& event, std::string_view lines) {
-                if (folder)
-                    folder->add_story(lines);
-                if (stories_.wanted())
-                    stories_.add(run, options_.story.lines_of(event));
-            };
-        if (folder)
-            request.history = [&](kafka::history::History const& history) {
-                folder->write_history(history);
-            };
-        RunRecord record = run_one(request, watch_);
-        record.variant = number;
-        if (options_.json || arguments_.verbose || folder)
-            name_causes(record, {request.scenario, request.seed, request.until});
-        if (options_.run_twice && is_in_share(run, *options_.run_twice))
-            run_twice(record, request, watch_.interrupted);
-        if (options_.check_reckoning)
-            check_reckoning(record, request, watch_.interrupted);
-        try {
-            if (folder)
-                folder->finish(one_run_json(sweep_, record), record);
-        } catch (UserError const& error) {
-            not_kept = error.file + ": " + error.message;
-        }
-        if (record.storage_failure.empty())
-            record.storage_failure = not_kept;
-        records_[run] = std::move(record);
-    }
-
-    void finished(std::size_t run)
-    {
-        RunRecord const& record = records_[run];
-        ++shown_.runs_done;
-        shown_.failed += record.outcome == Outcome::violated || record.outcome == Outcome::broken;
-        stories_.print(run);
-        if (!arguments_.out.empty())
-            point_latest(records_[run]);
-    }
-
-    void point_latest(RunRecord& record) const
-    {
-        try {
-            RunFolder::point_latest(arguments_.out, *sweep_.variants[record.variant].scenario,
-                                    record.seed);
-        } catch (UserError const& error) {
-            if (record.storage_failure.empty())
-                record.storage_failure = error.file + ": " + error.message;
-        }
-    }
-
-    void show_progress()
-    {
-        shown_.events = watch_.events;
-        shown_.virtual_ns = watch_.virtual_ns;
-        progress_.show(shown_);
-    }
-
-    RunArguments const& arguments_;
-    RunOptions const& options_;
-    Sweep const& sweep_;
-    DataPlan const& data_;
-    Stories stories_;
-    Watch watch_;
-    Progress shown_;
-    ProgressLine progress_;
-    std::vector<RunRecord> records_;
-};
-
-void print_tail(Report const& report, RunArguments const& arguments, std::int64_t virtual_ns,
-                std::int64_t wall_ms)
+RunRecord run_seed(std::size_t run, Sweep const& sweep, RunArguments const& arguments,
+                   RunOptions const& options, DataPlan const& data, Stories& stories, Watch& watch)
 {
+    std::size_t const number = sweep.variant_of(run);
+    RunRequest request{
+        sweep.variants[number].scenario, sweep.seed_of(run), options.until, {}, arguments.verbose};
+    CrashNote const note("repeat: " + sweep.command(run));
+    std::unique_ptr<sim::Storage> const storage = open_data(data, *request.scenario, request.seed);
+    request.storage = storage.get();
+    std::optional<RunFolder> folder;
+    std::string not_kept;  // Why the folder is not complete; the run goes on.
+    try {
+        if (!arguments.out.empty())
+            folder.emplace(arguments.out, *request.scenario, request.seed);
+    } catch (UserError const& error) {
+        if (!is_full_disk(error))
+            throw;
+        not_kept = error.file + ": " + error.message;
+    }
+    if (folder || stories.wanted())
+        request.story = [&](sim::StoryEvent const& event, std::string_view lines) {
+            if (folder)
+                folder->add_story(lines);
+            if (stories.wanted())
+                stories.add(run, options.story.lines_of(event));
+        };
+    if (folder)
+        request.history = [&](kafka::history::History const& history) {
+            folder->write_history(history);
+        };
+    RunRecord record = run_one(request, watch);
+    record.variant = number;
+    if (options.json || arguments.verbose || folder)
+        name_causes(record, {request.scenario, request.seed, request.until});
+    if (options.run_twice && is_in_share(run, *options.run_twice))
+        run_twice(record, request, watch.interrupted);
+    if (options.check_reckoning)
+        check_reckoning(record, request, watch.interrupted);
+    try {
+        if (folder)
+            folder->finish(one_run_json(sweep, record), record);
+    } catch (UserError const& error) {
+        not_kept = error.file + ": " + error.message;
+    }
+    if (record.storage_failure.empty())
+        record.storage_failure = not_kept;
+    return record;
+}
+
+void point_latest(std::string const& out, Sweep const& sweep, RunRecord& record)
+{
+    try {
+        RunFolder::point_latest(out, *sweep.variants[record.variant].scenario, record.seed);
+    } catch (UserError const& error) {
+        if (record.storage_failure.empty())
+            record.storage_failure = error.file + ": " + error.message;
+    }
+}
+
+ExitCode run_and_print(Sweep const& sweep, RunArguments const& arguments, RunOptions const& options,
+                       DataPlan const& data)
+{
+    Stories stories(arguments.story, options.json, sweep);
+    CampaignRunner runner(options.jobs,
+                          arguments.quiet || (stories.wanted() && shows_color("auto", stdout)));
+    catch_crashes(number(ExitCode::internal, options.style));
+    Report report;
+    report.sweep = &sweep;
+    runner.run(
+        sweep.run_count(),
+        [&](std::size_t run) {
+            return run_seed(run, sweep, arguments, options, data, stories, runner.watch);
+        },
+        [&](std::size_t run, RunRecord record) {
+            runner.totals.failed += has_failed(record);
+            stories.print(run);
+            if (!arguments.out.empty())
+                point_latest(arguments.out, sweep, record);
+            report.runs.push_back(std::move(record));
+        });
+    report.interrupted = interrupted_flag();
+    judge(report);
+    name_printed_causes(report, options.until);
+    print_run_result(report, arguments, arguments.story);
     if (!arguments.quiet)
-        fmt::print(
-            stderr, "{} in {}.{:03} s{}\n",
-            report.runs.size() == 1 ? "1 run" : fmt::format("{} runs", report.runs.size()),
-            wall_ms / 1000, wall_ms % 1000,
-            wall_ms == 0 ? "" : fmt::format(" ({}x real time)", virtual_ns / 1'000'000 / wall_ms));
+        fmt::print(stderr, "{} {}\n", counted(report.runs.size(), "run"), runner.timing_text());
     fmt::print(stderr, "repeat: {}\n", report.repeat());
+    if (!options.reports.empty())
+        entry_points.run_reports(options.reports, report, arguments, options.until);
+    return report.code;
 }
 
 // `run --check-determinism x.json`: the option may have a value, but this is none of it.
@@ -357,15 +312,7 @@ ExitCode run_as_told(RunArguments const& arguments)
     // What repeats the run needs no files, unless somebody asks for them.
     if (sweep.variants.front().scenario->storage.backend != "memory")
         sweep.options += " --backend memory";
-    Stopwatch const watch;
-    Runner runner(arguments, options, sweep, data);
-    Report report = runner.perform();
-    name_printed_causes(report, options.until);
-    print_run_result(report, arguments, arguments.story);
-    print_tail(report, arguments, runner.virtual_ns(), watch.milliseconds());
-    if (!options.reports.empty())
-        entry_points.run_reports(options.reports, report, arguments, options.until);
-    return report.code;
+    return run_and_print(sweep, arguments, options, data);
 }
 
 }  // namespace

@@ -9,12 +9,12 @@
 
 #include "tools/cli/commands/tune/table.h"
 #include "tools/cli/commands/verbs.h"
-#include "tools/cli/host/jobs.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/output/terminal.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/loading/load.h"
+#include "tools/cli/runner/runs/campaign_runner.h"
 #include "tools/cli/runner/trials/read_for_trial.h"
 
 namespace odradek::cli {
@@ -27,51 +27,6 @@ struct TuneArguments : ScenarioArguments {
 
 using kafka::Scenario;
 using ScenarioRef = std::shared_ptr<Scenario const>;
-
-class Trials {
-public:
-    Trials(TuneArguments const& arguments, Tuning& tuning, std::vector<ScenarioRef> scenarios)
-        : tuning_(tuning),
-          scenarios_(std::move(scenarios)),
-          jobs_(read_jobs(arguments.jobs)),
-          watch_{interrupted_flag()},
-          progress_(!arguments.quiet)
-    {
-        shown_.runs = scenarios_.size();
-    }
-
-    // How many were done.
-    void perform()
-    {
-        catch_interrupts();
-        std::vector<RunRecord> records(scenarios_.size());
-        in_order(
-            scenarios_.size(), jobs_,
-            [&](std::size_t i) {
-                records[i] = run_one({scenarios_[i], tuning_.seed, {}, {}}, watch_);
-            },
-            [&](std::size_t i) {
-                tuning_.rows.push_back(row_of(tuning_.grid.trials[i], *scenarios_[i], records[i]));
-                records[i] = {};
-                ++shown_.runs_done;
-            },
-            [&] {
-                shown_.events = watch_.events;
-                shown_.virtual_ns = watch_.virtual_ns;
-                progress_.show(shown_);
-            },
-            interrupted_flag());
-        progress_.clear();
-    }
-
-private:
-    Tuning& tuning_;
-    std::vector<ScenarioRef> scenarios_;
-    unsigned jobs_;
-    Watch watch_;
-    Progress shown_;
-    ProgressLine progress_;
-};
 
 // A setting that the file does not allow is left out of the usual ones, and refused if it was asked
 // for.
@@ -127,7 +82,15 @@ static ExitCode tune(TuneArguments const& typed)
     std::optional<std::vector<ScenarioRef>> scenarios = scenarios_of(text, arguments, tuning.grid);
     if (!scenarios)
         return ExitCode::invalid;
-    Trials(arguments, tuning, std::move(*scenarios)).perform();
+    CampaignRunner runner(read_jobs(arguments.jobs), arguments.quiet);
+    runner.run(
+        scenarios->size(),
+        [&](std::size_t i) {
+            return run_one({(*scenarios)[i], tuning.seed, {}, {}}, runner.watch);
+        },
+        [&](std::size_t i, RunRecord const& record) {
+            tuning.rows.push_back(row_of(tuning.grid.trials[i], *(*scenarios)[i], record));
+        });
     fmt::print("{}", arguments.format == "json" ? tuning_json(tuning)
                      : arguments.format == "csv"
                          ? tuning_csv(tuning)

@@ -31,15 +31,14 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
                 SweepArguments const& arguments, bool keep_going)
 {
     if (!arguments.quiet) {
-        Progress const& shown = conductor.shown();
-        std::int64_t const ms = conductor.milliseconds();
+        CampaignRunner const& runner = conductor.runner();
+        Progress const& shown = runner.totals;
         if (conductor.taken_up() != 0)
             fmt::print(stderr, "{} {} were already complete\n", conductor.taken_up(),
                        result.campaign->units());
         if (shown.runs_done != 0)
-            fmt::print(stderr, "{} in {}.{:03} s ({}x real time), {} ms of CPU time each\n",
-                       result.campaign->count_text(shown.runs_done), ms / 1000, ms % 1000,
-                       shown.virtual_ns / 1'000'000 / std::max<std::int64_t>(ms, 1),
+            fmt::print(stderr, "{} {}, {} ms of CPU time each\n",
+                       result.campaign->count_text(shown.runs_done), runner.timing_text(),
                        conductor.cpu_us() / 1000 / static_cast<std::int64_t>(shown.runs_done));
         std::size_t const left = result.planned_count() - result.run_count();
         std::string const out =
@@ -47,8 +46,8 @@ void print_tail(CampaignResult const& result, Conductor const& conductor,
                 ? ""
                 : fmt::format(": odradek sweep --out {}", shell_word(arguments.out));
         bool const stopped = !keep_going && result.code != ExitCode::interrupted &&
-                             !conductor.out_of_time() && left != 0;
-        if (conductor.out_of_time() && left != 0)
+                             !runner.out_of_time() && left != 0;
+        if (runner.out_of_time() && left != 0)
             fmt::print(stderr, "the time budget of {} expired after {} of {} {}\n",
                        arguments.time_budget, result.run_count(), result.planned_count(),
                        result.campaign->units());

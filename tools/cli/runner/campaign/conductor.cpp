@@ -79,7 +79,7 @@ Conductor::Conductor(Campaign const& campaign, SweepOptions const& options,
       options_(options),
       executor_(executor),
       folder_(folder),
-      progress_(!options.quiet)
+      runner_(options.jobs, options.quiet, options.budget_ms)
 {
 }
 
@@ -113,11 +113,10 @@ void Conductor::take_up(std::vector<RunLine> lines)
 
 RunsDone Conductor::perform()
 {
-    catch_interrupts();
     std::size_t mine = 0;
     for (std::size_t turn = 0; turn < campaign_.run_count(); ++turn)
         mine += campaign_.is_in(options_.shard, turn);
-    shown_.runs = mine - taken_up_;
+    runner_.totals.runs = mine - taken_up_;
     run_all();
     for (auto& [run, line] : partial_)
         if (campaign_.turn_of(run) < stop_)
@@ -131,19 +130,14 @@ RunsDone Conductor::perform()
         throw UserError{*error_};
     if (folder_failure_.empty())
         rerun_failures();
-    progress_.clear();
+    runner_.progress.clear();
     return std::move(done_);
-}
-
-bool Conductor::out_of_time() const
-{
-    return options_.budget_ms && watch_.milliseconds() >= *options_.budget_ms;
 }
 
 void Conductor::run_all()
 {
     Processes processes = make_workers();
-    while (!interrupted_flag() && !out_of_time()) {
+    while (!interrupted_flag() && !runner_.out_of_time()) {
         while (processes.has_room() && give_next(processes)) {
         }
         if (!is_waiting(processes))
@@ -160,7 +154,7 @@ void Conductor::run_all()
 void Conductor::show_progress()
 {
     if (!campaign_.is_guided()) {
-        progress_.show(shown_);
+        runner_.show_progress();
         return;
     }
     std::vector<RunRecord const*> searches;
@@ -168,8 +162,9 @@ void Conductor::show_progress()
         searches.push_back(&record);
     for (auto const& [run, line] : partial_)
         searches.push_back(&line.record);
-    progress_.say(fmt::format("{}/{} searches, {}", done_.records.size(), taken_up_ + shown_.runs,
-                              search_counts_text(searches)));
+    runner_.progress.say(fmt::format("{}/{} searches, {}", done_.records.size(),
+                                     taken_up_ + runner_.totals.runs,
+                                     search_counts_text(searches)));
 }
 
 void Conductor::stop_behind(std::size_t turn)
@@ -228,7 +223,7 @@ RunLine Conductor::line_of(Processes::Done const& done)
               "fewer --jobs"
             : "the worker process " + done.death + gist_of(done.last_words);
     if (!done.last_words.empty() && !options_.quiet) {
-        progress_.clear();
+        runner_.progress.clear();
         fmt::print(stderr, "odradek: {}: the worker process {}:\n{}\n", campaign_.title(line.run),
                    done.death, done.last_words);
     }
@@ -249,12 +244,12 @@ void Conductor::take(Processes::Done const& done)
     }
     RunLine line = line_of(done);
     RunRecord const& record = line.record;
-    ++shown_.runs_done;
-    shown_.events += record.result.events;
-    shown_.virtual_ns += record.result.end.ns;
+    ++runner_.totals.runs_done;
+    runner_.watch.events += record.result.events;
+    runner_.watch.virtual_ns += record.result.end.ns;
     cpu_us_ += record.cpu_us;
     if (has_failed(record))
-        ++shown_.failed;
+        ++runner_.totals.failed;
     partial_.erase(line.run);
     add_result(std::move(line));
 }

@@ -10,9 +10,9 @@
 
 #include "tools/cli/host/processes.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/output/terminal.h"
 #include "tools/cli/runner/campaign/folder.h"
 #include "tools/cli/runner/campaign/run_executor.h"
+#include "tools/cli/runner/runs/campaign_runner.h"
 
 namespace odradek::cli {
 
@@ -31,12 +31,10 @@ public:
     // Throws the UserError of the earliest run that has one, unless a failure ends the sweep first.
     RunsDone perform();
 
-    bool out_of_time() const;
+    CampaignRunner const& runner() const { return runner_; }
     std::size_t taken_up() const { return taken_up_; }
     std::string const& folder_failure() const { return folder_failure_; }  // Or empty.
-    Progress const& shown() const { return shown_; }
     std::int64_t cpu_us() const { return cpu_us_; }
-    std::int64_t milliseconds() const { return watch_.milliseconds(); }
 
 private:
     Processes make_workers() const;
@@ -58,9 +56,7 @@ private:
     SweepOptions const& options_;
     RunExecutor const& executor_;
     SweepFolder* folder_;
-    ProgressLine progress_;
-    Progress shown_;
-    Stopwatch watch_;
+    CampaignRunner runner_;
     RunsDone done_;
     std::map<std::size_t, RunLine> partial_;  // Unfinished searches.
     std::size_t taken_up_{0};

@@ -1,6 +1,7 @@
 sources += files(
   'all_runs.cpp',
   'arguments.cpp',
+  'campaign_runner.cpp',
   'cause_search.cpp',
   'causes.cpp',
   'determinism.cpp',

@@ -1,0 +1,54 @@
+// Parallel jobs, result order, Ctrl-C, time budget and progress for a command that makes many runs.
+// Conductor (runner/campaign) adds worker processes, for runs that may crash or start programs.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/cli/host/jobs.h"
+#include "tools/cli/output/terminal.h"
+#include "tools/cli/runner/runs/one_run.h"
+
+namespace odradek::cli {
+
+class CampaignRunner {
+public:
+    // Starts the clock and catches Ctrl-C.
+    CampaignRunner(unsigned jobs, bool quiet, std::optional<std::int64_t> budget_ms = {});
+
+    // Calls `work(i)` on worker threads, and `take(i, result)` on this thread in the order of i.
+    // After Ctrl-C, the results of the work that has begun are still taken.
+    template <class Work, class Take>
+    void run(std::size_t count, Work const& work, Take const& take)
+    {
+        using Result = decltype(work(count));
+        std::vector<std::unique_ptr<Result>> results(count);
+        totals.runs += count;
+        in_order(
+            count, jobs_, [&](std::size_t i) { results[i] = std::make_unique<Result>(work(i)); },
+            [&](std::size_t i) {
+                take(i, std::move(*results[i]));
+                results[i].reset();
+                ++totals.runs_done;
+            },
+            [this] { show_progress(); }, watch.interrupted);
+        progress.clear();
+    }
+
+    bool out_of_time() const { return budget_ms_ && clock_.milliseconds() >= *budget_ms_; }
+    void show_progress();
+    std::string timing_text() const;  // "in 0.545 s (660x real time)"
+
+    Watch watch;  // Runs add their events and virtual time to it.
+    Progress totals;
+    ProgressLine progress;
+
+private:
+    unsigned jobs_;
+    std::optional<std::int64_t> budget_ms_;
+    Stopwatch clock_;
+};
+
+}  // namespace odradek::cli
