@@ -102,7 +102,7 @@ Context read_search_options(ExploreArguments const& arguments, kafka::Scenario c
     // The phases of the heartbeat and of the expiry check shift a failover by up to this much.
     context.outage_margin = detection.session * 3 / 8;
     context.jobs = read_jobs(arguments.jobs);
-    context.budget_ms = duration("--budget", arguments.budget, 10_min).ms();
+    context.budget_ms = duration("--time-budget", arguments.budget, 10_min).ms();
     context.outage = {duration("--outage", arguments.outage, failover), !arguments.outage.empty(),
                       arguments.no_failed_sends};
     // Faults outlast every outage limit, or a partition that never fails over would pass.
@@ -191,9 +191,9 @@ void explore_options(Options& options, ExploreArguments& a)
     options.flag("--no-failed-sends", a.no_failed_sends,
                  "Fail if a producer gives up on a record. By default, failed sends are reported, "
                  "but do not fail.");
-    options.value("--budget", a.budget, "TIME",
-                  "Stop after this much wall-clock time (default: 10m). An incomplete search "
-                  "without a failure is inconclusive.");
+    options.time_budget(a.budget,
+                        "Stop after this much wall-clock time (default: 10m). An incomplete search "
+                        "without a failure is inconclusive.");
     options.flag("--keep-going", a.keep_going,
                  "Continue after a data loss, and search every topic with up to --faults faults.");
     options.flag("--no-pruning", a.no_pruning,
@@ -204,9 +204,7 @@ void explore_options(Options& options, ExploreArguments& a)
     options.variant(a);
     options.set(a);
     options.lenient_config(a);
-    options.value(
-        "--jobs", a.jobs, "N",
-        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.jobs(a);
     options.format(a, "text|json|junit");
     options.value("--report", a.reports, "FORMAT=FILE",
                   "Also write the result to a file, as in --report junit=explore.xml or --report "

@@ -58,8 +58,8 @@ MuseumOptions read_museum_options(MuseumArguments const& arguments)
     options.format = read_format(arguments.format);
     options.style = read_exit_code_style(arguments.exit_code_style);
     choose("--color", arguments.color, {"auto", "always", "never"});
-    if (!arguments.seeds.empty())
-        options.seeds = read_seeds_in_a_row(arguments.seeds);
+    if (std::string const seeds = selected_seeds(arguments); !seeds.empty())
+        options.seeds = read_seeds_in_a_row(seeds);
     if (!arguments.fix_seeds.empty())
         options.fix_seeds = read_seed("--fix-seeds", arguments.fix_seeds);
     options.until_caught = arguments.until_caught || (arguments.all && !options.seeds);
@@ -195,9 +195,10 @@ ExitCode hold_tournament(MuseumArguments const& arguments,
         result.plan.searches = read_searches(arguments.strategies);
     std::vector<Search> const& searches = result.plan.searches;
     if (!arguments.budget.empty()) {
-        result.plan.budget_us = (read_time("--budget", arguments.budget) - sim::Instant{}).us();
+        result.plan.budget_us =
+            (read_time("--time-budget", arguments.budget) - sim::Instant{}).us();
         if (*result.plan.budget_us <= 0)
-            throw usage_error("--budget must be greater than zero", "use a time such as 20s");
+            throw usage_error("--time-budget must be greater than zero", "use a time such as 20s");
         result.plan.seeds = 1'000'000;
     }
     if (options.seeds)
@@ -264,7 +265,7 @@ static ExitCode museum(MuseumArguments const& arguments)
     if (arguments.all && !arguments.names.empty())
         throw usage_error("--all cannot be used with exhibit names");
     if (action != "tournament" && !(arguments.strategies.empty() && arguments.budget.empty()))
-        throw usage_error("--strategy and --budget only work with `museum tournament`",
+        throw usage_error("--strategy and --time-budget only work with `museum tournament`",
                           "remove them");
     if (arguments.real.empty() && !arguments.real_out.empty())
         throw usage_error("--out only works with --real",
@@ -299,6 +300,7 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.flag("--until-caught", a.until_caught,
                  "Stop at the first seed that reproduces the bug. This is the default for --all "
                  "without --seeds.");
+    options.seed(a);
     options.value("--seeds", a.seeds, "N|A..B",
                   "Run N consecutive seeds starting at the scenario's seed, or the range A to B "
                   "(default: the exhibit's seed count).");
@@ -310,8 +312,8 @@ static void museum_options(Options& options, MuseumArguments& a)
     options.value("--strategy", a.strategies, "NAME,...",
                   "Compare these strategies in a tournament: story, uniform, swarm, priorities, "
                   "triggers, guided or unguided (default: the first five).");
-    options.value("--budget", a.budget, "TIME",
-                  "End each tournament search after this much CPU time, such as 20s.");
+    options.time_budget(a.budget,
+                        "End each tournament search after this much CPU time, such as 20s.");
     options.value("--real", a.real, "RELEASE|FOLDER",
                   "Run the exhibit and a control on real brokers of this Kafka release, such as "
                   "4.4.0. Use --seeds for more than one attempt.");

@@ -131,6 +131,7 @@ static ExitCode risk(RiskArguments const& typed)
                           "try `odradek risk three-brokers --seeds 200`");
     choose("--format", typed.format, {"text", "json", "csv", "markdown"});
     RiskArguments arguments = typed;
+    arguments.seeds = selected_seeds(typed);
     Risks risks;
     risks.bound = read_time("--outage", arguments.outage) - sim::Instant{};
     SeedRange seeds = read_seeds(arguments.seeds.empty() ? "100" : arguments.seeds);
@@ -189,6 +190,7 @@ static void risk_options(Options& options, RiskArguments& a)
 {
     options.value("FILE", a.files, "FILE",
                   "Scenario to assess: a file or the name of a built-in example.");
+    options.seed(a);
     options.value(
         "--seeds", a.seeds, "N|A..B|A,B,...",
         "Run each configuration with N seeds (default: 100), a range or a list of seeds.");
@@ -201,9 +203,7 @@ static void risk_options(Options& options, RiskArguments& a)
                   "factor, unclean elections and racks are varied one at a time.");
     options.set(a);
     options.format(a, "text|json|csv|markdown");
-    options.value(
-        "--jobs", a.jobs, "N",
-        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.jobs(a);
     options.lenient_config(a);
     options.quiet(a);
     options.flag("-v,--verbose", a.verbose, "Print a command that reproduces each finding.");

@@ -42,8 +42,10 @@ SweepPlan plan_in_folder(SweepArguments const& arguments)
 
 }  // namespace
 
-static ExitCode sweep(SweepArguments const& arguments)
+static ExitCode sweep(SweepArguments const& given)
 {
+    SweepArguments arguments = given;
+    arguments.seeds = selected_seeds(given);
     read_output_options(arguments);
     SweepOptions options = read_sweep_options(arguments);
     std::unique_ptr<Campaign> campaign;

@@ -22,18 +22,6 @@ namespace odradek::cli {
 
 namespace {
 
-std::string seed_as_range(SweepArguments const& arguments)
-{
-    if (!arguments.seeds.empty())
-        throw usage_error("--seed and --seeds cannot be used together");
-    if (arguments.seed != "random")
-        return fmt::format("{0}..{0}", read_seed("--seed", arguments.seed));
-    std::uint64_t const seed = random_seed();
-    if (!arguments.quiet)
-        fmt::print(stderr, "odradek: using random seed {}\n", seed);
-    return fmt::format("{0}..{0}", seed);
-}
-
 // A run folder has its seed in run.json, not in scenario.json. Empty for any other file.
 std::string seed_of_saved_scenario(std::string const& file)
 {
@@ -59,8 +47,7 @@ SweepArguments complete_test_arguments(SweepArguments arguments)
                           "add --allow-programs to use the commands in the scenarios");
     if (arguments.seed.empty() && arguments.seeds.empty() && arguments.files.size() == 1)
         arguments.seed = seed_of_saved_scenario(arguments.files.front());
-    if (!arguments.seed.empty())
-        arguments.seeds = seed_as_range(arguments);
+    arguments.seeds = selected_seeds(arguments);
     if (!arguments.shard.empty() && arguments.out.empty())
         arguments.out = default_test_directory;
     bool& real_time = arguments.programs.real_time;
@@ -108,7 +95,6 @@ void test_options(Options& options, SweepArguments& a)
 {
     options.value("FILE", a.files, "FILE...",
                   "Scenarios to run: files, folders, or built-in examples by name or folder.");
-    options.value("--seed", a.seed, "N|random", "Run only this seed.");
     add_run_selection(options, a);
     add_program_options(options, a.programs, a);
     options.value(

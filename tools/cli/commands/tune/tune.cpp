@@ -117,9 +117,7 @@ static void tune_options(Options& options, TuneArguments& a)
         "Use this seed, in decimal or hexadecimal with 0x (default: the scenario's seed, or 1).");
     options.set(a);
     options.format(a, "text|json|csv");
-    options.value(
-        "--jobs", a.jobs, "N",
-        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.jobs(a);
     options.lenient_config(a);
     options.quiet(a);
     options.flag("-v,--verbose", a.verbose,

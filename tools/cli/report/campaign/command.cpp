@@ -142,6 +142,7 @@ ExitCode run_campaign(Campaign const& campaign, SweepArguments const& arguments,
 
 void add_run_selection(Options& options, SweepArguments& a)
 {
+    options.seed(a);
     options.value("--seeds", a.seeds, "N|A..B|A,B,...",
                   "Run each variant with N consecutive seeds starting at the scenario's seed, the "
                   "range A to B, or a list such as 2,5,9..12.");
@@ -161,9 +162,10 @@ void add_sweep_control(Options& options, SweepArguments& a)
         "--plan", a.plan_only,
         "List the planned runs and initialize the --out folder, without running anything.");
     options.flag("--keep-going", a.keep_going, "Continue after a run fails.");
-    options.value("--time-budget", a.time_budget, "TIME",
-                  "Stop after this much wall-clock time, such as 10m, and report the completed "
-                  "runs. An incomplete sweep without failures is inconclusive.");
+    options.time_budget(
+        a.time_budget,
+        "Stop after this much wall-clock time, such as 10m, and report the completed "
+        "runs. An incomplete sweep without failures is inconclusive.");
     options.value("--run-limit", a.run_limit, "TIME",
                   "Fail any run that uses more CPU time than this, such as 60s.");
     options.value("--shard", a.shard, "I/N",

@@ -1,6 +1,10 @@
 #include "tools/cli/runner/options/options.h"
 
 #include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include "tools/cli/host/user_error.h"
+#include "tools/cli/output/values.h"
 
 namespace odradek::cli {
 
@@ -81,6 +85,37 @@ void Options::lenient_config(ScenarioArguments& a)
 {
     flag("--lenient-config", a.lenient_config,
          "Warn about Kafka configuration keys that are not simulated, instead of rejecting them.");
+}
+
+void Options::jobs(ScenarioArguments& a)
+{
+    value(
+        "--jobs", a.jobs, "N",
+        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+}
+
+void Options::seed(ScenarioArguments& a)
+{
+    value("--seed", a.seed, "N|random", "Run only this seed.");
+}
+
+void Options::time_budget(std::string& time, std::string const& doc)
+{
+    value("--time-budget,--budget", time, "TIME", doc);
+}
+
+std::string selected_seeds(ScenarioArguments const& arguments)
+{
+    if (arguments.seed.empty())
+        return arguments.seeds;
+    if (!arguments.seeds.empty())
+        throw usage_error("--seed and --seeds cannot be used together");
+    if (arguments.seed != "random")
+        return fmt::format("{0}..{0}", read_seed("--seed", arguments.seed));
+    std::uint64_t const seed = random_seed();
+    if (!arguments.quiet)
+        fmt::print(stderr, "odradek: using random seed {}\n", seed);
+    return fmt::format("{0}..{0}", seed);
 }
 
 }  // namespace odradek::cli

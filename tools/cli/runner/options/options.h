@@ -49,11 +49,17 @@ public:
     void variant(ScenarioArguments& a);
     void set(ScenarioArguments& a);
     void lenient_config(ScenarioArguments& a);
+    void jobs(ScenarioArguments& a);
+    void seed(ScenarioArguments& a);  // Beside --seeds; see selected_seeds().
+    void time_budget(std::string& time, std::string const& doc);
 
 private:
     CLI::App& verb_;
     std::string line_;
     std::vector<std::string>* program_command_{nullptr};
 };
+
+// The value of --seeds, or --seed as a range. Draws and prints the seed for `--seed random`.
+std::string selected_seeds(ScenarioArguments const& arguments);
 
 }  // namespace odradek::cli

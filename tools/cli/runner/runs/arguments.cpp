@@ -17,8 +17,7 @@ void run_options(Options& options, RunArguments& a)
     options.value(
         "--variant", a.variant, "N|NAME",
         "Run only this variant of the scenario's sweep, given by name or zero-based index.");
-    options.value("--set", a.set, "/POINTER=VALUE",
-                  "Override a scenario field, as in --set /run/duration=10s. May be repeated.");
+    options.set(a);
     options.value("--exhibit", a.exhibit, "NAME",
                   "Enable a known bug (see `odradek museum list`). FILE is then optional.");
     options.flag("--with-fix", a.with_fix, "Run the --exhibit scenario with its bug fixed.");
@@ -51,9 +50,7 @@ void run_options(Options& options, RunArguments& a)
                   "compare the results.");
     options.value("--until", a.until, "TIME",
                   "Stop at this virtual time, such as 9.5s, without checking the final state.");
-    options.value(
-        "--jobs", a.jobs, "N",
-        "Run N simulations in parallel (default: one per core). The result does not depend on N.");
+    options.jobs(a);
     options.flag("--print-resolved", a.print_resolved,
                  "Print the scenario with all defaults filled in, without running it.");
     options.lenient_config(a);
