@@ -1,5 +1,4 @@
-// A sweep's result as test cases, for what shows tests: JUnit's XML (there is no specification;
-// this is what Jenkins' xUnit schema and GitLab take, with one failure a case) and TAP, version 13.
+// A sweep's result as test cases, for JUnit and for TAP version 13.
 #include <algorithm>
 #include <cstdint>
 #include <set>
@@ -13,6 +12,7 @@
 #include "tools/cli/output/counted.h"
 #include "tools/cli/report/campaign/cause_summary.h"
 #include "tools/cli/report/campaign/formats.h"
+#include "tools/cli/report/campaign/junit.h"
 #include "tools/cli/report/campaign/search_output.h"
 #include "tools/cli/report/campaign/test_text.h"
 #include "tools/cli/runner/results/failure_kinds.h"
@@ -172,73 +172,16 @@ std::vector<Suite> suites_of(CampaignResult const& result)
     return suites;
 }
 
-// ---- JUnit.
-
-// Characters that cannot be said in XML at all are question marks.
-std::string xml(std::string_view text)
+JunitCase junit_case(Case const& each)
 {
-    std::string escaped;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        char const c = text[i];
-        std::string_view const rest = text.substr(i, 3);
-        if (c == '&')
-            escaped += "&amp;";
-        else if (c == '<')
-            escaped += "&lt;";
-        else if (c == '>')
-            escaped += "&gt;";
-        else if (c == '"')
-            escaped += "&quot;";
-        else if (c == '\n')
-            escaped += "&#10;";
-        else if (c == '\t')
-            escaped += "&#9;";
-        else if (static_cast<unsigned char>(c) < ' ')
-            escaped += '?';
-        else if (rest == "\xef\xbf\xbe" || rest == "\xef\xbf\xbf") {
-            escaped += '?';
-            i += rest.size() - 1;
-        } else
-            escaped += c;
-    }
-    return escaped;
-}
-
-// "90.000"
-std::string junit_time(std::int64_t ns)
-{
-    return fmt::format("{}.{:03}", ns / 1'000'000'000, ns / 1'000'000 % 1000);
-}
-
-std::string case_xml(std::string const& suite, Case const& each)
-{
-    std::string const head =
-        fmt::format("    <testcase classname=\"{}\" name=\"{}\" time=\"{}\"", xml(suite),
-                    xml(sim::one_line(each.name)), junit_time(each.ns));
-    switch (each.is) {
-    case Case::Is::passed:
-        return head + "/>\n";
-    case Case::Is::skipped:
-        return fmt::format("{}>\n      <skipped message=\"{}\"/>\n    </testcase>\n", head,
-                           xml(each.why));
-    case Case::Is::expected_failure:
-        return fmt::format("{}>\n      <system-out>expected: {}&#10;{}</system-out>\n"
-                           "    </testcase>\n",
-                           head, xml(each.why), xml(each.repeat));
-    case Case::Is::failed:
-        break;
-    }
-    return fmt::format("{}>\n      <failure message=\"{}\">{}{}</failure>\n    </testcase>\n", head,
-                       xml(each.why), xml(each.detail),
-                       each.repeat.empty() ? "" : xml("repeat: " + each.repeat));
-}
-
-std::int64_t total_time(Suite const& suite)
-{
-    std::int64_t ns = 0;
-    for (Case const& each : suite.cases)
-        ns += each.ns;
-    return ns;
+    using Status = JunitCase::Status;
+    if (each.is == Case::Is::failed)
+        return {each.name, Status::failed, each.why,
+                each.detail + (each.repeat.empty() ? "" : "repeat: " + each.repeat), each.ns};
+    return {each.name, each.is == Case::Is::skipped ? Status::skipped : Status::passed, each.why,
+            each.is == Case::Is::expected_failure ? "expected: " + each.why + "\n" + each.repeat
+                                                  : "",
+            each.ns};
 }
 
 // In TAP a # begins a directive, and a \ says that it does not.
@@ -253,38 +196,17 @@ std::string tap(std::string const& text)
     return escaped;
 }
 
-std::size_t count(Suite const& suite, Case::Is what)
-{
-    return static_cast<std::size_t>(std::count_if(
-        suite.cases.begin(), suite.cases.end(), [&](Case const& each) { return each.is == what; }));
-}
-
 }  // namespace
 
 std::string campaign_junit(CampaignResult const& result)
 {
-    std::string body;
-    std::size_t tests = 0;
-    std::size_t failures = 0;
-    std::int64_t ns = 0;
+    std::vector<JunitSuite> suites;
     for (Suite const& suite : suites_of(result)) {
-        body += fmt::format("  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"0\" "
-                            "skipped=\"{}\" time=\"{}\">\n",
-                            xml(suite.name), suite.cases.size(), count(suite, Case::Is::failed),
-                            count(suite, Case::Is::skipped), junit_time(total_time(suite)));
+        suites.push_back({suite.name, {}, suite.output});
         for (Case const& each : suite.cases)
-            body += case_xml(suite.name, each);
-        if (!suite.output.empty())
-            body += fmt::format("    <system-out>{}</system-out>\n", xml(suite.output));
-        body += "  </testsuite>\n";
-        tests += suite.cases.size();
-        failures += count(suite, Case::Is::failed);
-        ns += total_time(suite);
+            suites.back().cases.push_back(junit_case(each));
     }
-    return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-                       "<testsuites name=\"odradek\" tests=\"{}\" failures=\"{}\" errors=\"0\" "
-                       "time=\"{}\">\n{}</testsuites>\n",
-                       tests, failures, junit_time(ns), body);
+    return junit_xml(suites);
 }
 
 std::string campaign_tap(CampaignResult const& result)

@@ -4,6 +4,7 @@ sources += files(
   'command.cpp',
   'data.cpp',
   'github.cpp',
+  'junit.cpp',
   'output.cpp',
   'search_output.cpp',
   'test_report.cpp',
