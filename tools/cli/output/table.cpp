@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "model/base/config/values.h"
@@ -131,12 +132,6 @@ std::size_t characters_in(std::string_view text)
     }));
 }
 
-std::string padding(std::size_t width, std::string_view text)
-{
-    std::size_t const length = characters_in(text);
-    return std::string(width > length ? width - length : 0, ' ');
-}
-
 // In lines of at most `width`, broken where a word or a part of a name ends, if it can be.
 std::vector<std::string> in_lines_of(std::string_view text, std::size_t width)
 {
@@ -213,26 +208,62 @@ Printed printed(Table const& table, std::size_t column, std::size_t widest)
 }
 
 // Titles stand above their column's last line, texts begin at their first.
-void print_row(std::string& text, std::vector<Printed const*> const& columns, std::size_t row)
+void print_row(TextRows& text, std::vector<Printed const*> const& columns, std::size_t row)
 {
     std::size_t height = 0;
     for (Printed const* column : columns)
         height = std::max(height, column->cells[row].size());
     for (std::size_t line = 0; line < height; ++line) {
-        std::string whole = " ";
+        std::vector<std::string>& cells = text.emplace_back();
         for (Printed const* column : columns) {
             std::vector<std::string> const& lines = column->cells[row];
             std::size_t const skipped = row == 0 ? height - lines.size() : 0;
             bool const has = line >= skipped && line - skipped < lines.size();
-            std::string const cell = has ? lines[line - skipped] : std::string{};
-            std::string const pad = padding(column->width, cell);
-            whole += " " + (column->to_the_left ? cell + pad : pad + cell);
+            cells.push_back((has ? lines[line - skipped] : "") + (column->to_the_left ? " " : ""));
         }
-        text += whole.substr(0, whole.find_last_not_of(' ') + 1) + "\n";
     }
 }
 
+// One line per column, for a row that is wider than the page.
+std::string single_row_text(Table const& table)
+{
+    TextRows rows;
+    for (std::size_t i = 0; i < table.columns.size(); ++i)
+        if (Scale const scale = scale_of(table, i); !is_empty(table, i))
+            rows.push_back({table.columns[i].name,
+                            cell_text(table.rows.front().cells[i], scale) + " " + scale.unit});
+    return aligned_text(rows, "l");
+}
+
 }  // namespace
+
+std::vector<std::string> aligned_lines(TextRows const& rows, std::string_view alignment,
+                                       std::size_t margin, std::size_t gap)
+{
+    std::vector<std::size_t> widths;
+    for (std::vector<std::string> const& row : rows) {
+        widths.resize(std::max(widths.size(), row.size()));
+        for (std::size_t i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], characters_in(row[i]));
+    }
+    std::vector<std::string> lines;
+    for (std::vector<std::string> const& row : rows) {
+        std::string line;
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            std::string const pad(widths[i] - characters_in(row[i]), ' ');
+            bool const left = alignment[std::min(i, alignment.size() - 1)] == 'l';
+            line += std::string(i == 0 ? margin : gap, ' ') + (left ? row[i] + pad : pad + row[i]);
+        }
+        lines.push_back(line.substr(0, line.find_last_not_of(' ') + 1) + "\n");
+    }
+    return lines;
+}
+
+std::string aligned_text(TextRows const& rows, std::string_view alignment, std::size_t margin,
+                         std::size_t gap)
+{
+    return fmt::format("{}", fmt::join(aligned_lines(rows, alignment, margin, gap), ""));
+}
 
 std::string table_text(Table const& table)
 {
@@ -261,6 +292,9 @@ std::string table_text(Table const& table)
         printed(table, 0,
                 others + narrowest_text <= page_width ? std::min(widest_text, page_width - others)
                                                       : widest_text);
+    if (table.compares_rows && table.rows.size() == 1 &&
+        others + columns.front().width > page_width + 2)
+        return text + single_row_text(table) + "\n";
     bool const has_marks = std::any_of(columns.begin(), columns.end(), [](Printed const& column) {
         return !column.to_the_left &&
                std::any_of(column.cells.begin() + 1, column.cells.end(),
@@ -276,8 +310,13 @@ std::string table_text(Table const& table)
             width += 1 + columns[next].width;
             block.push_back(&columns[next]);
         }
+        std::string alignment;
+        for (Printed const* column : block)
+            alignment += column->to_the_left ? 'l' : 'r';
+        TextRows lines;
         for (std::size_t row = 0; row <= table.rows.size(); ++row)
-            print_row(text, block, row);
+            print_row(lines, block, row);
+        text += aligned_text(lines, alignment, 2, 1);
         if (next >= columns.size())
             break;
         text += "\n";

@@ -7,12 +7,23 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
 #include <nlohmann/json_fwd.hpp>
 
 namespace odradek::cli {
+
+// Formatted cells. Rows may differ in length, and only the last column may be colored.
+using TextRows = std::vector<std::vector<std::string>>;
+
+// Lays out every text table: one line per row, with its line break. `alignment` has 'l' or 'r' for
+// each column, and its last letter applies to the remaining columns.
+std::vector<std::string> aligned_lines(TextRows const& rows, std::string_view alignment,
+                                       std::size_t margin = 2, std::size_t gap = 2);
+std::string aligned_text(TextRows const& rows, std::string_view alignment, std::size_t margin = 2,
+                         std::size_t gap = 2);
 
 struct TableColumn {
     enum class Is : std::uint8_t { text, count, time, bytes };  // A time is in ns.

@@ -10,6 +10,7 @@
 #include "sim/time.h"
 #include "tools/cli/output/counted.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 #include "tools/cli/output/values.h"
 
 namespace odradek::cli {
@@ -43,16 +44,6 @@ std::string ranges(std::vector<std::uint64_t> const& seeds)
         i = last + 1;
     }
     return text;
-}
-
-template <class Row>
-std::size_t widest(std::vector<Row> const& rows, std::string const& title,
-                   std::string (*cell)(Row const&))
-{
-    std::size_t width = title.size();
-    for (Row const& row : rows)
-        width = std::max(width, cell(row).size());
-    return width;
 }
 
 // "leader-has-committed 20, lost-write 18": who spoke of the flaw, and in how many seeds.
@@ -206,15 +197,15 @@ std::string_view status_of(Visit const& visit)
 
 std::string exhibits_text(std::vector<FoundExhibit> const& exhibits)
 {
-    std::size_t const name = widest<FoundExhibit>(
-        exhibits, "exhibit", [](FoundExhibit const& found) { return found.exhibit.name; });
-    std::size_t const ticket = widest<FoundExhibit>(
-        exhibits, "ticket", [](FoundExhibit const& found) { return found.exhibit.ticket; });
-    std::string text = fmt::format("{:<{}}  {:<{}}  violates\n", "exhibit", name, "ticket", ticket);
+    TextRows rows{{"exhibit", "ticket", "violates"}};
     for (FoundExhibit const& found : exhibits)
-        text += paragraph(
-            fmt::format("{:<{}}  {:<{}} ", found.exhibit.name, name, found.exhibit.ticket, ticket),
-            name + ticket + 4, judges_text(found.exhibit));
+        rows.push_back({found.exhibit.name, found.exhibit.ticket});
+    std::vector<std::string> const lines = aligned_lines(rows, "l", 0);
+    std::string text = lines.front();
+    std::size_t const margin = text.find("violates");
+    for (std::size_t i = 1; i < lines.size(); ++i)
+        text += paragraph(lines[i].substr(0, lines[i].size() - 1), margin,
+                          judges_text(exhibits[i - 1].exhibit));
     return text;
 }
 
@@ -302,36 +293,12 @@ std::string visit_text(Visit const& visit, bool verbose, Paint const& paint)
 
 std::string table_text(std::vector<Visit> const& visits, Paint const& paint)
 {
-    using Cell = std::string (*)(Visit const&);
-    struct Column {
-        std::string title;
-        Cell cell;
-        bool right{false};
-    };
-    std::vector<Column> const columns{
-        {"exhibit", [](Visit const& v) { return v.found.exhibit.name; }},
-        {"ticket", [](Visit const& v) { return v.found.exhibit.ticket; }},
-        {"violates", judge_cell},
-        {"seeds", seeds_cell, true},
-        {"CPU s", [](Visit const& v) { return seconds_text(v.cpu_us()); }, true},
-    };
-    std::string text;
-    std::vector<std::size_t> widths;
-    for (Column const& column : columns) {
-        widths.push_back(widest(visits, column.title, column.cell));
-        text += column.right ? fmt::format("{:>{}}  ", column.title, widths.back())
-                             : fmt::format("{:<{}}  ", column.title, widths.back());
-    }
-    text += "\n";
-    while (text.size() > 1 && text[text.size() - 2] == ' ')
-        text.erase(text.size() - 2, 1);
-    for (Visit const& visit : visits) {
-        for (std::size_t i = 0; i < columns.size(); ++i)
-            text += columns[i].right ? fmt::format("{:>{}}  ", columns[i].cell(visit), widths[i])
-                                     : fmt::format("{:<{}}  ", columns[i].cell(visit), widths[i]);
-        text += painted_status(visit, paint) + "\n";
-    }
-    return text;
+    TextRows rows{{"exhibit", "ticket", "violates", "seeds", "CPU s"}};
+    for (Visit const& visit : visits)
+        rows.push_back({visit.found.exhibit.name, visit.found.exhibit.ticket, judge_cell(visit),
+                        seeds_cell(visit), seconds_text(visit.cpu_us()),
+                        painted_status(visit, paint)});
+    return aligned_text(rows, "lllrrl", 0);
 }
 
 std::string table_tsv(std::vector<Visit> const& visits)

@@ -13,24 +13,13 @@
 #include "tools/cli/host/build_version.h"
 #include "tools/cli/output/json_text.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-constexpr std::size_t seeds_width = 7;
-constexpr std::size_t cpu_width = 7;
-
-std::string cell(Match const& match)
-{
-    Start const* const median = match.median();
-    if (median == nullptr)
-        return fmt::format("{:>{}}{:>{}}", "-", seeds_width, "", cpu_width);
-    std::string const seeds = fmt::format("{}{}", median->caught ? "" : ">", median->seeds);
-    return fmt::format("{:>{}}{:>{}}", seeds, seeds_width, seconds_text(median->cpu_us), cpu_width);
-}
 
 // By judge: the exhibits whose flaw it has told from the fix.
 using Kills = std::map<std::string, std::set<std::string>>;
@@ -56,10 +45,19 @@ std::vector<std::string> without_kills(Kills const& kills)
     return names;
 }
 
-// How many exhibits the median start of each search has caught.
-std::string caught_line(TournamentResult const& result, std::size_t name_width)
+// The median start of each search. The last row counts the exhibits that it caught.
+std::string matches_table(TournamentResult const& result)
 {
-    std::string text = fmt::format("{:<{}}", "caught", name_width);
+    TextRows rows{{"exhibit"}, {""}};
+    for (Match const& match : result.matches) {
+        if (match.search == result.plan.searches.front())
+            rows.push_back({match.found.exhibit.name});
+        Start const* const median = match.median();
+        rows.back().push_back(median ? fmt::format("{}{}", median->caught ? "" : ">", median->seeds)
+                                     : "-");
+        rows.back().push_back(median ? seconds_text(median->cpu_us) : "");
+    }
+    rows.push_back({"caught"});
     for (Search const search : result.plan.searches) {
         std::int64_t cpu_us = 0;
         std::size_t caught = 0;
@@ -68,30 +66,18 @@ std::string caught_line(TournamentResult const& result, std::size_t name_width)
                 caught += median->caught ? 1 : 0;
                 cpu_us += median->cpu_us;
             }
-        text += fmt::format("{:>{}}{:>{}}", caught, seeds_width, seconds_text(cpu_us), cpu_width);
+        rows[0].insert(rows[0].end(), {std::string{to_string(search)}, ""});
+        rows[1].insert(rows[1].end(), {"seeds", "CPU s"});
+        rows.back().insert(rows.back().end(), {std::to_string(caught), seconds_text(cpu_us)});
     }
-    return text + "\n";
+    return aligned_text(rows, "lr", 0);
 }
 
 }  // namespace
 
 std::string tournament_text(TournamentResult const& result, Paint const& paint)
 {
-    std::size_t name_width = std::string_view{"exhibit"}.size();
-    for (Match const& match : result.matches)
-        name_width = std::max(name_width, match.found.exhibit.name.size());
-    std::string text = fmt::format("{:<{}}", "exhibit", name_width);
-    for (Search const search : result.plan.searches)
-        text += fmt::format("{:>{}}", to_string(search), seeds_width + cpu_width);
-    text += fmt::format("\n{:<{}}", "", name_width);
-    for (std::size_t i = 0; i < result.plan.searches.size(); ++i)
-        text += fmt::format("{:>{}}{:>{}}", "seeds", seeds_width, "CPU s", cpu_width);
-    for (Match const& match : result.matches) {
-        if (match.search == result.plan.searches.front())
-            text += fmt::format("\n{:<{}}", match.found.exhibit.name, name_width);
-        text += cell(match);
-    }
-    text += "\n" + caught_line(result, name_width) + "\n";
+    std::string text = matches_table(result) + "\n";
     Kills const kills = kills_of(result.matches);
     for (auto const& [judge, exhibits] : kills)
         text += paragraph(fmt::format("{} detected {}:", judge, exhibits.size()), 2,

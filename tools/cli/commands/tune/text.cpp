@@ -9,6 +9,7 @@
 #include "sim/trace/one_line.h"
 #include "tools/cli/commands/tune/table.h"
 #include "tools/cli/output/paragraph.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
@@ -126,38 +127,29 @@ std::string hosts_text(TunedRow const& row)
 
 std::string tuning_text(Tuning const& tuning, bool verbose, Paint const& paint)
 {
-    std::vector<std::size_t> widths;
-    auto const measure = [&](std::vector<std::string> const& heads) {
-        widths.resize(heads.size());
-        for (std::size_t i = 0; i < heads.size(); ++i)
-            widths[i] = std::max(widths[i], heads[i].size());
-    };
-    measure(heads_of(tuning, nullptr));
-    for (TunedRow const& row : tuning.rows)
-        measure(heads_of(tuning, &row));
-    auto const padded = [&](std::vector<std::string> const& heads) {
-        std::string text;
-        for (std::size_t i = 0; i < heads.size(); ++i)
-            text += fmt::format("{:<{}}  ", heads[i], widths[i]);
-        return text;
-    };
-
-    std::string text = padded(heads_of(tuning, nullptr));
+    TextRows rows{heads_of(tuning, nullptr)};
+    std::string& titles = rows.back().emplace_back();
     std::vector<Extremes> extremes;
     for (TuneColumn const& column : tune_columns()) {
-        text += fmt::format("{:>{}}{}", column.title, column.width, column.better == 0 ? "" : " ");
+        titles +=
+            fmt::format("{:>{}}{}", column.title, column.width, column.better == 0 ? "" : " ");
         extremes.push_back(extremes_of(column, tuning.rows));
     }
-    text += "\n";
     for (TunedRow const& row : tuning.rows) {
-        text += padded(heads_of(tuning, &row));
-        if (!row.error.empty()) {
-            text += paint.bad(sim::one_line(row.error)) + "\n";
+        std::string metrics;
+        for (std::size_t i = 0; row.error.empty() && i < extremes.size(); ++i)
+            metrics += cell(tune_columns()[i], extremes[i], row, paint);
+        rows.push_back(heads_of(tuning, &row));
+        rows.back().push_back(row.error.empty() ? metrics : paint.bad(sim::one_line(row.error)));
+    }
+    std::vector<std::string> const lines = aligned_lines(rows, "l", 0);
+    auto line = lines.begin();
+    std::string text = *line++;
+    for (TunedRow const& row : tuning.rows) {
+        text += *line++;
+        if (!row.error.empty())
             continue;
-        }
-        for (std::size_t i = 0; i < extremes.size(); ++i)
-            text += cell(tune_columns()[i], extremes[i], row, paint);
-        text += "\n" + paragraph("  ", 4, row.bottleneck);
+        text += paragraph("  ", 4, row.bottleneck);
         if (!row.broken.empty())
             text += "  " + paint.warning("violated: " + row.broken) + "\n";
         if (row.read_p50_us)

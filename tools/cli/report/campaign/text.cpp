@@ -68,20 +68,13 @@ std::string accepted_lines(CampaignResult const& result)
 std::string rows(CampaignResult const& result, Paint const& paint)
 {
     Campaign const& campaign = *result.campaign;
-    std::size_t title_width = 0;
-    std::size_t seeds_width = 0;
-    for (Campaign::Part const& part : campaign.parts()) {
-        title_width = std::max(title_width, title_of(campaign.variant_of(part)).size());
-        seeds_width = std::max(seeds_width, seeds_text(campaign.variant_of(part)).size());
-    }
-    std::string text;
+    TextRows cells;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         Variant const& variant = campaign.variant_of(campaign.parts()[part]);
-        text += fmt::format("  {:<{}}  {:<{}}  {}\n", title_of(variant), title_width,
-                            seeds_text(variant), seeds_width,
-                            outcomes_text(result.of_part(part), result.planned[part], paint));
+        cells.push_back({title_of(variant), seeds_text(variant),
+                         outcomes_text(result.of_part(part), result.planned[part], paint)});
     }
-    return text + accepted_lines(result);
+    return aligned_text(cells, "l") + accepted_lines(result);
 }
 
 // An explanation, and behind it a line more.

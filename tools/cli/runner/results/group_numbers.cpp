@@ -7,6 +7,7 @@
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
@@ -137,22 +138,16 @@ std::string groups_table(Report const& report)
     }
     if (lines.empty())
         return {};
-    std::size_t width = 0;
+    TextRows rows{{lines.front().second.runs == 1 ? "groups" : "groups, per run", "rebalances",
+                   "longest", "unassigned", "stopped", "moved", "repeated", "lost"}};
     for (auto const& [name, sum] : lines)
-        width = std::max(width, name.size());
-    constexpr char const* row = "  {:<{}}  {:>10}  {:>8}  {:>11}  {:>8}  {:>13}  {:>8}  {:>8}\n";
-    std::string text = fmt::format(
-        fmt::runtime(row), lines.front().second.runs == 1 ? "groups" : "groups, per run", width,
-        "rebalances", "longest", "unassigned", "stopped", "moved", "repeated", "lost");
-    for (auto const& [name, sum] : lines)
-        text += fmt::format(
-            fmt::runtime(row), name, width, in_a_run(sum.rebalances, sum.runs),
-            seconds(sum.longest),
-            seconds(sim::Duration{sum.idle.ns / static_cast<std::int64_t>(sum.runs)}),
-            seconds(sum.stopped), in_a_run(sum.moved, sum.runs),
-            in_a_run(sum.delivery.by_results ? sum.delivery.repeated : sum.repeated, sum.runs),
-            in_a_run(sum.delivery.lost, sum.runs));
-    return text + "\n";
+        rows.push_back(
+            {name, in_a_run(sum.rebalances, sum.runs), seconds(sum.longest),
+             seconds(sim::Duration{sum.idle.ns / static_cast<std::int64_t>(sum.runs)}),
+             seconds(sum.stopped), in_a_run(sum.moved, sum.runs),
+             in_a_run(sum.delivery.by_results ? sum.delivery.repeated : sum.repeated, sum.runs),
+             in_a_run(sum.delivery.lost, sum.runs)});
+    return aligned_text(rows, "lr") + "\n";
 }
 
 }  // namespace odradek::cli

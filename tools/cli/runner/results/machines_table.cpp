@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "sim/trace/one_line.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
@@ -47,25 +48,13 @@ std::string machines_table(Report const& report)
 {
     if (report.runs.size() != 1 || report.runs.front().result.machines.empty())
         return {};
-    std::vector<std::vector<std::string>> rows{
-        {"machine", "busiest", "", "cores", "pauses", "in", "out"}};
+    TextRows rows{{"machine", "busiest", "", "cores", "pauses", "in", "out"}};
     for (MachineResult const& machine : report.runs.front().result.machines)
         rows.push_back({sim::one_line(machine.name), machine.parts.front().name,
                         percent_text(machine.parts.front().thousandths), share_of(machine, "cores"),
                         pauses(machine.use), rate_text_of(machine.use.bytes_in, machine.within),
                         rate_text_of(machine.use.bytes_out, machine.within)});
-    std::vector<std::size_t> widths(rows.front().size());
-    for (std::vector<std::string> const& row : rows)
-        for (std::size_t i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], row[i].size());
-    std::string text;
-    for (std::vector<std::string> const& row : rows) {
-        text += fmt::format("  {:<{}}  {:<{}}", row[0], widths[0], row[1], widths[1]);
-        for (std::size_t i = 2; i < row.size(); ++i)
-            text += fmt::format("  {:>{}}", row[i], widths[i]);
-        text += "\n";
-    }
-    return text + "\n";
+    return aligned_text(rows, "llr") + "\n";
 }
 
 }  // namespace odradek::cli

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/trace/one_line.h"
+#include "tools/cli/output/table.h"
 
 namespace odradek::cli {
 
@@ -19,23 +20,6 @@ std::string seconds_of(sim::Duration time)
 {
     std::int64_t const hundredths = (time.ns + 5'000'000) / 10'000'000;
     return fmt::format("{}.{:02} s", hundredths / 100, hundredths % 100);
-}
-
-// The first column begins at its left, the others end at their right.
-std::string in_columns(std::vector<std::vector<std::string>> const& rows)
-{
-    std::vector<std::size_t> widths(rows.front().size());
-    for (std::vector<std::string> const& row : rows)
-        for (std::size_t i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], row[i].size());
-    std::string text;
-    for (std::vector<std::string> const& row : rows) {
-        text += fmt::format("  {:<{}}", row.front(), widths.front());
-        for (std::size_t i = 1; i < row.size(); ++i)
-            text += fmt::format("  {:>{}}", row[i], widths[i]);
-        text += "\n";
-    }
-    return text;
 }
 
 // What was asked for. Topics that were made or deleted together are one thing to wait for.
@@ -113,7 +97,7 @@ std::string modes_table(Report const& report)
         any_sends = any_sends || std::any_of(run.result.clients.begin(), run.result.clients.end(),
                                              [](auto const& client) { return client.producer; });
     }
-    std::vector<std::vector<std::string>> rows{{"", "no controller", "no leader"}};
+    TextRows rows{{"", "no controller", "no leader"}};
     rows.front().insert(rows.front().end(), requests.begin(), requests.end());
     if (any_sends)
         rows.front().insert(rows.front().end(), {"avg latency", "max latency"});
@@ -141,7 +125,7 @@ std::string modes_table(Report const& report)
             row.insert(row.end(), {sends.mean(), sends.longest()});
         row.push_back(std::to_string(messages / runs.size()));
     }
-    return in_columns(rows) + "\n";
+    return aligned_text(rows, "lr") + "\n";
 }
 
 }  // namespace odradek::cli

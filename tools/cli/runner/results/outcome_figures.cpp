@@ -102,18 +102,11 @@ std::vector<FigurePair> compare_outcomes(RunRecord const& left, RunRecord const&
 std::string figures_text(std::vector<FigurePair> const& figures, std::string const& left,
                          std::string const& right)
 {
-    std::size_t names = 0;
-    std::size_t values = left.size();
-    for (FigurePair const& figure : figures) {
-        names = std::max(names, figure.name.size());
-        values = std::max(values, figure.left.size());
-    }
-    std::string text = fmt::format("  {:<{}}  {:<{}}  {}\n", "", names, left, values, right);
+    TextRows rows{{"", left, right}};
     auto const shown = [](std::string const& value) { return value == "held" ? "ok" : value; };
     for (FigurePair const& figure : figures)
-        text += fmt::format("  {:<{}}  {:<{}}  {}\n", figure.name, names, shown(figure.left),
-                            values, shown(figure.right));
-    return text;
+        rows.push_back({figure.name, shown(figure.left), shown(figure.right)});
+    return aligned_text(rows, "l");
 }
 
 Table figures_table(std::vector<FigurePair> const& figures)

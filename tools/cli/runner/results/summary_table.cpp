@@ -25,17 +25,10 @@ std::string rounded_duration(std::int64_t ns)
                        in_seconds ? "s" : "ms");
 }
 
-// `cells` has one more cell for each line.
-void append_column(std::vector<std::string>& lines, std::vector<std::string> const& cells,
-                   bool align_left = false)
+void append_column(TextRows& rows, std::vector<std::string> const& cells)
 {
-    std::size_t width = 0;
-    for (std::string const& cell : cells)
-        width = std::max(width, cell.size());
-    lines.resize(cells.size());
     for (std::size_t i = 0; i < cells.size(); ++i)
-        lines[i] += align_left ? fmt::format("  {:<{}}", cells[i], width)
-                               : fmt::format("  {:>{}}", cells[i], width);
+        rows[i].push_back(cells[i]);
 }
 
 std::vector<std::string> workload_lines(Report const& report)
@@ -44,29 +37,22 @@ std::vector<std::string> workload_lines(Report const& report)
     for (RunRecord const& run : report.runs)
         if (run.outcome != Outcome::broken)
             add_clients(workloads, run.result.clients);
-    std::vector<std::vector<std::string>> columns;
-    for (char const* title :
-         {"workload", "sent", "acked", "failed", "unknown", "consumed", "p99 latency", "max"})
-        columns.emplace_back(1, title);
+    TextRows rows{
+        {"workload", "sent", "acked", "failed", "unknown", "consumed", "p99 latency", "max"}};
     for (WorkloadSum const& workload : workloads) {
         if (!workload.producer && !workload.consumer)
             continue;
         ClientSum const& sum = workload.of;
-        std::size_t next = 0;
-        columns[next++].push_back(workload.name);
+        std::vector<std::string>& row = rows.emplace_back(1, workload.name);
         for (std::uint64_t const count : {sum.sent, sum.acknowledged, sum.failed, sum.unknown})
-            columns[next++].push_back(workload.producer ? std::to_string(count) : "-");
-        columns[next++].push_back(workload.consumer ? std::to_string(sum.consumed) +
-                                                          (workload.external ? " fetched" : "")
-                                                    : "-");
+            row.push_back(workload.producer ? std::to_string(count) : "-");
+        row.push_back(workload.consumer
+                          ? std::to_string(sum.consumed) + (workload.external ? " fetched" : "")
+                          : "-");
         for (std::int64_t const us : {sum.p99_us, sum.max_us})
-            columns[next++].push_back(sum.acknowledged != 0 ? rounded_duration(us * 1000) : "-");
+            row.push_back(sum.acknowledged != 0 ? rounded_duration(us * 1000) : "-");
     }
-    std::vector<std::string> lines;
-    if (columns.front().size() > 1)
-        for (std::vector<std::string> const& column : columns)
-            append_column(lines, column, lines.empty());
-    return lines;
+    return rows.size() > 1 ? aligned_lines(rows, "lr") : std::vector<std::string>{};
 }
 
 // Details of a single run: its consumer groups, and the throughput of a performance scenario.
@@ -91,7 +77,7 @@ ScreenSection workloads_section(Report const& report)
 {
     ScreenSection section{"row"};
     for (std::string const& line : workload_lines(report))
-        section.entries.push_back({line + "\n", section.entries.size() < 2});
+        section.entries.push_back({line, section.entries.size() < 2});
     if (report.runs.size() == 1)
         add_run_rows(section, report.runs.front().result, *report.sweep->variants.front().scenario);
     std::uint64_t faults = 0;
@@ -131,7 +117,7 @@ std::vector<std::string> metric_column(Table const& table, std::string_view key)
 }
 
 // As many metrics as fit, beginning with those that distinguish the variants.
-void append_metrics(std::vector<std::string>& lines, Table const& table)
+void append_metrics(TextRows& rows, Table const& table)
 {
     for (bool const differing : {true, false})
         for (char const* key :
@@ -146,36 +132,34 @@ void append_metrics(std::vector<std::string>& lines, Table const& table)
             }
             if (!has_value || differs != differing)
                 continue;
-            std::vector<std::string> wider = lines;
+            TextRows wider = rows;
             append_column(wider, cells);
-            if (wider.front().size() <= page_width)
-                lines = wider;
+            if (aligned_lines(wider, "llr").front().size() <= page_width + 1)
+                rows = wider;
         }
 }
 
 ScreenSection variants_section(Report const& report)
 {
     Table const table = variants_table(report);
-    std::vector<std::string> names{"variant"};
-    std::vector<std::string> results{"result"};
+    TextRows rows;
+    rows.push_back({"variant", "result"});
     ScreenSection section{"variant", {{"", true}}};
     RunRecord const* const culprit = report.culprit();
     for (TableRow const& row : table.rows) {
         std::size_t const index = report.runs[*row.run].variant;
         Variant const& variant = report.sweep->variants[index];
-        names.push_back(short_variant_name(variant));
-        results.push_back(variant.seeds == 1
-                              ? word(report.runs[*row.run], {})
-                              : outcome_counts(report.of_variant(index), variant.seeds, {}));
+        rows.push_back({short_variant_name(variant),
+                        variant.seeds == 1
+                            ? word(report.runs[*row.run], {})
+                            : outcome_counts(report.of_variant(index), variant.seeds, {})});
         section.entries.push_back({"", index == (culprit != nullptr ? culprit->variant : 0)});
     }
-    std::vector<std::string> lines;
-    append_column(lines, names, true);
-    append_column(lines, results, true);
-    append_column(lines, metric_column(table, "lost"));
-    append_metrics(lines, table);
+    append_column(rows, metric_column(table, "lost"));
+    append_metrics(rows, table);
+    std::vector<std::string> const lines = aligned_lines(rows, "llr");
     for (std::size_t i = 0; i < lines.size(); ++i)
-        section.entries[i].text = lines[i] + "\n";
+        section.entries[i].text = lines[i];
     return table.rows.empty() ? ScreenSection{} : section;
 }
 
