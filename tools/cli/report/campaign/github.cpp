@@ -10,8 +10,8 @@
 
 #include <fmt/format.h>
 
-#include "tools/cli/report/campaign/cause_summary.h"
 #include "tools/cli/report/campaign/formats.h"
+#include "tools/cli/runner/results/cause_summary.h"
 
 namespace odradek::cli {
 

@@ -1,6 +1,5 @@
 sources += files(
   'cases.cpp',
-  'cause_summary.cpp',
   'command.cpp',
   'data.cpp',
   'github.cpp',

@@ -1,5 +1,6 @@
 sources += files(
   'cause_counts.cpp',
+  'cause_summary.cpp',
   'complaint.cpp',
   'described_group.cpp',
   'failure_kinds.cpp',

@@ -1,4 +1,4 @@
-#include "tools/cli/report/campaign/cause_summary.h"
+#include "tools/cli/runner/results/cause_summary.h"
 
 #include <algorithm>
 #include <map>
