@@ -37,7 +37,7 @@ inline constexpr std::array<RecordState, 8> record_states{{
     {"removedByOperator", "removed by an operator", &RecordAccount::removed_by_operator},
     {"aborted", "aborted", &RecordAccount::aborted},
     {"failed", "failed", &RecordAccount::failed},
-    {"unknown", "unknown", &RecordAccount::unknown},
+    {"unknown", "unconfirmed", &RecordAccount::unknown},
     {"lost", "lost", &RecordAccount::lost},
 }};
 

@@ -24,13 +24,12 @@
 #include "tools/cli/runner/loading/named_run.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/results/result_json.h"
-#include "tools/cli/runner/results/result_text.h"
 #include "tools/cli/runner/results/story_choice.h"
 #include "tools/cli/runner/results/summary.h"
-#include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/arguments.h"
 #include "tools/cli/runner/runs/campaign_runner.h"
+#include "tools/cli/runner/runs/cause_search.h"
 #include "tools/cli/runner/runs/determinism.h"
 #include "tools/cli/runner/runs/entry_points.h"
 
@@ -222,8 +221,7 @@ RunRecord run_seed(std::size_t run, Sweep const& sweep, RunArguments const& argu
         };
     RunRecord record = run_one(request, watch);
     record.variant = number;
-    if (options.json || arguments.verbose || folder)
-        name_causes(record, {request.scenario, request.seed, request.until});
+    name_causes(record, {request.scenario, request.seed, request.until});
     if (options.run_twice && is_in_share(run, *options.run_twice))
         run_twice(record, request, watch.interrupted);
     if (options.check_reckoning)
@@ -272,7 +270,6 @@ ExitCode run_and_print(Sweep const& sweep, RunArguments const& arguments, RunOpt
         });
     report.interrupted = interrupted_flag();
     judge(report);
-    name_printed_causes(report, options.until);
     print_run_result(report, arguments, arguments.story);
     if (!arguments.quiet)
         fmt::print(stderr, "{} {}\n", counted(report.runs.size(), "run"), runner.timing_text());

@@ -14,7 +14,6 @@
 #include "tools/cli/report/campaign/junit.h"
 #include "tools/cli/report/campaign/search_output.h"
 #include "tools/cli/report/campaign/test_text.h"
-#include "tools/cli/runner/results/cause_summary.h"
 #include "tools/cli/runner/results/failure_kinds.h"
 #include "tools/cli/runner/results/notice_text.h"
 #include "tools/cli/runner/results/violation_causes.h"

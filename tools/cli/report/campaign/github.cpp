@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include "tools/cli/report/campaign/formats.h"
-#include "tools/cli/runner/results/cause_summary.h"
+#include "tools/cli/report/campaign/test_text.h"
 
 namespace odradek::cli {
 

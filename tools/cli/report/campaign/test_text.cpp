@@ -12,6 +12,7 @@
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/campaign/test_details.h"
 #include "tools/cli/runner/results/notice_text.h"
+#include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/results/words.h"
 
 namespace odradek::cli {
@@ -280,6 +281,14 @@ std::string test_coverage(CampaignResult const& result, bool verbose)
                         first.test->real_time ? " (in real time, only `replay` repeats it)" : "");
     }
     return text;
+}
+
+std::string failed_run_headline(RunRecord const& run)
+{
+    if (!run.test && !run.divergence.empty())
+        return "not deterministic";
+    std::string const causes = failing_causes_text(run);
+    return (run.test ? test_headline(run) : remark(run)) + (causes.empty() ? "" : "; " + causes);
 }
 
 }  // namespace odradek::cli

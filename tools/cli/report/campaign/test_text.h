@@ -21,4 +21,7 @@ std::string test_failures(CampaignResult const& result, bool verbose, Paint cons
 // The application checks that were made, the notices, and the digest of a single run.
 std::string test_coverage(CampaignResult const& result, bool verbose);
 
+// One line with the failures of a run and their causes.
+std::string failed_run_headline(RunRecord const& run);
+
 }  // namespace odradek::cli

@@ -12,6 +12,9 @@
 #include "tools/cli/runner/results/cause_summary.h"
 #include "tools/cli/runner/results/notice_text.h"
 #include "tools/cli/runner/results/result_numbers.h"
+#include "tools/cli/runner/results/result_text.h"
+#include "tools/cli/runner/results/summary.h"
+#include "tools/cli/runner/results/summary_table.h"
 #include "tools/cli/runner/results/variants_table.h"
 #include "tools/cli/runner/results/words.h"
 
@@ -117,17 +120,33 @@ std::string all_failures_and_notices(CampaignResult const& result, Paint const& 
 {
     if (result.campaign->is_guided())
         return every_search_failure(result, paint) +
-               fit_on_screen({sweep_notice_section(result)}, 0);
+               fit_on_screen({sweep_notice_section(result.reports, result.campaign->is_guided())},
+                             0);
     return every_failure(result, paint) + notices(result, paint);
 }
 
 std::string failures_and_notices(CampaignResult const& result, std::size_t height,
                                  Paint const& paint)
 {
-    return fit_on_screen({result.campaign->is_guided() ? search_failure_section(result, paint)
-                                                       : sweep_failure_section(result, paint),
-                          sweep_notice_section(result)},
+    return fit_on_screen({result.campaign->is_guided()
+                              ? search_failure_section(result, paint)
+                              : sweep_failure_section(result.reports, paint),
+                          sweep_notice_section(result.reports, result.campaign->is_guided())},
                          height);
+}
+
+std::string inconclusive_lines(CampaignResult const& result)
+{
+    std::string text;
+    if (result.code == ExitCode::inconclusive && result.run_count() < result.planned_count())
+        text += fmt::format("  {} of {} did not {}, so the {} cannot pass\n",
+                            result.planned_count() - result.run_count(),
+                            result.campaign->count_text(result.planned_count()),
+                            result.campaign->is_guided() ? "finish" : "run",
+                            result.campaign->has_programs() ? "test" : "sweep");
+    if (result.code == ExitCode::inconclusive && has_few_inconclusive_runs(result, {1, 100}))
+        text += "  at most 1% of the runs are inconclusive; --max-inconclusive 1% accepts that\n";
+    return text;
 }
 
 std::string findings(CampaignResult const& result, Paint const& paint)
@@ -145,24 +164,17 @@ std::string findings(CampaignResult const& result, Paint const& paint)
                                         : sim::one_line(each.name),
                             each.counts ? "never reached in" : "not reached so far in",
                             result.campaign->count_text(each.runs));
-    if (result.code == ExitCode::inconclusive && result.run_count() < result.planned_count())
-        text += fmt::format("  {} of {} did not {}, so the {} cannot pass\n",
-                            result.planned_count() - result.run_count(),
-                            result.campaign->count_text(result.planned_count()),
-                            result.campaign->is_guided() ? "finish" : "run",
-                            result.campaign->has_programs() ? "test" : "sweep");
-    if (result.code == ExitCode::inconclusive && has_few_inconclusive_runs(result, {1, 100}))
-        text += "  at most 1% of the runs are inconclusive; --max-inconclusive 1% accepts that\n";
+    text += inconclusive_lines(result);
     return text.empty() ? text : text + "\n";
 }
 
-std::string numbers(CampaignResult const& result, MetricsDetail detail)
+std::string numbers(CampaignResult const& result)
 {
     Campaign const& campaign = *result.campaign;
     std::string text;
     for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
         std::string const about =
-            numbers_text(result.of_part(part), campaign.variant_of(campaign.parts()[part]), detail);
+            numbers_text(result.of_part(part), campaign.variant_of(campaign.parts()[part]), false);
         if (campaign.parts().size() > 1 && !about.empty())
             text += fmt::format("  {}\n", title_of(campaign.variant_of(campaign.parts()[part])));
         text += about;
@@ -179,46 +191,16 @@ std::string untested_names(CampaignResult const& result)
     return names.empty() ? names : fmt::format("  invariants that did not apply: {}\n\n", names);
 }
 
-struct Totals {
-    std::size_t violated{0};
-    std::int64_t virtual_ns{0};
-    std::uint64_t events{0};
-    std::size_t run_twice{0};
-};
-
-Totals totals_of(CampaignResult const& result)
-{
-    Totals totals;
-    for (Report const& report : result.reports)
-        for (RunRecord const& run : report.runs) {
-            totals.violated += run.outcome == Outcome::violated;
-            totals.virtual_ns += run.result.end.ns;
-            totals.events += run.result.events;
-            totals.run_twice += run.run_twice;
-        }
-    return totals;
-}
-
 std::string summary(CampaignResult const& result)
 {
-    Totals const totals = totals_of(result);
     std::size_t const planned = result.planned_count();
     std::string text = result.campaign->count_text(result.run_count());
     if (result.run_count() < planned)
         text += fmt::format(" of {}", planned);
-    text += fmt::format("  {} violated  ", totals.violated);
-    text += result.campaign->is_guided()
-                ? search_counts_text(result.records())
-                : fmt::format("{} s virtual, {} events", totals.virtual_ns / 1'000'000'000,
-                              totals.events);
     std::vector<TestedLaws::Law> const laws = result.laws.of_all();
-    auto const untested = std::count_if(laws.begin(), laws.end(),
-                                        [](TestedLaws::Law const& law) { return !law.tested; });
-    if (untested != 0)
-        text += fmt::format("  {} of {} invariants did not apply", untested, laws.size());
-    if (totals.run_twice != 0)
-        text += fmt::format("  {} checked for determinism", totals.run_twice);
-    return text;
+    auto const unused =
+        static_cast<std::size_t>(std::ranges::count(laws, false, &TestedLaws::Law::tested));
+    return text + "  " + totals_text(result.records(), unused, laws.size());
 }
 
 }  // namespace
@@ -256,6 +238,14 @@ Table campaign_table(CampaignResult const& result)
 std::string campaign_text(CampaignResult const& result, bool verbose, Paint const& paint)
 {
     bool const is_test = result.campaign->has_programs();
+    bool const is_plain = !verbose && !is_test && !result.campaign->is_guided();
+    std::string const footer = painted_verdict(result.code, paint) + "  " + summary(result) + "\n";
+    Report const& first = result.reports.front();
+    // `run` can make the same runs. Its summary of a single run needs more than a sweep stores.
+    if (is_plain && result.reports.size() == 1 && result.shard == Shard{} &&
+        result.planned_count() > 1)
+        return summary_body(first, suggested_command(first, false), paint) +
+               inconclusive_lines(result) + footer;
     Table const table = campaign_table(result);
     std::string text = header(result, paint);
     if (table.rows.size() > 1 && !verbose && !is_test)
@@ -263,9 +253,10 @@ std::string campaign_text(CampaignResult const& result, bool verbose, Paint cons
     else if (verbose || result.campaign->is_guided())
         text += table_text(table);
     std::string end = findings(result, paint);
-    if (!result.campaign->is_guided() &&
-        (verbose || (!is_test && result.campaign->parts().size() == 1)))
-        end += numbers(result, verbose ? MetricsDetail::normal : MetricsDetail::brief);
+    if (verbose && !result.campaign->is_guided())
+        end += numbers(result);
+    else if (is_plain && result.campaign->parts().size() == 1)
+        end += fit_on_screen({summary_table(first)}, sweep_screen_height / 4);
     if (is_test) {
         text = test_failures(result, verbose, paint) +
                (verbose || result.shard != Shard{} ? text : "") + rows(result, paint) +
@@ -278,12 +269,7 @@ std::string campaign_text(CampaignResult const& result, bool verbose, Paint cons
                     : failures_and_notices(
                           result, sweep_screen_height - std::min(used, sweep_screen_height), paint);
     }
-    text += end + (verbose ? untested_names(result) : "");
-    std::string const verdict = verdict_word(result.code);
-    text += result.code == ExitCode::held           ? paint.good(verdict)
-            : result.code == ExitCode::inconclusive ? paint.warning(verdict)
-                                                    : paint.bad(verdict);
-    return text + "  " + summary(result) + "\n";
+    return text + end + (verbose ? untested_names(result) : "") + footer;
 }
 
 std::string campaign_plan(CampaignResult const& nothing_done)

@@ -119,11 +119,4 @@ std::string strategy_options(std::uint64_t runs_per_search)
                                 : fmt::format("--strategy guided --runs {}", runs_per_search);
 }
 
-std::string title_of(Variant const& variant)
-{
-    std::string const name = sim::one_line(variant.scenario->name);
-    std::string const which = variant_text(variant);
-    return which.empty() ? name : name + ", " + which;
-}
-
 }  // namespace odradek::cli

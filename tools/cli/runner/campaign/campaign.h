@@ -102,7 +102,4 @@ private:
 // "--strategy guided --runs 500", or "--strategy random" for 0.
 std::string strategy_options(std::uint64_t runs_per_search);
 
-// "leader-crash", "variants, acks=1".
-std::string title_of(Variant const& variant);
-
 }  // namespace odradek::cli

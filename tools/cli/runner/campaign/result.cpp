@@ -177,4 +177,14 @@ CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool
     return result;
 }
 
+std::string cause_command(CampaignResult const& result, std::size_t part, CauseCount const& count)
+{
+    RunRecord const& first = first_run_of(count, result.of_part(part));
+    std::size_t const number = result.campaign->run_of(part, first.seed);
+    for (SearchFinding const& finding : search_details(first).findings)
+        if (!count.accepted && finding.cause_name() == count.name())
+            return finding_command(*result.campaign, number, &finding);
+    return result.campaign->command(number);
+}
+
 }  // namespace odradek::cli

@@ -59,4 +59,7 @@ bool has_few_inconclusive_runs(CampaignResult const& result, sim::Ratio share);
 CampaignResult sum_up(Campaign const& campaign, Shard shard, RunsDone done, bool interrupted,
                       sim::Ratio max_inconclusive = {0, 1});
 
+// The command that repeats the first run with that cause.
+std::string cause_command(CampaignResult const& result, std::size_t part, CauseCount const& count);
+
 }  // namespace odradek::cli

@@ -108,4 +108,10 @@ std::vector<CauseCount> read_cause_counts(nlohmann::ordered_json const& json)
     return counts;
 }
 
+RunRecord const& first_run_of(CauseCount const& count, std::vector<RunRecord const*> const& runs)
+{
+    auto const first = std::ranges::find(runs, count.first_seed, &RunRecord::seed);
+    return first != runs.end() ? **first : *runs.front();
+}
+
 }  // namespace odradek::cli

@@ -26,6 +26,7 @@ struct CauseCount {
 // counts as all of its runs. Violations that the scenario expects by name are left out.
 std::vector<CauseCount> count_causes(std::vector<RunRecord const*> const& runs);
 void add_cause_counts(std::vector<CauseCount>& totals, std::vector<CauseCount> const& more);
+RunRecord const& first_run_of(CauseCount const& count, std::vector<RunRecord const*> const& runs);
 
 // "accepted in 3 runs: known Kafka bug ...", for each accepted cause.
 std::vector<std::string> accepted_cause_lines(std::vector<RunRecord const*> const& runs);

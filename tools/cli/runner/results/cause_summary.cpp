@@ -7,7 +7,6 @@
 
 #include "sim/trace/one_line.h"
 #include "tools/cli/output/counted.h"
-#include "tools/cli/report/campaign/test_text.h"
 #include "tools/cli/runner/results/complaint.h"
 #include "tools/cli/runner/results/headline.h"
 #include "tools/cli/runner/results/violation_causes.h"
@@ -16,12 +15,6 @@
 namespace odradek::cli {
 
 namespace {
-
-RunRecord const& first_run_of(CauseCount const& count, std::vector<RunRecord const*> const& runs)
-{
-    auto const first = std::ranges::find(runs, count.first_seed, &RunRecord::seed);
-    return first != runs.end() ? **first : *runs.front();
-}
 
 std::string brief_cause_lines(kafka::explain::Attribution const* found, std::string const& name,
                               bool in_detail)
@@ -55,25 +48,28 @@ std::string general_notice_text(kafka::Notice const& notice)
 
 struct NoticeCount {
     kafka::Notice first;
-    std::size_t run{0};  // In the campaign.
+    std::string first_run;
     RunRecord const* last{nullptr};
     std::uint64_t runs{0};
 };
 
 // By whether the run stays conclusive, and by name.
-std::map<std::pair<bool, std::string>, NoticeCount> count_notices(CampaignResult const& result)
+std::map<std::pair<bool, std::string>, NoticeCount> count_notices(std::span<Report const> reports)
 {
     std::map<std::pair<bool, std::string>, NoticeCount> counts;
-    for (std::size_t part = 0; part < result.campaign->parts().size(); ++part)
-        for (RunRecord const* run : result.of_part(part)) {
-            std::vector<kafka::Notice> notices = run->result.notices;
-            if (!run->result.inconclusive_because.empty())
-                notices.push_back({"stopped early", "", run->result.inconclusive_because, true});
+    bool const has_one_variant = reports.size() == 1 && reports.front().sweep->variants.size() == 1;
+    for (Report const& report : reports)
+        for (RunRecord const& run : report.runs) {
+            std::string const variant =
+                has_one_variant ? "" : title_of(report.sweep->variants[run.variant]) + ", ";
+            std::vector<kafka::Notice> notices = run.result.notices;
+            if (!run.result.inconclusive_because.empty())
+                notices.push_back({"stopped early", "", run.result.inconclusive_because, true});
             for (kafka::Notice const& notice : notices) {
                 NoticeCount& count = counts[{!notice.untried || notice.expected, notice.name}];
                 if (count.runs == 0)
-                    count = {notice, result.campaign->run_of(part, run->seed)};
-                count.runs += std::exchange(count.last, run) != run ? 1 : 0;
+                    count = {notice, fmt::format("{}seed {}", variant, run.seed)};
+                count.runs += std::exchange(count.last, &run) != &run ? 1 : 0;
             }
         }
     return counts;
@@ -110,70 +106,70 @@ void add_failure_entry(ScreenSection& section, RunRecord const& only, std::strin
                                cause.empty() && !kinds.empty() ? kinds.front().name : cause});
 }
 
-ScreenSection sweep_failure_section(CampaignResult const& result, Paint const& paint)
+ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint)
 {
-    Campaign const& campaign = *result.campaign;
     ScreenSection section{"failure"};
-    for (std::size_t part = 0; part < campaign.parts().size(); ++part) {
-        std::vector<RunRecord const*> const runs = result.of_part(part);
-        for (CauseCount const& count : count_causes(runs)) {
-            std::vector<FailureKind> const kinds = failures_by_harm(first_run_of(count, runs));
-            auto const kind = std::ranges::find_if(kinds, [&](FailureKind const& each) {
-                return count.cause ? each.cause == count.name()
-                                   : each.cause->empty() && each.name == count.name();
-            });
-            if (count.accepted || kind == kinds.end())
-                continue;
-            std::size_t const number = campaign.run_of(part, count.first_seed);
-            add_failure_entry(section, only_of(*kind), *kind->cause, campaign.title(number),
-                              fmt::format("    in {} of {}; repeat: {}\n", count.runs,
-                                          counted(runs.size(), "run"), campaign.command(number)),
-                              paint);
+    for (Report const& report : reports)
+        for (std::size_t variant = 0; variant < report.sweep->variants.size(); ++variant) {
+            Sweep const& sweep = *report.sweep;
+            std::vector<RunRecord const*> const runs = report.of_variant(variant);
+            for (CauseCount const& count : count_causes(runs)) {
+                std::vector<FailureKind> const kinds = failures_by_harm(first_run_of(count, runs));
+                auto const kind = std::ranges::find_if(kinds, [&](FailureKind const& each) {
+                    return count.cause ? each.cause == count.name()
+                                       : each.cause->empty() && each.name == count.name();
+                });
+                if (count.accepted || kind == kinds.end())
+                    continue;
+                std::size_t const number = sweep.run_of(variant, count.first_seed);
+                add_failure_entry(
+                    section, only_of(*kind), *kind->cause,
+                    fmt::format("{}, seed {}", title_of(sweep.variants[variant]), count.first_seed),
+                    fmt::format("    in {} of {}; repeat: {}\n", count.runs,
+                                counted(runs.size(), "run"), sweep.command(number)),
+                    paint);
+            }
         }
-    }
     return section;
 }
 
-ScreenSection sweep_notice_section(CampaignResult const& result)
+ScreenSection sweep_notice_section(std::span<Report const> reports, bool of_searches)
 {
     constexpr std::size_t max_length = 100;
-    Campaign const& campaign = *result.campaign;
-    bool const shows_all = campaign.parts().size() == 1 && !campaign.is_guided();
+    bool const shows_all = reports.size() == 1 && !of_searches;
+    std::size_t runs = 0;
+    for (Report const& report : reports)
+        runs += report.runs.size();
+    std::string const total = of_searches ? fmt::format("{} search{}", runs, runs == 1 ? "" : "es")
+                                          : counted(runs, "run");
     ScreenSection section{"notice"};
-    for (auto const& [key, count] : count_notices(result)) {
+    for (auto const& [key, count] : count_notices(reports)) {
         auto const& [conclusive, name] = key;
         bool const essential = !conclusive || name == "protocol-differs" || name == "model-differs";
         if (!essential && !shows_all)
             continue;
-        std::string line = sim::one_line(fmt::format(
-            "  {}{} in {} of {} ({}): {}", conclusive ? "" : "inconclusive: ", name, count.runs,
-            campaign.count_text(result.records().size()),
-            campaign.parts().size() == 1 ? fmt::format("seed {}", campaign.seed_of(count.run))
-                                         : campaign.title(count.run),
-            essential ? count.first.what : general_notice_text(count.first)));
+        std::string line = sim::one_line(
+            fmt::format("  {}{} in {} of {} ({}): {}", conclusive ? "" : "inconclusive: ", name,
+                        count.runs, total, count.first_run,
+                        essential ? count.first.what : general_notice_text(count.first)));
         if (!essential && line.size() > max_length)
             line = line.substr(0, line.rfind(' ', max_length - 4)) + " ...";
-        section.entries.push_back({line + "\n", essential, name});
+        section.entries.push_back({line + "\n", essential || is_essential_notice(name), name});
     }
     return section;
 }
 
-std::string cause_command(CampaignResult const& result, std::size_t part, CauseCount const& count)
+bool is_essential_notice(std::string_view name)
 {
-    RunRecord const& first = first_run_of(count, result.of_part(part));
-    std::size_t const number = result.campaign->run_of(part, first.seed);
-    for (SearchFinding const& finding : search_details(first).findings)
-        if (!count.accepted && finding.cause_name() == count.name())
-            return finding_command(*result.campaign, number, &finding);
-    return result.campaign->command(number);
-}
-
-std::string failed_run_headline(RunRecord const& run)
-{
-    if (!run.test && !run.divergence.empty())
-        return "not deterministic";
-    std::string const causes = failing_causes_text(run);
-    return (run.test ? test_headline(run) : remark(run)) + (causes.empty() ? "" : "; " + causes);
+    static constexpr std::string_view essential[] = {
+        "protocol-differs", "model-differs", "client-errors", "step-unfinished", "server-halted",
+        "server-shutdown-failed", "reconciliation-failed", "lost-work", "nothing-uploaded",
+        "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached",
+        // For external clients:
+        "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
+        "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
+        "share-groups-not-checked", "keys-not-copied"};
+    return std::count(std::begin(essential), std::end(essential), name) != 0;
 }
 
 }  // namespace odradek::cli

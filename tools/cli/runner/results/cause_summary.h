@@ -1,14 +1,15 @@
-// The failures and notices in a sweep's summary: one entry for each cause and kind of notice.
+// The failures and notices in a summary of many seeds: one entry per cause and kind of notice.
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string>
 
 #include "tools/cli/output/screen.h"
 #include "tools/cli/output/terminal.h"
-#include "tools/cli/runner/campaign/result.h"
 #include "tools/cli/runner/results/cause_counts.h"
 #include "tools/cli/runner/results/failure_kinds.h"
+#include "tools/cli/runner/runs/all_runs.h"
 
 namespace odradek::cli {
 
@@ -20,12 +21,10 @@ std::vector<FailureKind> failures_by_harm(RunRecord const& run);
 void add_failure_entry(ScreenSection& section, RunRecord const& only, std::string const& cause,
                        std::string const& title, std::string const& footer, Paint const& paint);
 
-ScreenSection sweep_failure_section(CampaignResult const& result, Paint const& paint);
-ScreenSection sweep_notice_section(CampaignResult const& result);
+ScreenSection sweep_failure_section(std::span<Report const> reports, Paint const& paint);
+ScreenSection sweep_notice_section(std::span<Report const> reports, bool of_searches = false);
 
-// The command that repeats the first run with that cause.
-std::string cause_command(CampaignResult const& result, std::size_t part, CauseCount const& count);
-// One line with the failures of a run and their causes.
-std::string failed_run_headline(RunRecord const& run);
+// A summary prints such a notice even if the screen is full.
+bool is_essential_notice(std::string_view name);
 
 }  // namespace odradek::cli

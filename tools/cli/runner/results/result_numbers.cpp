@@ -89,17 +89,6 @@ std::string perf_text(std::vector<RunRecord const*> const& runs)
     return text;
 }
 
-std::string brief_clients_text(std::vector<RunRecord const*> const& runs)
-{
-    ClientSum sum;
-    for (RunRecord const* run : runs)
-        for (ClientResult const& client : run->result.clients)
-            sum.add(client);
-    return sum.acknowledged == 0 ? ""
-                                 : fmt::format("    highest produce latency: p99 {}, max {}\n",
-                                               latency(sum.p99_us), latency(sum.max_us));
-}
-
 // What was to be seen sometimes, and in how many runs it was.
 std::string sometimes_text(std::vector<RunRecord const*> const& runs)
 {
@@ -202,9 +191,8 @@ std::string outcome_digest_text(std::vector<RunRecord const*> const& runs)
 }
 
 std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const& variant,
-                         MetricsDetail detail)
+                         bool verbose)
 {
-    bool const verbose = detail == MetricsDetail::verbose;
     std::vector<RunRecord const*> runs;
     for (RunRecord const* run : all)
         if (run->outcome != Outcome::broken)
@@ -240,9 +228,6 @@ std::string numbers_text(std::vector<RunRecord const*> const& all, Variant const
         text += fmt::format("; {} random faults skipped to stay within the chaos budget",
                             sum(&RunResult::faults_skipped));
     text += "\n";
-    if (detail == MetricsDetail::brief)
-        return text + records_line(runs) + brief_clients_text(runs) + sometimes_text(runs) +
-               vacuous_text(runs, false) + digest_text(runs) + "\n";
     return text + records_line(runs) + clients_text(runs) + perf_text(runs) +
            groups_text(runs, verbose) + sometimes_text(runs) + vacuous_text(runs, verbose) +
            digest_text(runs) + outcome_digest_text(runs) + "\n";

@@ -8,9 +8,6 @@
 
 namespace odradek::cli {
 
-// `brief` has no lines for single workloads or groups.
-enum class MetricsDetail : std::uint8_t { brief, normal, verbose };
-
 // Laws whose premise never came up in any of the runs: they hold, and it means nothing.
 std::vector<std::string> untested_laws(std::vector<RunRecord const*> const& runs);
 
@@ -21,6 +18,6 @@ std::vector<std::string> untested_states(std::vector<RunRecord const*> const& ru
 std::string outcome_digest_text(std::vector<RunRecord const*> const& runs);
 
 std::string numbers_text(std::vector<RunRecord const*> const& runs, Variant const& variant,
-                         MetricsDetail detail);
+                         bool verbose);
 
 }  // namespace odradek::cli

@@ -16,9 +16,9 @@
 #include "tools/cli/runner/results/modes_table.h"
 #include "tools/cli/runner/results/notice_text.h"
 #include "tools/cli/runner/results/result_numbers.h"
+#include "tools/cli/runner/results/search_details.h"
 #include "tools/cli/runner/results/section_output.h"
 #include "tools/cli/runner/results/variants_table.h"
-#include "tools/cli/runner/results/violation_causes.h"
 #include "tools/cli/runner/results/words.h"
 
 namespace odradek::cli {
@@ -62,6 +62,7 @@ std::string every_seed(Report const& report, Paint const& paint)
 std::string explanations(Report const& report, bool verbose, Paint const& paint)
 {
     std::string text;
+    constexpr std::size_t failures_in_full = 5;
     std::size_t told = 0;
     std::size_t untold = 0;
     std::vector<bool> told_expected(report.sweep->variants.size(), false);
@@ -109,9 +110,9 @@ std::string result_header(Report const& report, Paint const& paint)
                                 zookeeper ? zookeeper->count : scenario.cluster.controllers.count),
                             zookeeper ? "ZooKeeper server" : "KRaft controller"),
                     seeds_text(sweep.variants.front()));
-    if (sweep.variants_in_file > 1)
+    if (sweep.variants_in_file > 1 || sweep.variants.size() > 1)
         text +=
-            sweep.variants.size() == sweep.variants_in_file
+            sweep.variants.size() >= sweep.variants_in_file
                 ? fmt::format("  {} variants", sweep.variants.size())
                 : fmt::format("  {} of {} variants", sweep.variants.size(), sweep.variants_in_file);
     sim::Duration duration = scenario.run.duration;
@@ -122,46 +123,45 @@ std::string result_header(Report const& report, Paint const& paint)
     return text + "\n";
 }
 
-std::string result_footer(Report const& report, Paint const& paint)
+std::string painted_verdict(ExitCode code, Paint const& paint)
 {
-    std::string const verdict = verdict_word(report.code);
-    std::string text = report.code == ExitCode::held           ? paint.good(verdict)
-                       : report.code == ExitCode::inconclusive ? paint.warning(verdict)
-                                                               : paint.bad(verdict);
+    std::string const verdict = verdict_word(code);
+    return code == ExitCode::held           ? paint.good(verdict)
+           : code == ExitCode::inconclusive ? paint.warning(verdict)
+                                            : paint.bad(verdict);
+}
+
+std::string totals_text(std::vector<RunRecord const*> const& runs, std::size_t unused_invariants,
+                        std::size_t invariants)
+{
     std::uint64_t events = 0;
     std::int64_t virtual_ns = 0;
-    for (RunRecord const& run : report.runs) {
-        events += run.result.events;
-        virtual_ns += run.result.end.ns;
+    for (RunRecord const* run : runs) {
+        events += run->result.events;
+        virtual_ns += run->result.end.ns;
     }
-    text += fmt::format("  {}", counted(report.runs.size(), "run"));
-    std::size_t const done = report.sweep->run_count();
-    if (report.runs.size() < done)
-        text +=
-            fmt::format(" of {} (next seed: {})", done, report.sweep->seed_of(report.runs.size()));
-    text += fmt::format("  {} violated", report.count(Outcome::violated));
-    text += fmt::format("  {} s virtual, {} events", virtual_ns / 1'000'000'000, events);
-    // A law that had nothing to judge holds, and says nothing.
+    std::string text = fmt::format(
+        "{} violated  ", std::ranges::count(runs, Outcome::violated, &RunRecord::outcome));
+    text += combined_counts(runs).runs != 0
+                ? search_counts_text(runs)
+                : fmt::format("{} s virtual, {} events", virtual_ns / 1'000'000'000, events);
+    if (unused_invariants != 0)
+        text += fmt::format("  {} of {} invariants did not apply", unused_invariants, invariants);
+    if (auto const twice = std::ranges::count(runs, true, &RunRecord::run_twice); twice != 0)
+        text += fmt::format("  {} checked for determinism", twice);
+    return text;
+}
+
+std::string result_footer(Report const& report, Paint const& paint)
+{
     std::vector<RunRecord const*> runs;
     for (RunRecord const& run : report.runs)
         runs.push_back(&run);
-    std::size_t const untested = untested_laws(runs).size();
-    if (untested != 0)
-        text += fmt::format("  {} of {} invariants did not apply", untested,
-                            report.runs.front().result.properties.size());
-    auto const twice = std::count_if(report.runs.begin(), report.runs.end(),
-                                     [](RunRecord const& run) { return run.run_twice; });
-    if (twice != 0)
-        text += fmt::format("  {} checked for determinism", twice);
-    return text + "\n";
-}
-
-void name_printed_causes(Report& report, std::optional<sim::Instant> until)
-{
-    std::size_t failures = 0;
-    for (RunRecord& run : report.runs)
-        if (has_failed(run) ? failures++ < failures_in_full : &run == report.culprit())
-            name_causes(run, {report.sweep->variants[run.variant].scenario, run.seed, until});
+    std::string text = painted_verdict(report.code, paint) + "  " + counted(runs.size(), "run");
+    if (std::size_t const planned = report.sweep->run_count(); runs.size() < planned)
+        text += fmt::format(" of {} (next seed: {})", planned, report.sweep->seed_of(runs.size()));
+    std::size_t const invariants = runs.empty() ? 0 : runs.front()->result.properties.size();
+    return text + "  " + totals_text(runs, untested_laws(runs).size(), invariants) + "\n";
 }
 
 std::string report_text(Report const& report, bool verbose, Paint const& paint)
@@ -194,8 +194,7 @@ std::string report_text(Report const& report, bool verbose, Paint const& paint)
                         finding.violates ? paint.bad(finding.name) : paint.warning(finding.name),
                         finding.detail);
     for (std::size_t v = 0; v < report.sweep->variants.size(); ++v)
-        text += numbers_text(report.of_variant(v), report.sweep->variants[v],
-                             verbose ? MetricsDetail::verbose : MetricsDetail::normal);
+        text += numbers_text(report.of_variant(v), report.sweep->variants[v], verbose);
     if (report.runs.size() == 1)
         text += sections_text(report.runs.front().result.sections);
     return text + groups_table(report) + modes_table(report) + machines_table(report) +

@@ -9,17 +9,16 @@
 
 namespace odradek::cli {
 
-// Without -v, causes are searched for in this many failed runs.
-inline constexpr std::size_t failures_in_full = 5;
-
 // The first line (scenario, cluster and seeds) and the last line (PASS or FAIL, with totals).
 std::string result_header(Report const& report, Paint const& paint);
 std::string result_footer(Report const& report, Paint const& paint);
 
+// The parts of the last line: "PASS", and "0 violated  360 s virtual, ...".
+std::string painted_verdict(ExitCode code, Paint const& paint);
+std::string totals_text(std::vector<RunRecord const*> const& runs, std::size_t unused_invariants,
+                        std::size_t invariants);
+
 // `verbose`: every seed, and every line of Kafka's performance summary.
 std::string report_text(Report const& report, bool verbose, Paint const& paint);
-
-// Finds the causes for the failed runs that report_text() prints in full without `verbose`.
-void name_printed_causes(Report& report, std::optional<sim::Instant> until);
 
 }  // namespace odradek::cli

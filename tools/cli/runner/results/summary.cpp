@@ -1,6 +1,7 @@
 #include "tools/cli/runner/results/summary.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
@@ -9,6 +10,7 @@
 #include "tools/cli/output/screen.h"
 #include "tools/cli/output/values.h"
 #include "tools/cli/runner/results/cause_counts.h"
+#include "tools/cli/runner/results/cause_summary.h"
 #include "tools/cli/runner/results/complaint.h"
 #include "tools/cli/runner/results/failure_kinds.h"
 #include "tools/cli/runner/results/headline.h"
@@ -26,6 +28,12 @@ namespace odradek::cli {
 namespace {
 
 using SummaryRuns = std::vector<RunRecord const*>;
+
+// Failures and notices are then counted by kind, instead of described run by run.
+bool has_many_seeds(Report const& report)
+{
+    return report.sweep->run_count() > report.sweep->variants.size();
+}
 
 // The run to describe in detail; null if no run has a failure or an expected violation.
 RunRecord const* featured_run(Report const& report)
@@ -146,24 +154,10 @@ std::string verdict_lines(Report const& report, SummaryRuns const& runs, Paint c
     if (!headline.empty())
         text += screen_lines(2, headline);
     for (RunRecord const* run : runs)
-        if (!run->result.inconclusive_because.empty())
+        if (!run->result.inconclusive_because.empty() && !has_many_seeds(report))
             return text + screen_lines(2, run_prefix(report, run->variant, run->seed) +
                                               run->result.inconclusive_because);
     return text;
-}
-
-bool is_essential_notice(NoticeKind const& kind)
-{
-    static constexpr std::string_view essential[] = {
-        "protocol-differs", "model-differs", "client-errors", "step-unfinished", "server-halted",
-        "server-shutdown-failed", "reconciliation-failed", "lost-work", "nothing-uploaded",
-        "tiering-unfinished", "remote-reads-timed-out", "delivery-limit-reached",
-        // For external clients:
-        "not-checked", "transactions-not-checked", "retry-not-checked", "sequence-reused",
-        "probable-duplicates", "acks-0-dropped", "batch-replaced", "stale-committed-offset",
-        "share-groups-not-checked", "keys-not-copied"};
-    return kind.decides() ||
-           std::count(std::begin(essential), std::end(essential), kind.first.name) != 0;
 }
 
 // The first essential notice of each kind is always printed. Omitted kinds are listed by name.
@@ -178,12 +172,11 @@ void show_notices(ScreenSection& section, Report const& report)
             std::string text = run_prefix(report, v, kind.seed) + notice.what;
             if (notice.expected)
                 text += " (expected)";
-            if (runs.size() > 1)
-                text += fmt::format(" (in {} of {} runs)", kind.runs, runs.size());
             bool const first = seen.insert(notice.name + (kind.decides() ? "!" : "")).second;
             (first ? section.entries : repeated)
-                .push_back(
-                    {screen_lines(2, text, 4), first && is_essential_notice(kind), notice.name});
+                .push_back({screen_lines(2, text, 4),
+                            first && (kind.decides() || is_essential_notice(notice.name)),
+                            notice.name});
         }
     }
     section.entries.insert(section.entries.end(), repeated.begin(), repeated.end());
@@ -194,12 +187,16 @@ ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Pai
     ScreenSection section{"notice", {{verdict_lines(report, runs, paint), true}}};
     for (std::string const& line : accepted_cause_lines(runs))
         section.entries.push_back({screen_lines(2, line), true});
-    show_notices(section, report);
+    if (has_many_seeds(report))
+        std::ranges::copy(sweep_notice_section({&report, 1}).entries,
+                          std::back_inserter(section.entries));
+    else
+        show_notices(section, report);
     auto const add_names = [&](char const* title, std::vector<std::string> const& names) {
         if (!names.empty())
             section.entries.push_back({screen_lines(2, title + first_few(names)), true});
     };
-    if (runs.size() == 1)  // With more runs, this is a finding.
+    if (report.sweep->run_count() == 1)  // With more runs, this is a finding.
         add_names("not reached: ", unreached(report.runs));
     if (runs.empty())
         return section;
@@ -259,11 +256,10 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
         if (auto const* const found = find_cause(featured, *index))
             causes.insert(found->cause.name);
     }
-    std::size_t failures = 0;
     std::size_t total = 0;
     for (RunRecord const& run : report.runs) {
         total += run.result.violations.size();
-        if (!has_failed(run) || failures++ >= failures_in_full)
+        if (!has_failed(run))
             continue;
         for (std::size_t i = 0; i < run.result.violations.size(); ++i)
             if (auto const* const found = find_cause(run, i);
@@ -281,13 +277,15 @@ void show_violations(ScreenSection& section, Report const& report, RunRecord con
 
 ScreenSection cause_section(Report const& report, Paint const& paint)
 {
-    ScreenSection section{"failure"};
+    ScreenSection section = has_many_seeds(report) ? sweep_failure_section({&report, 1}, paint)
+                                                   : ScreenSection{"failure"};
     bool first = true;
     auto const add_unmet = [&](std::string const& text) {
         section.entries.push_back({screen_lines(2, text), first});
         first = false;
     };
-    if (RunRecord const* const run = featured_run(report)) {
+    if (RunRecord const* const run = featured_run(report);
+        run != nullptr && section.entries.empty()) {
         show_violations(section, report, *run);
         std::string const prefix = run_prefix(report, run->variant, run->seed);
         for (kafka::ExpectationResult const& each : run->result.expectations)
@@ -331,9 +329,9 @@ std::string suggested_command(Report const& report, bool traced)
     return command;
 }
 
-std::string run_summary(Report const& report, std::string const& next, Paint const& paint)
+std::string summary_body(Report const& report, std::string const& next, Paint const& paint)
 {
-    constexpr std::size_t body_height = 24;  // With the lines around it, 30.
+    std::size_t const body_height = has_many_seeds(report) ? 30 : 24;  // Six lines surround it.
     SummaryRuns runs;
     for (RunRecord const& run : report.runs)
         runs.push_back(&run);
@@ -343,7 +341,12 @@ std::string run_summary(Report const& report, std::string const& next, Paint con
                          body_height) +
            (runs.size() == 1 ? section_summaries(runs.front()->result.sections) : "") +
            "  Add -v for the full result.\n" + (next.empty() ? "" : "  next: " + next + "\n") +
-           "\n" + result_footer(report, paint);
+           "\n";
+}
+
+std::string run_summary(Report const& report, std::string const& next, Paint const& paint)
+{
+    return summary_body(report, next, paint) + result_footer(report, paint);
 }
 
 void print_run_result(Report const& report, OutputArguments const& arguments, bool traced)

@@ -1,5 +1,5 @@
-// The default output of `run`, on one screen: verdict, cause, a small table and the next command.
-// result_text.h has the full result.
+// The default output of `run` and of a sweep of one file, on one screen: verdict, cause, a small
+// table and the next command. result_text.h has the full result.
 #pragma once
 
 #include <string>
@@ -12,6 +12,8 @@ namespace odradek::cli {
 
 // `next` is the suggested command, or empty.
 std::string run_summary(Report const& report, std::string const& next, Paint const& paint);
+// The same without the last line.
+std::string summary_body(Report const& report, std::string const& next, Paint const& paint);
 
 // A command that examines the run that the summary describes. `traced`: --story was already given.
 std::string suggested_command(Report const& report, bool traced);

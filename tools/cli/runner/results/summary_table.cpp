@@ -153,7 +153,8 @@ ScreenSection variants_section(Report const& report)
                         variant.seeds == 1
                             ? word(report.runs[*row.run], {})
                             : outcome_counts(report.of_variant(index), variant.seeds, {})});
-        section.entries.push_back({"", index == (culprit != nullptr ? culprit->variant : 0)});
+        section.entries.push_back(
+            {"", variant.seeds > 1 || index == (culprit != nullptr ? culprit->variant : 0)});
     }
     append_column(rows, metric_column(table, "lost"));
     append_metrics(rows, table);

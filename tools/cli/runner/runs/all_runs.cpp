@@ -25,6 +25,13 @@ std::string variant_text(Variant const& variant)
     return sim::one_line(variant.scenario->variant);
 }
 
+std::string title_of(Variant const& variant)
+{
+    std::string const name = sim::one_line(variant.scenario->name);
+    std::string const which = variant_text(variant);
+    return which.empty() ? name : name + ", " + which;
+}
+
 std::string seeds_option(Variant const& variant)
 {
     return variant.chosen.empty()

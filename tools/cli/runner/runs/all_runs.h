@@ -37,6 +37,9 @@ std::string variant_text(Variant const& variant);  // Its name, in a line; may b
 std::string seeds_text(Variant const& variant);    // "seed 7", "seeds 1..200".
 std::string seeds_option(Variant const& variant);  // As --seeds takes them, if there are several.
 
+// "leader-crash", "variants, acks=1".
+std::string title_of(Variant const& variant);
+
 struct Sweep {
     std::string file;
     std::size_t variants_in_file{1};
