@@ -8,6 +8,7 @@
 #include "model/base/words/listed.h"
 #include "model/base/words/matter.h"
 #include "model/base/words/name.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::kafka::words {
 
@@ -23,20 +24,9 @@ sim::Note only_for_the_story(std::string line)
 
 std::string_view part_changed_by(Verb verb)
 {
-    switch (verb) {
-    case Verb::disk:
-    case Verb::disk_full:
-    case Verb::disk_fail:
-        return "disk";
-    case Verb::remote_store:
+    if (verb == Verb::remote_store)
         return "remote store";
-    case Verb::clock:
-        return "clock";
-    case Verb::set_workload:
-        return "workload";
-    default:
-        return "network";
-    }
+    return verb == Verb::set_workload ? "workload" : verb_row(verb).category;
 }
 
 }  // namespace

@@ -16,6 +16,7 @@
 
 namespace odradek::kafka {
 
+// Each value has a row in verbs.cpp.
 enum class Verb : std::uint8_t {
     crash,
     restart,

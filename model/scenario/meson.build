@@ -25,6 +25,7 @@ sources += files(
   'types.cpp',
   'units.cpp',
   'values.cpp',
+  'verbs.cpp',
   'write.cpp',
 )
 subdir('fields')

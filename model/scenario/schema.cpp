@@ -14,6 +14,7 @@
 #include "model/scenario/chaos_profiles.h"
 #include "model/scenario/reader.h"
 #include "model/scenario/shapes.h"
+#include "model/scenario/verbs.h"
 #include "model/scenario/write.h"
 
 namespace odradek::kafka {

@@ -12,6 +12,7 @@
 #include "model/base/words/name.h"
 #include "model/cluster/actions/sequencer.h"
 #include "model/cluster/process.h"
+#include "model/scenario/verbs.h"
 #include "sim/trace/one_line.h"
 
 namespace odradek::kafka::explain {
@@ -311,21 +312,13 @@ std::string sentence(Action const& action, Cluster const& cluster)
 {
     std::vector<std::string> const targets = names_of(action.target, cluster);
     std::string const who = words::listed(targets);
-    auto const do_it = [&](std::string_view one, std::string_view several) {
-        return fmt::format("{} {}", who, targets.size() > 1 ? several : one);
-    };
-    switch (action.verb) {
-    case Verb::crash:
-        return do_it("crashes", "crash");
-    case Verb::kill_client:
-        return do_it("is killed", "are killed");
-    case Verb::restart:
-        return do_it("is restarted", "are restarted");
-    case Verb::clean_restart:
-        return do_it("is restarted gracefully", "are restarted gracefully") + with_version(action);
-    case Verb::rolling_restart:
-        return do_it("is restarted gracefully", "are restarted gracefully, one by one") +
+    if (VerbRow const& row = verb_row(action.verb); !row.sentence.empty()) {
+        bool const is_plural = targets.size() > 1 && !row.plural.empty();
+        return fmt::format(fmt::runtime(is_plural ? row.plural : row.sentence),
+                           row.mechanism == Mechanism::links ? way(action, cluster) : who) +
                with_version(action);
+    }
+    switch (action.verb) {
     case Verb::migrate:
         switch (std::get<MigrateDetails>(action.with).step) {
         case MigrationStep::controllers:
@@ -342,31 +335,6 @@ std::string sentence(Action const& action, Cluster const& cluster)
             break;
         }
         return "the cluster is migrated from ZooKeeper to KRaft";
-    case Verb::shutdown:
-        return do_it("is shut down gracefully", "are shut down gracefully");
-    case Verb::pause:
-        return do_it("is paused", "are paused");
-    case Verb::resume:
-        return do_it("resumes", "resume");
-    case Verb::power_loss:
-        return do_it("loses power", "lose power");
-    case Verb::partition:
-    case Verb::isolate:
-        return "the network is partitioned " + way(action, cluster);
-    case Verb::hold:
-        return "messages are held back " + way(action, cluster);
-    case Verb::link:
-        return "the network is degraded " + way(action, cluster);
-    case Verb::disk:
-        return "the disk of " + who + " is degraded";
-    case Verb::disk_full:
-        return "the disk of " + who + " is full";
-    case Verb::disk_corrupt:
-        return "the disk of " + who + " is corrupted";
-    case Verb::disk_fail:
-        return "the disk of " + who + " fails";
-    case Verb::disk_wipe:
-        return "the disk of " + who + " is wiped";
     case Verb::remote_store: {
         auto const& store = std::get<RemoteStoreDetails>(action.with);
         std::string const state = store.outage  ? "is unavailable"
@@ -374,21 +342,9 @@ std::string sentence(Action const& action, Cluster const& cluster)
                                                 : "is degraded";
         return "the remote store " + state + (action.target.empty() ? "" : " for " + who);
     }
-    case Verb::clock:
-        return "the clock of " + who + " is skewed";
     case Verb::drop_request:
     case Verb::drop_response:
         return drop_sentence(action, who);
-    case Verb::heal:
-        return "the network is healed";
-    case Verb::add_controller:
-        return "an operator makes " + who + " a voter";
-    case Verb::remove_controller:
-        return "an operator removes " + who + " from the voters";
-    case Verb::seek:
-        return do_it("seeks to another offset", "seek to another offset");
-    case Verb::bounce:
-        return do_it("is restarted", "are restarted, one by one");
     default:
         return fmt::format("an operator calls {}{}{}", to_string(action.verb),
                            who.empty() ? "" : " ", who);

@@ -6,6 +6,7 @@
 
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
+#include "model/scenario/verbs.h"
 #include "sim/random/words.h"
 
 namespace odradek::kafka::explain {
@@ -21,25 +22,7 @@ void do_nothing(kafka::Step& step)
 // Without a `for` they last until somebody ends them, or for good.
 bool lasts(Action const& action)
 {
-    switch (action.verb) {
-    case Verb::crash:
-    case Verb::shutdown:
-    case Verb::pause:
-    case Verb::power_loss:
-    case Verb::partition:
-    case Verb::isolate:
-    case Verb::hold:
-    case Verb::link:
-    case Verb::disk:
-    case Verb::disk_full:
-    case Verb::disk_fail:
-    case Verb::remote_store:
-    case Verb::clock:
-    case Verb::set_workload:
-        return true;
-    default:
-        return action.lasts.has_value();
-    }
+    return verb_row(action.verb).has(VerbRow::persists) || action.lasts.has_value();
 }
 
 bool is_violated(Cluster const& cluster, Prospect const& prospect)

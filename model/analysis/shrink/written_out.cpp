@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/cluster/faults/request_faults.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::kafka::shrink {
 
@@ -88,7 +89,7 @@ bool is_random(Selector const& selector)
 bool came_to_nothing(Deed const& deed, Action const& meant)
 {
     Action const& action = deed.action;
-    return action.verb == Verb::note || action.verb == Verb::snapshot || draws_replicas(action) ||
+    return verb_row(action.verb).mechanism == Mechanism::annotation || draws_replicas(action) ||
            (!meant.target.empty() && action.target.empty()) ||
            std::any_of(action.between.begin(), action.between.end(),
                        [](Selector const& side) { return side.empty(); });

@@ -6,65 +6,6 @@
 
 namespace odradek::kafka {
 
-std::vector<Word> const& known_verbs()
-{
-    static std::vector<Word> const words{
-        {"crash",
-         "kills a server or program without losing its page cache; with `for`, restarts it "
-         "after that time"},
-        {"restart",
-         "starts a server or program; a running one is first killed without a controlled shutdown"},
-        {"clean-restart", "restarts a server after a controlled shutdown; with `kafka`, restarts "
-                          "it with that version"},
-        {"rolling-restart", "cleanly restarts servers one at a time, waiting for each to be back "
-                            "in sync; targets all brokers by default; with `kafka`, upgrades them"},
-        {"shutdown", "shuts a process down cleanly; with `for`, restarts it after that time"},
-        {"pause", "suspends a process, like a long garbage collection pause"},
-        {"resume", "resumes a paused process"},
-        {"power-loss", "cuts power to a host, which loses unflushed data"},
-        {"partition", "partitions the network into groups that cannot reach each other"},
-        {"isolate", "isolates a process from the rest of the network"},
-        {"hold", "delays messages until the step ends, then delivers them in order"},
-        {"heal", "removes network partitions, message holds and link faults"},
-        {"link", "adds latency or packet loss to network links"},
-        {"disk", "makes a disk slow, or injects intermittent errors and silent failures"},
-        {"disk-full", "leaves a disk with little or no free space"},
-        {"disk-fail", "makes a disk or log directory fail"},
-        {"disk-wipe", "restarts a host with an empty disk"},
-        {"disk-corrupt", "flips bits on a disk"},
-        {"clock", "skews a host's clock"},
-        {"kill-client", "kills a client process"},
-        {"create-topic", "creates a topic"},
-        {"elect-leaders", "triggers partition leader elections"},
-        {"delete-topic", "deletes a topic"},
-        {"delete-records", "deletes records from the start of a partition"},
-        {"add-partitions", "adds partitions to a topic"},
-        {"config", "changes a dynamic configuration"},
-        {"reassign", "reassigns partition replicas"},
-        {"update-features", "changes a feature level"},
-        {"unregister-broker", "unregisters a broker from the controller"},
-        {"add-controller", "adds a controller to the voter set"},
-        {"remove-controller", "removes a controller from the voter set"},
-        {"set-workload", "changes a workload's rate or number of clients"},
-        {"seek", "moves a consumer to another offset"},
-        {"bounce", "closes and restarts clients one at a time"},
-        {"reset-offsets", "resets a group's committed offsets"},
-        {"delete-offsets", "deletes a group's committed offsets"},
-        {"delete-group", "deletes a consumer group"},
-        {"snapshot", "prints the partition leaders and ISRs in the story"},
-        {"note", "prints a message in the story"},
-        {"migrate", "migrates a cluster from ZooKeeper to KRaft, completely or by one phase"},
-        {"drop-request", "drops a request of an external client before it reaches the broker"},
-        {"drop-response", "drops a response before it reaches an external client"},
-        {"remote-store", "makes the remote store of tiered storage fail or slow down"},
-        {"move-replica", "moves a replica to another log directory of its broker"},
-        {"zk-expire-session", "expires a ZooKeeper session", false},
-        {"add-broker", "adds a broker to the cluster", false},
-        {"decommission", "removes a broker from the cluster", false},
-    };
-    return words;
-}
-
 std::vector<Word> const& known_events()
 {
     static std::vector<Word> const words{

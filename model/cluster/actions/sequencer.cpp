@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/cluster/ticks.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::kafka {
 
@@ -94,27 +95,23 @@ void Sequencer::apply(ResolvedStep& step)
 {
     Action const& action = step.action;
     Asked const by{step.number(), agenda_.now()};
-    switch (action.verb) {
-    case Verb::crash:
-    case Verb::kill_client:
-    case Verb::shutdown:
-    case Verb::pause:
-    case Verb::resume:
-    case Verb::seek:
+    Mechanism const mechanism = verb_row(action.verb).mechanism;
+    if (mechanism == Mechanism::process) {
         for (NodeId const node : step.targets)
             apply_to_process(step, node);
         return;
-    case Verb::migrate:
-        if (std::get<MigrateDetails>(action.with).step == MigrationStep::back &&
+    }
+    if (mechanism == Mechanism::rollout) {
+        if (auto const* const migrate = std::get_if<MigrateDetails>(&action.with);
+            migrate != nullptr && migrate->step == MigrationStep::back &&
             drivers_.restarts.image().zk_migration() == ZkMigrationState::post_migration) {
             drivers_.steps.rejected(by, "a finalized migration cannot be rolled back, because "
                                         "ZooKeeper no longer receives metadata changes");
             return state_.script.timeline().finished(agenda_, random_, by.step);
         }
-        [[fallthrough]];
-    case Verb::clean_restart:
-    case Verb::rolling_restart:
         return restarts_.begin(action, step.targets, by);
+    }
+    switch (action.verb) {
     case Verb::heal:
         return heal_network(step);
     case Verb::bounce:
@@ -179,7 +176,7 @@ void Sequencer::apply_to_process(ResolvedStep& step, NodeId node)
         return drivers_.clients.send(node, std::move(command));
     }
     default:
-        break;
+        ENSURE(false, "every process action has a case here");
     }
 }
 

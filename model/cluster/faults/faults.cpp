@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/scenario/verbs.h"
+
 namespace odradek::kafka {
 
 Impact impact_of(Action const& action, std::vector<NodeId> const& targets, Sides const& sides,
@@ -16,18 +18,9 @@ Impact impact_of(Action const& action, std::vector<NodeId> const& targets, Sides
         std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(impact.impaired),
                      [&](NodeId node) { return roster.is_server(node); });
     };
-    switch (action.verb) {
-    case Verb::crash:
-    case Verb::shutdown:
-    case Verb::pause:
-    case Verb::power_loss:
-    case Verb::isolate:
-    case Verb::disk_full:
-    case Verb::disk_fail:
-    case Verb::disk_wipe:
+    if (verb_row(action.verb).has(VerbRow::disables))
         impair(targets);
-        break;
-    case Verb::partition: {
+    if (action.verb == Verb::partition) {
         // All but the largest side.
         auto const largest =
             std::max_element(sides.begin(), sides.end(), [](auto const& one, auto const& other) {
@@ -36,10 +29,6 @@ Impact impact_of(Action const& action, std::vector<NodeId> const& targets, Sides
         for (auto side = sides.begin(); side != sides.end(); ++side)
             if (side != largest)
                 impair(*side);
-        break;
-    }
-    default:
-        break;
     }
     std::sort(impact.impaired.begin(), impact.impaired.end());
     impact.impaired.erase(std::unique(impact.impaired.begin(), impact.impaired.end()),

@@ -20,8 +20,11 @@ LinkFaults::Fault LinkFaults::add(Engine& engine, Action const& by, std::uint32_
         fault.kind = Fault::Kind::hold;
         fault.silent = true;
         engine.network().hold(from, to);
-    } else
+    } else {
+        ENSURE(by.verb == Verb::partition || by.verb == Verb::isolate,
+               "every link action has a case here");
         engine.network().block(from, to);
+    }
     if (fault.silent)
         silent_.emplace(from, to);
     faults_.push_back(fault);

@@ -296,8 +296,8 @@ AdminRequest delete_offsets(DeleteOffsetsDetails const& details, Situation const
 
 }  // namespace
 
-std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> const& targets,
-                                    Situation const& cluster, sim::Chance& chance)
+AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
+                     Situation const& cluster, sim::Chance& chance)
 {
     AdminPlan asking;
     std::vector<AdminRequest>& requests = asking.requests;
@@ -357,7 +357,7 @@ std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> co
         break;
     }
     default:
-        return std::nullopt;
+        ENSURE(false, "every admin action has a case here");
     }
     return asking;
 }

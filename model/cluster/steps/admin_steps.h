@@ -18,9 +18,8 @@ struct AdminPlan {
     std::vector<std::string> refusals;  // Nobody needs to be asked: Kafka's tool would say so.
     std::optional<Details> drawn;       // What the step had left to chance.
 };
-// Nothing: the step is not one of them.
-std::optional<AdminPlan> admin_plan(Action const& action, std::vector<NodeId> const& targets,
-                                    Situation const& cluster, sim::Chance& chance);
+AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
+                     Situation const& cluster, sim::Chance& chance);
 
 CreateTopicsRequest create_request(Topic const& topic);
 AdminRequest alter_request(ConfigDetails const& details);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/scenario/verbs.h"
 #include "sim/ensure.h"
 
 namespace odradek::kafka {
@@ -32,8 +33,7 @@ sim::TimelineStep timeline_step(Step const& step, Scenario const& scenario)
     }
     if (step.action.lasts)
         made.lasts = step.action.lasts->distribution();
-    made.open_end = step.action.verb == Verb::clean_restart ||
-                    step.action.verb == Verb::rolling_restart || step.action.verb == Verb::migrate;
+    made.open_end = verb_row(step.action.verb).mechanism == Mechanism::rollout;
     return made;
 }
 

@@ -10,74 +10,15 @@
 #include "model/scenario/extensions.h"
 #include "model/scenario/schema.h"
 #include "model/scenario/shapes.h"
+#include "model/scenario/verbs.h"
 #include "model/scenario/write.h"
 
 namespace odradek::kafka {
 
 namespace {
 
-enum class Wanted : std::uint8_t { no, maybe, yes };
-
-// What a verb acts on.
-enum class Whom : std::uint8_t { nobody, nodes, processes, clients, controllers, brokers };
-
-struct VerbRow {
-    Verb verb;
-    Wanted target;
-    Wanted between;
-    Whom whom;
-    bool lasts;  // Whether `for` can undo it.
-};
-
-constexpr std::array verbs{
-    VerbRow{Verb::crash, Wanted::yes, Wanted::no, Whom::nodes, true},
-    VerbRow{Verb::restart, Wanted::yes, Wanted::no, Whom::nodes, false},
-    VerbRow{Verb::clean_restart, Wanted::yes, Wanted::no, Whom::nodes, false},
-    VerbRow{Verb::rolling_restart, Wanted::maybe, Wanted::no, Whom::nodes, false},
-    VerbRow{Verb::shutdown, Wanted::yes, Wanted::no, Whom::processes, true},
-    VerbRow{Verb::pause, Wanted::yes, Wanted::no, Whom::processes, true},
-    VerbRow{Verb::resume, Wanted::yes, Wanted::no, Whom::processes, false},
-    VerbRow{Verb::power_loss, Wanted::yes, Wanted::no, Whom::nodes, true},
-    VerbRow{Verb::partition, Wanted::no, Wanted::yes, Whom::processes, true},
-    VerbRow{Verb::isolate, Wanted::yes, Wanted::no, Whom::processes, true},
-    VerbRow{Verb::hold, Wanted::maybe, Wanted::maybe, Whom::processes, true},
-    VerbRow{Verb::heal, Wanted::maybe, Wanted::no, Whom::processes, false},
-    VerbRow{Verb::link, Wanted::maybe, Wanted::maybe, Whom::processes, true},
-    VerbRow{Verb::disk, Wanted::yes, Wanted::no, Whom::nodes, true},
-    VerbRow{Verb::disk_full, Wanted::yes, Wanted::no, Whom::nodes, true},
-    VerbRow{Verb::disk_corrupt, Wanted::yes, Wanted::no, Whom::nodes, false},
-    VerbRow{Verb::disk_fail, Wanted::yes, Wanted::no, Whom::nodes, true},
-    VerbRow{Verb::disk_wipe, Wanted::yes, Wanted::no, Whom::nodes, true},
-    VerbRow{Verb::clock, Wanted::yes, Wanted::no, Whom::processes, true},
-    VerbRow{Verb::kill_client, Wanted::yes, Wanted::no, Whom::clients, true},
-    VerbRow{Verb::create_topic, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::elect_leaders, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::delete_topic, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::delete_records, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::add_partitions, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::config, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::reassign, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::update_features, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::unregister_broker, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::add_controller, Wanted::yes, Wanted::no, Whom::controllers, false},
-    VerbRow{Verb::remove_controller, Wanted::yes, Wanted::no, Whom::controllers, false},
-    VerbRow{Verb::set_workload, Wanted::no, Wanted::no, Whom::nobody, true},
-    VerbRow{Verb::seek, Wanted::yes, Wanted::no, Whom::clients, false},
-    VerbRow{Verb::bounce, Wanted::yes, Wanted::no, Whom::clients, false},
-    VerbRow{Verb::reset_offsets, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::delete_offsets, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::delete_group, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::snapshot, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::note, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::migrate, Wanted::no, Wanted::no, Whom::nobody, false},
-    VerbRow{Verb::drop_request, Wanted::maybe, Wanted::no, Whom::processes, true},
-    VerbRow{Verb::drop_response, Wanted::maybe, Wanted::no, Whom::processes, true},
-    VerbRow{Verb::remote_store, Wanted::maybe, Wanted::no, Whom::brokers, true},
-    VerbRow{Verb::move_replica, Wanted::maybe, Wanted::no, Whom::brokers, false},
-};
-
-constexpr std::array<std::string_view, 3> later_verbs{"zk-expire-session", "add-broker",
-                                                      "decommission"};
+using Wanted = VerbTargets::Field;
+using Whom = VerbTargets::Kind;
 
 // -- The fields
 
@@ -86,17 +27,17 @@ bool read_verb(Decoder& decoder, Node const& node, FieldRow const&, void* into)
     auto const text = decoder.string(node);
     if (!text)
         return false;
-    if (std::find(later_verbs.begin(), later_verbs.end(), *text) != later_verbs.end()) {
-        decoder.not_simulated(node, fmt::format("\"{}\" is not simulated yet", *text));
-        return false;
-    }
     std::vector<std::string_view> names;
-    for (VerbRow const& known : verbs) {
-        names.push_back(to_string(known.verb));
+    for (VerbRow const& known : verb_rows()) {
+        names.push_back(known.name);
         if (names.back() == *text) {
             *static_cast<Verb*>(into) = known.verb;
             return true;
         }
+    }
+    if (find_word(known_verbs(), *text) != nullptr) {
+        decoder.not_simulated(node, fmt::format("\"{}\" is not simulated yet", *text));
+        return false;
     }
     std::string const hint =
         text->find("upgrade") != std::string::npos
@@ -152,26 +93,26 @@ void check_target(Decoder& decoder, Fields& fields, VerbRow const& row, std::str
 {
     Node const* const target = fields.get("target");
     Node const* const between = fields.get("between");
-    if (target != nullptr && row.target == Wanted::no)
+    if (target != nullptr && row.targets.target == Wanted::forbidden)
         decoder.error(*target, fmt::format("\"{}\" does not take a \"target\"", verb),
-                      row.between == Wanted::yes
+                      row.targets.between == Wanted::required
                           ? "list the sides in \"between\", such as [\"rack:a\", \"rack:b\"]"
                           : "");
-    else if (target == nullptr && row.target == Wanted::yes)
+    else if (target == nullptr && row.targets.target == Wanted::required)
         decoder.error(fields.node(), fmt::format("\"{}\" needs a \"target\"", verb),
-                      row.whom == Whom::clients ? "for example, \"client:shop[0]\""
-                      : row.whom == Whom::controllers
+                      row.targets.kind == Whom::clients ? "for example, \"client:shop[0]\""
+                      : row.targets.kind == Whom::controllers
                           ? "for example, \"controller:3\""
                           : "for example, \"broker:1\" or \"leader:orders-0\"");
-    if (between != nullptr && row.between == Wanted::no)
+    if (between != nullptr && row.targets.between == Wanted::forbidden)
         decoder.error(*between, fmt::format("\"{}\" does not take \"between\"", verb),
                       "use \"target\"");
     else if (between != nullptr && between->kind == Node::Kind::array && between->items.size() < 2)
         decoder.error(*between, "\"between\" needs at least two selectors");
-    else if (between == nullptr && row.between == Wanted::yes)
+    else if (between == nullptr && row.targets.between == Wanted::required)
         decoder.error(fields.node(), fmt::format("\"{}\" needs \"between\"", verb),
                       "for example, [\"rack:a\", \"rack:b\"]");
-    if (row.target != Wanted::maybe || row.between != Wanted::maybe)
+    if (row.targets.target != Wanted::optional || row.targets.between != Wanted::optional)
         return;
     if (target != nullptr && between != nullptr)
         decoder.error(*between, "\"target\" and \"between\" are mutually exclusive");
@@ -276,7 +217,7 @@ void check_whom(Decoder& decoder, Node const& target, Action const& action, Whom
             (client || (controller && !decoder.scenario().cluster.controllers.combined)))
             decoder.error(target, fmt::format("\"{}\" can target only brokers", verb),
                           "for example, \"broker:1\" or \"leader:orders-0\"");
-        if (whom == Whom::nodes && client)
+        if (whom == Whom::servers && client)
             decoder.error(target,
                           fmt::format("\"{}\" can target only brokers and controllers, not {}",
                                       verb, program ? "programs" : "clients"),
@@ -344,14 +285,10 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
 {
     if (!fields.is_sound("do"))
         return false;
-    VerbRow const& row = *std::find_if(verbs.begin(), verbs.end(), [&](VerbRow const& known) {
-        return known.verb == action.verb;
-    });
+    VerbRow const& row = verb_row(action.verb);
     std::string const verb{to_string(action.verb)};
     check_target(decoder, fields, row, verb);
-    bool const of_kraft = row.whom == Whom::controllers || action.verb == Verb::update_features ||
-                          action.verb == Verb::unregister_broker;
-    if (of_kraft && decoder.scenario().cluster.zookeeper) {
+    if (row.has(VerbRow::kraft_only) && decoder.scenario().cluster.zookeeper) {
         decoder.error(*fields.get("do"), fmt::format("\"{}\" requires KRaft mode", verb));
         fields.forgive();
         return false;
@@ -365,10 +302,10 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
     if (action.verb == Verb::rolling_restart && fields.get("target") == nullptr)
         action.target.terms.push_back({.kind = SelectorKind::brokers});
     Node const* const symmetric = fields.get("symmetric");
-    if (symmetric != nullptr && row.between == Wanted::no && action.verb != Verb::isolate)
+    if (symmetric != nullptr && row.mechanism != Mechanism::links)
         decoder.error(*symmetric, fmt::format("\"{}\" does not take \"symmetric\"", verb));
     Node const* const lasts = fields.get("for");
-    if (lasts != nullptr && !row.lasts)
+    if (lasts != nullptr && !row.has(VerbRow::undoable))
         decoder.error(*lasts, fmt::format("\"{}\" cannot be undone automatically", verb),
                       "remove \"for\"");
     if (lasts == nullptr && action.verb == Verb::disk_wipe)
@@ -379,7 +316,7 @@ bool check_action(Decoder& decoder, Fields& fields, Action& action)
         fields.get("target") == nullptr && !decoder.scenario().cluster.zookeeper)
         action.target.terms.push_back({.kind = SelectorKind::controllers});
     if (Node const* const target = fields.get("target"))
-        check_whom(decoder, *target, action, row.whom);
+        check_whom(decoder, *target, action, row.targets.kind);
     check_trigger_selectors(decoder, fields.node(), action);
     return true;
 }
@@ -389,9 +326,9 @@ template <class Is>
 Node verbs_that(Is is)
 {
     Node names = array_node();
-    for (VerbRow const& row : verbs)
+    for (VerbRow const& row : verb_rows())
         if (is(row))
-            names.items.push_back(text_node(std::string{to_string(row.verb)}));
+            names.items.push_back(text_node(std::string{row.name}));
     return names;
 }
 
@@ -420,22 +357,22 @@ Node schema_of_actions()
                                   object_node({{"do", object_node({{"enum", std::move(of)}})}})}})},
              {"then", node_of(then)}}));
     };
-    rule(verbs_that([](VerbRow const& row) { return row.target == Wanted::yes; }),
+    rule(verbs_that([](VerbRow const& row) { return row.targets.target == Wanted::required; }),
          R"({"required": ["target"]})");
-    rule(verbs_that([](VerbRow const& row) { return row.target == Wanted::no; }),
+    rule(verbs_that([](VerbRow const& row) { return row.targets.target == Wanted::forbidden; }),
          R"({"not": {"required": ["target"]}})");
-    rule(verbs_that([](VerbRow const& row) { return row.between == Wanted::yes; }),
+    rule(verbs_that([](VerbRow const& row) { return row.targets.between == Wanted::required; }),
          R"({"required": ["between"]})");
-    rule(verbs_that([](VerbRow const& row) { return !row.lasts; }),
+    rule(verbs_that([](VerbRow const& row) { return !row.has(VerbRow::undoable); }),
          R"({"not": {"required": ["for"]}})");
     rule(verbs_that([](VerbRow const& row) {
              DetailsRow const* const details = details_of(row.verb);
              return details != nullptr && details->hint != nullptr;
          }),
          R"({"required": ["with"]})");
-    for (VerbRow const& row : verbs)
+    for (VerbRow const& row : verb_rows())
         if (DetailsRow const* const details = details_of(row.verb)) {
-            rule(array_node({text_node(std::string{to_string(row.verb)})}), "{}");
+            rule(array_node({text_node(std::string{row.name})}), "{}");
             member_named(all.items.back(), "then") = object_node(
                 {{"properties", object_node({{"with", schema_of(*details->is.shape)}})}});
         }

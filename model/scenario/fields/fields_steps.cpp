@@ -7,6 +7,7 @@
 #include "model/scenario/chaos_profiles.h"
 #include "model/scenario/decoder.h"
 #include "model/scenario/shapes.h"
+#include "model/scenario/verbs.h"
 #include "model/scenario/write.h"
 
 namespace odradek::kafka {
@@ -163,7 +164,7 @@ bool check_fault(Decoder& decoder, Fields& fields, Fault& fault)
     fault.source = decoder.source_of(fields.node());
     refuse_no_interval(decoder, fields, fault.every);
     Verb const verb = fault.action.verb;
-    if (verb == Verb::clean_restart || verb == Verb::rolling_restart || verb == Verb::migrate)
+    if (verb_row(verb).mechanism == Mechanism::rollout)
         decoder.error(fields.node(),
                       fmt::format("\"{}\" is allowed only in \"timeline\"", to_string(verb)),
                       "in \"chaos\", use \"shutdown\" with \"for\" to restart servers");

@@ -11,6 +11,7 @@
 #include "model/base/switches/switches.h"
 #include "model/scenario/extensions.h"
 #include "model/scenario/json.h"
+#include "model/scenario/verbs.h"
 #include "tools/cli/real/verdict/checked_invariants.h"
 #include "tools/cli/real/verdict/real_metrics.h"
 #include "tools/cli/real/workloads/client_commands.h"
@@ -22,22 +23,23 @@ namespace {
 
 using kafka::Verb;
 
-struct UnsupportedAction {
-    Verb verb;
-    char const* why;
-    char const* instead;
-};
+std::string why_unsupported(kafka::VerbRow const& row)
+{
+    if (row.verb == Verb::power_loss)
+        return "Odradek cannot tell which data has been flushed";
+    if (row.category == "disk" || row.category == "clock")
+        return fmt::format("real servers use this machine's {}", row.category);
+    return "only the simulator implements it";
+}
 
-constexpr std::array<UnsupportedAction, 7> unsupported_actions{{
-    {Verb::power_loss, "Odradek cannot tell which data has been flushed",
-     "add an earlier disk step that stalls flushes: \"with\": { \"fsync\": \"60s\" }"},
-    {Verb::disk, "real servers use this machine's disk", "use pause to stall a server"},
-    {Verb::disk_full, "real servers use this machine's disk", ""},
-    {Verb::disk_corrupt, "real servers use this machine's disk", ""},
-    {Verb::disk_fail, "real servers use this machine's disk", "use crash to stop a server"},
-    {Verb::disk_wipe, "real servers use this machine's disk", ""},
-    {Verb::clock, "real servers use this machine's clock", ""},
-}};
+char const* real_substitute(Verb verb)
+{
+    if (verb == Verb::power_loss)
+        return R"(add an earlier disk step that stalls flushes: "with": { "fsync": "60s" })";
+    if (verb == Verb::disk)
+        return "use pause to stall a server";
+    return verb == Verb::disk_fail ? "use crash to stop a server" : "";
+}
 
 // What can be seen of a real cluster while it runs: its metadata log, what clients are told, and
 // the logs of its brokers.
@@ -86,9 +88,7 @@ bool may_select_zookeeper(kafka::Selector const& selector)
 // Its servers find each other without a relay.
 bool partitions_zookeeper(kafka::Action const& action)
 {
-    bool const is_network = action.verb == Verb::partition || action.verb == Verb::isolate ||
-                            action.verb == Verb::hold || action.verb == Verb::link;
-    return is_network &&
+    return verb_row(action.verb).mechanism == kafka::Mechanism::links &&
            (may_select_zookeeper(action.target) ||
             std::count_if(action.between.begin(), action.between.end(), may_select_zookeeper) > 1);
 }
@@ -206,12 +206,12 @@ private:
                                           [](kafka::Step const& other) {
                                               return only_stalls_flushes(other.action);
                                           }));
-        for (UnsupportedAction const& refused : unsupported_actions)
-            if (refused.verb == action.verb && !by_hand)
-                refuse(pointer + "/do",
-                       fmt::format("{} is not supported with --real: {}", to_string(action.verb),
-                                   refused.why),
-                       refused.instead);
+        kafka::VerbRow const& row = verb_row(action.verb);
+        if (!row.has(kafka::VerbRow::real) && !by_hand)
+            refuse(
+                pointer + "/do",
+                fmt::format("{} is not supported with --real: {}", row.name, why_unsupported(row)),
+                real_substitute(action.verb));
         if (scenario_.cluster.zookeeper && partitions_zookeeper(action))
             refuse(pointer + "/do",
                    "network faults between ZooKeeper servers are not supported with --real",

@@ -7,6 +7,7 @@
 #include "model/analysis/explain/deed_words.h"
 #include "model/cluster/process.h"
 #include "model/cluster/situation.h"
+#include "model/scenario/verbs.h"
 
 namespace odradek::report {
 
@@ -15,7 +16,6 @@ namespace {
 using kafka::Cluster;
 using kafka::NodeId;
 using kafka::Roster;
-using kafka::Verb;
 
 NodeId node_at(Place place) { return NodeId{static_cast<std::uint16_t>(place)}; }
 
@@ -50,70 +50,6 @@ RecordedProcess process_at(Cluster const& cluster, Place place)
     }
     process.down.push_back({sim::Instant{}, {}});
     return process;
-}
-
-// What kind of trouble it is, for who looks for one.
-std::string_view kind_of_verb(Verb verb)
-{
-    switch (verb) {
-    case Verb::crash:
-    case Verb::kill_client:
-        return "crash";
-    case Verb::shutdown:
-        return "shutdown";
-    case Verb::restart:
-    case Verb::clean_restart:
-    case Verb::rolling_restart:
-    case Verb::bounce:
-        return "restart";
-    case Verb::pause:
-    case Verb::resume:
-        return "pause";
-    case Verb::power_loss:
-        return "power";
-    case Verb::partition:
-    case Verb::isolate:
-    case Verb::hold:
-    case Verb::heal:
-    case Verb::link:
-    case Verb::drop_request:
-    case Verb::drop_response:
-        return "network";
-    case Verb::disk:
-    case Verb::disk_full:
-    case Verb::disk_corrupt:
-    case Verb::disk_fail:
-    case Verb::disk_wipe:
-    case Verb::remote_store:
-        return "disk";
-    case Verb::clock:
-        return "clock";
-    default:
-        return "admin";
-    }
-}
-
-// Does it go on until somebody ends it?
-bool goes_on(Verb verb)
-{
-    switch (verb) {
-    case Verb::crash:
-    case Verb::shutdown:
-    case Verb::pause:
-    case Verb::power_loss:
-    case Verb::partition:
-    case Verb::isolate:
-    case Verb::hold:
-    case Verb::link:
-    case Verb::disk:
-    case Verb::disk_full:
-    case Verb::disk_fail:
-    case Verb::remote_store:
-    case Verb::clock:
-        return true;
-    default:
-        return false;
-    }
 }
 
 }  // namespace
@@ -194,10 +130,10 @@ std::vector<RecordedFault> faults_of(Cluster const& cluster, ProcessesOverTime c
     for (kafka::Deed const& deed : cluster.deeds()) {
         RecordedFault fault;
         fault.when.from = deed.at;
-        fault.when.to = deed.undone                 ? *deed.undone
-                        : goes_on(deed.action.verb) ? std::max(mended, deed.at)
-                                                    : deed.at;
-        fault.kind = kind_of_verb(deed.action.verb);
+        kafka::VerbRow const& row = verb_row(deed.action.verb);
+        bool const goes_on = row.has(kafka::VerbRow::fault) && row.has(kafka::VerbRow::persists);
+        fault.when.to = deed.undone.value_or(goes_on ? std::max(mended, deed.at) : deed.at);
+        fault.kind = row.category;
         fault.what = kafka::explain::words_of(deed, cluster);
         for (std::string const& name : kafka::explain::processes_of(deed, cluster))
             if (std::optional<Place> const place = processes.place_of(name))

@@ -42,7 +42,7 @@ void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vec
         processes.before_clock_change(node);
         return keep(add_clock_faults(engine, std::get<ClockDetails>(action.with), node));
     default:
-        break;
+        ENSURE(false, "every host action has a case here");
     }
 }
 

@@ -1,24 +1,12 @@
 #include "model/cluster/actions/simulated/steps.h"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
-namespace odradek::kafka {
+#include "model/scenario/verbs.h"
 
-// Admin requests, workload changes and repairs are not faults.
-static bool injects_fault(Verb verb)
-{
-    using enum Verb;
-    constexpr std::array faults{crash,         restart,      clean_restart, rolling_restart,
-                                shutdown,      pause,        power_loss,    partition,
-                                isolate,       hold,         link,          disk,
-                                disk_full,     disk_corrupt, disk_fail,     disk_wipe,
-                                clock,         kill_client,  bounce,        drop_request,
-                                drop_response, remote_store};
-    return std::ranges::count(faults, verb) != 0;
-}
+namespace odradek::kafka {
 
 static std::string step_heading(ResolvedStep const& step, Situation const& cluster)
 {
@@ -37,9 +25,7 @@ std::vector<NodeId> SimulatedSteps::resolve(Selector const& selector, Selection&
     std::vector<NodeId> nodes =
         selection.resolve(selector, context_.cluster, context_.engine.chance());
     // A program instance has no process before its first start and after its final exit.
-    if (Verb const verb = admission_.timeline.script.action(step).verb;
-        verb == Verb::crash || verb == Verb::kill_client || verb == Verb::shutdown ||
-        verb == Verb::pause || verb == Verb::restart || verb == Verb::bounce)
+    if (verb_row(admission_.timeline.script.action(step).verb).has(VerbRow::needs_process))
         std::erase_if(nodes, [&](NodeId node) {
             return admission_.timeline.processes[node].excluded &&
                    !context_.cluster.roster.is_server(node);
@@ -70,9 +56,10 @@ bool SimulatedSteps::admits(ResolvedStep const& step)
 
 void SimulatedSteps::before_step(ResolvedStep const& step, Deed const& record)
 {
-    admission_.applied += injects_fault(step.action.verb) ? 1 : 0;
+    VerbRow const& row = verb_row(step.action.verb);
+    admission_.applied += row.has(VerbRow::fault) ? 1 : 0;
     context_.notes.clear();
-    if (step.action.verb != Verb::note && step.action.verb != Verb::snapshot)
+    if (row.mechanism != Mechanism::annotation)
         context_.observer.before_change();
     if (!step.is_chaos)
         clients_.attribute_to(Asked{record.step, record.at});
@@ -83,12 +70,21 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
 {
     Action const& action = step.action;
     Situation const& cluster = context_.cluster;
-    switch (action.verb) {
-    case Verb::partition:
-    case Verb::isolate:
-    case Verb::hold:
-    case Verb::link:
+    Mechanism const mechanism = verb_row(action.verb).mechanism;
+    if (mechanism == Mechanism::links)
         return faults_.inject_on_links(step);
+    if (mechanism == Mechanism::host) {
+        for (NodeId const node : step.targets)
+            faults_.inject_on_host(action, node, step.fault.undo);
+        return;
+    }
+    if (mechanism == Mechanism::admin) {
+        AdminPlan plan = admin_plan(action, step.targets, cluster, context_.engine.chance());
+        if (plan.drawn)
+            record.action.with = *plan.drawn;
+        return clients_.submit(std::move(plan));
+    }
+    switch (action.verb) {
     case Verb::remote_store:
         return faults_.inject_on_remote_store(step);
     case Verb::drop_request:
@@ -108,15 +104,8 @@ void SimulatedSteps::apply(ResolvedStep& step, Deed& record)
         });
         return;
     default:
-        break;
+        ENSURE(false, "every special action has a case here or in Sequencer::apply()");
     }
-    if (auto plan = admin_plan(action, step.targets, cluster, context_.engine.chance())) {
-        if (plan->drawn)
-            record.action.with = *plan->drawn;
-        return clients_.submit(std::move(*plan));
-    }
-    for (NodeId const node : step.targets)
-        faults_.inject_on_host(action, node, step.fault.undo);
 }
 
 void SimulatedSteps::after_step(ResolvedStep const& step)

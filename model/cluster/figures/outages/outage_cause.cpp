@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "model/scenario/verbs.h"
+
 namespace odradek::kafka {
 
 namespace {
@@ -73,14 +75,13 @@ Relevance relevance_of_fault(Action const& action, Suspects const& suspects, Ros
                (suspects.producer &&
                 std::any_of(side.terms.begin(), side.terms.end(), names_client));
     };
-    bool const on_links = action.verb == Verb::partition || action.verb == Verb::isolate ||
-                          action.verb == Verb::hold || action.verb == Verb::link;
+    VerbRow const& row = verb_row(action.verb);
+    bool const on_links = row.mechanism == Mechanism::links;
     auto const sides = std::count_if(action.between.begin(), action.between.end(), is_on_path);
     if (on_links ? sides >= 2 || is_on_path(action.target) : names_suspect(action.target)) {
         if (action.verb == Verb::heal || action.verb == Verb::resume || action.verb == Verb::clock)
             return Relevance::indirect;
-        return action.verb == Verb::link || action.verb == Verb::disk ? Relevance::slows
-                                                                      : Relevance::stops;
+        return row.has(VerbRow::slows) ? Relevance::slows : Relevance::stops;
     }
     // A broker that cannot reach the controllers is fenced.
     if (sides != 0 && std::any_of(action.between.begin(), action.between.end(), names_quorum))

@@ -65,18 +65,21 @@ std::optional<kafka::Scenario> load_explored_scenario(ExploreArguments const& ar
 
 std::vector<FaultKind> read_fault_kinds(std::string const& list, kafka::Scenario const& scenario)
 {
+    std::vector<std::string_view> names;
+    for (FaultKind const kind : all_fault_kinds())
+        names.push_back(name_of(kind));
     std::set<std::string> chosen;
     for (std::string const& name : csv_fields(list))
-        chosen.emplace(choose("--kinds", name, {fault_kind_names.begin(), fault_kind_names.end()}));
+        chosen.emplace(choose("--kinds", name, names));
     std::vector<FaultKind> kinds;
-    for (std::size_t i = 0; i < fault_kind_names.size(); ++i) {
-        bool const named = chosen.contains(std::string{fault_kind_names[i]});
-        std::string_view const missing = missing_feature(static_cast<FaultKind>(i), scenario);
+    for (FaultKind const kind : all_fault_kinds()) {
+        bool const named = chosen.contains(std::string{name_of(kind)});
+        std::string_view const missing = missing_feature(kind, scenario);
         if (named && !missing.empty())
-            throw usage_error(fmt::format("--kinds: {} needs {}", fault_kind_names[i], missing),
+            throw usage_error(fmt::format("--kinds: {} needs {}", name_of(kind), missing),
                               "remove it from the list");
         if (named || (chosen.empty() && missing.empty()))
-            kinds.push_back(static_cast<FaultKind>(i));
+            kinds.push_back(kind);
     }
     return kinds;
 }

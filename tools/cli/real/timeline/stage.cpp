@@ -13,6 +13,7 @@
 #include "model/cluster/process.h"
 #include "model/kafka/coordinator/internal_topic.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/verbs.h"
 #include "tools/cli/real/logs/metadata_in_file.h"
 #include "tools/cli/real/timeline/directory_steps.h"
 
@@ -208,11 +209,7 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
     using kafka::Verb;
     if (!step.action.target.empty() && step.targets.empty())
         return;
-    switch (step.action.verb) {
-    case Verb::partition:
-    case Verb::isolate:
-    case Verb::hold:
-    case Verb::link: {
+    if (verb_row(step.action.verb).mechanism == kafka::Mechanism::links) {
         std::vector<NetworkFaults::Processes> names;
         for (Nodes const& side : step.sides)
             names.push_back(process_roster_.names(side));
@@ -220,6 +217,7 @@ void Stage::apply(kafka::ResolvedStep& step, kafka::Deed& /*record*/)
             step.action, step.number(), process_roster_.names(step.targets), names)});
         return;
     }
+    switch (step.action.verb) {
     case Verb::snapshot:
         metadata_.image.for_each_partition([&](kafka::TopicPartition id, auto const& partition) {
             trace_(fmt::format("{}: leader {} epoch {} isr {}", metadata_.image.name_of(id),
@@ -308,7 +306,8 @@ void Stage::apply_to_process(kafka::ResolvedStep& step, kafka::NodeId node)
             trace_(line);
         if (step.action.lasts)
             step.fault.undo.emplace_back(kafka::StartAgain{node});
-    } else if (step.action.verb == kafka::Verb::restart) {
+    } else {
+        ENSURE(step.action.verb == kafka::Verb::restart, "every real action is implemented");
         state_.processes[node].down_faults = 0;
         processes_.kill(node);
         lifecycle_.start(node);

@@ -11,6 +11,7 @@
 #include "model/base/config/server_config.h"
 #include "model/cluster/figures/metrics.h"
 #include "model/scenario/extensions.h"
+#include "model/scenario/verbs.h"
 #include "tools/cli/commands/explore/space/features.h"
 
 namespace odradek::cli::explore {
@@ -21,12 +22,9 @@ namespace {
 
 bool reconfigures_cluster(kafka::Action const& action)
 {
-    using enum kafka::Verb;
-    constexpr std::array verbs{
-        create_topic,      add_partitions,    config,  reassign,    update_features, add_controller,
-        remove_controller, unregister_broker, migrate, move_replica};
     auto const* const upgrade = std::get_if<kafka::CleanRestartDetails>(&action.with);
-    return std::ranges::count(verbs, action.verb) != 0 || (upgrade != nullptr && upgrade->kafka);
+    return verb_row(action.verb).has(kafka::VerbRow::reconfigures) ||
+           (upgrade != nullptr && upgrade->kafka);
 }
 
 void remove_own_faults(Baseline& baseline)

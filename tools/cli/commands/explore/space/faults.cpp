@@ -1,16 +1,53 @@
 #include "tools/cli/commands/explore/space/faults.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
 #include "model/scenario/selector.h"
+#include "model/scenario/verbs.h"
+#include "sim/ensure.h"
 
 namespace odradek::cli::explore {
 
 using namespace sim::literals;
 
 namespace {
+
+struct FaultRow {
+    FaultKind kind;
+    std::string_view name;
+    kafka::Verb verb;
+    std::string_view effect;
+};
+
+constexpr std::array fault_rows{
+    FaultRow{FaultKind::crash, "crash", kafka::Verb::crash, "crashes and is down"},
+    FaultRow{FaultKind::network_cut, "network-cut", kafka::Verb::partition,
+             "is cut off from the other servers"},
+    FaultRow{FaultKind::pause, "pause", kafka::Verb::pause, "is paused"},
+    FaultRow{FaultKind::replication_cut, "replication-cut", kafka::Verb::partition,
+             "is cut off from the other replicas"},
+    FaultRow{FaultKind::response_cut, "response-cut", kafka::Verb::partition,
+             "cannot send responses to clients"},
+    FaultRow{FaultKind::power_loss, "power-loss", kafka::Verb::power_loss, "loses power"},
+    FaultRow{FaultKind::lost_disk, "lost-disk", kafka::Verb::disk_wipe,
+             "loses its disks and is down"},
+    FaultRow{FaultKind::failed_directory, "failed-directory", kafka::Verb::disk_fail,
+             "cannot use the replica's log directory"},
+    FaultRow{FaultKind::store_outage, "store-outage", kafka::Verb::remote_store, "is unavailable"},
+    FaultRow{FaultKind::consumer_crash, "consumer-crash", kafka::Verb::kill_client,
+             "crashes and is down"},
+    FaultRow{FaultKind::consumer_pause, "consumer-pause", kafka::Verb::pause, "is paused"},
+};
+
+FaultRow const& fault_row(FaultKind kind)
+{
+    auto const row = std::ranges::find(fault_rows, kind, &FaultRow::kind);
+    ENSURE(row != fault_rows.end(), "every FaultKind has a row");
+    return *row;
+}
 
 kafka::Selector select_servers(ServerSet const& servers, FaultSpace const& space)
 {
@@ -22,15 +59,9 @@ kafka::Selector select_servers(ServerSet const& servers, FaultSpace const& space
 
 kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
 {
-    using kafka::Verb;
-    constexpr std::array verbs{Verb::crash,       Verb::partition, Verb::pause,
-                               Verb::partition,   Verb::partition, Verb::power_loss,
-                               Verb::disk_wipe,   Verb::disk_fail, Verb::remote_store,
-                               Verb::kill_client, Verb::pause};
-    static_assert(verbs.size() == fault_kind_names.size());
     kafka::Step step;
     step.trigger = kafka::At{fault.at - sim::Instant{}};
-    step.action.verb = verbs[static_cast<std::size_t>(fault.kind)];
+    step.action.verb = fault_row(fault.kind).verb;
     step.action.lasts = kafka::DurationSpec::constant(fault.duration);
     if (is_cut(fault.kind))
         step.action.between = {select_servers(fault.targets, space),
@@ -52,10 +83,15 @@ kafka::Step fault_step(Fault const& fault, FaultSpace const& space)
 
 }  // namespace
 
-std::string_view name_of(FaultKind kind)
+std::vector<FaultKind> all_fault_kinds()
 {
-    return fault_kind_names[static_cast<std::size_t>(kind)];
+    std::vector<FaultKind> kinds;
+    for (FaultRow const& row : fault_rows)
+        kinds.push_back(row.kind);
+    return kinds;
 }
+
+std::string_view name_of(FaultKind kind) { return fault_row(kind).name; }
 
 bool is_cut(FaultKind kind)
 {
@@ -69,7 +105,7 @@ bool is_partial_cut(FaultKind kind)
 
 bool destroys_data(FaultKind kind)
 {
-    return kind == FaultKind::power_loss || kind == FaultKind::lost_disk;
+    return verb_row(fault_row(kind).verb).has(kafka::VerbRow::loses_data);
 }
 
 bool hits_consumer(FaultKind kind)
@@ -108,19 +144,8 @@ std::string moment_text(Moment moment)
 
 std::string fault_text(Fault const& fault)
 {
-    constexpr std::array effects{"crashes and is down",
-                                 "is cut off from the other servers",
-                                 "is paused",
-                                 "is cut off from the other replicas",
-                                 "cannot send responses to clients",
-                                 "loses power",
-                                 "loses its disks and is down",
-                                 "cannot use the replica's log directory",
-                                 "is unavailable",
-                                 "crashes and is down",
-                                 "is paused"};
     return fmt::format("{}, {} {} for {}", moment_text(fault.moment), fault.target_text,
-                       effects[static_cast<std::size_t>(fault.kind)], to_string(fault.duration));
+                       fault_row(fault.kind).effect, to_string(fault.duration));
 }
 
 kafka::Scenario with_faults(kafka::Scenario scenario, Faults const& faults, FaultSpace const& space)

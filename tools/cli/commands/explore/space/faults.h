@@ -1,7 +1,6 @@
 // The faults that `explore` combines, and their translation to an ordinary timeline.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -27,11 +26,8 @@ enum class FaultKind : std::uint8_t {
     consumer_crash,  // A member of a share group.
     consumer_pause,
 };
-inline constexpr std::array<std::string_view, 11> fault_kind_names{
-    "crash",        "network-cut",    "pause",         "replication-cut",
-    "response-cut", "power-loss",     "lost-disk",     "failed-directory",
-    "store-outage", "consumer-crash", "consumer-pause"};
 
+std::vector<FaultKind> all_fault_kinds();
 std::string_view name_of(FaultKind kind);
 bool is_cut(FaultKind kind);          // Between servers.
 bool is_partial_cut(FaultKind kind);  // The controller does not notice it.
