@@ -16,9 +16,11 @@ if get_option('b_sanitize') == 'none' and host_machine.system() == 'linux'
 endif
 
 sources += files(
+  'file_lock.cpp',
   'jobs.cpp',
   'path_part.cpp',
   'processes.cpp',
+  'scratch_directory.cpp',
   'signals.cpp',
   'temporary_shelf.cpp',
   'whole_file.cpp',

@@ -7,10 +7,10 @@
 
 #include "model/base/text/datetime.h"
 #include "model/serving/gateway/gateway.h"
+#include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/programs/run/check_command.h"
 #include "tools/cli/programs/run/program_driver.h"
-#include "tools/cli/programs/run/scratch_directory.h"
 
 namespace odradek::cli {
 

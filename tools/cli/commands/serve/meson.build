@@ -1,2 +1,1 @@
 sources += files('live_server.cpp', 'serve.cpp', 'serve_settings.cpp')
-subdir('fixture')

@@ -9,8 +9,8 @@
 
 #include <unistd.h>
 
+#include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/host/user_error.h"
-#include "tools/cli/programs/run/scratch_directory.h"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): only glibc declares it.
 

@@ -7,6 +7,5 @@ sources += files(
   'program_cluster.cpp',
   'program_log.cpp',
   'real_time_driver.cpp',
-  'scratch_directory.cpp',
   'virtual_time_driver.cpp',
 )

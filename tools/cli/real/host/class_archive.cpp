@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 
 #include "model/kafka/log/meta_properties.h"
+#include "tools/cli/host/file_lock.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/real/host/child.h"
-#include "tools/cli/real/host/file_lock.h"
 #include "tools/cli/real/host/free_port.h"
 #include "tools/cli/real/host/java.h"
 #include "tools/cli/real/servers/formatted_storage.h"

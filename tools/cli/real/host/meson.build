@@ -2,7 +2,6 @@ sources += files(
   'child.cpp',
   'class_archive.cpp',
   'cluster_folder.cpp',
-  'file_lock.cpp',
   'free_port.cpp',
   'java.cpp',
   'kafka_home.cpp',

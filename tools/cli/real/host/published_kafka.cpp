@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 
 #include "sim/storage/posix_directory.h"
+#include "tools/cli/host/file_lock.h"
 #include "tools/cli/host/signals.h"
 #include "tools/cli/host/user_error.h"
 #include "tools/cli/host/whole_file.h"
 #include "tools/cli/real/host/child.h"
-#include "tools/cli/real/host/file_lock.h"
 #include "tools/cli/real/host/java.h"
 
 namespace odradek::cli {

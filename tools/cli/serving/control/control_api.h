@@ -6,9 +6,9 @@
 #include <memory>
 #include <vector>
 
-#include "tools/cli/commands/serve/fixture/test_fixture.h"
 #include "tools/cli/serving/cluster/served_run.h"
 #include "tools/cli/serving/control/pending_waits.h"
+#include "tools/cli/serving/fixture/test_fixture.h"
 #include "tools/cli/serving/transport/event_loop.h"
 
 namespace odradek::cli {

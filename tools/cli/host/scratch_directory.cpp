@@ -1,4 +1,4 @@
-#include "tools/cli/programs/run/scratch_directory.h"
+#include "tools/cli/host/scratch_directory.h"
 
 #include <cerrno>
 #include <cstdio>

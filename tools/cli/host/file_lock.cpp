@@ -1,4 +1,4 @@
-#include "tools/cli/real/host/file_lock.h"
+#include "tools/cli/host/file_lock.h"
 
 #include <cerrno>
 
