@@ -7,7 +7,7 @@
 #include "model/base/external/setup.h"
 #include "model/causes/detection.h"
 #include "model/causes/invariant_sets.h"
-#include "model/causes/share_incidents.h"
+#include "model/causes/share/detector.h"
 #include "model/causes/suspects.h"
 
 namespace odradek::kafka::explain {
@@ -30,7 +30,7 @@ public:
         // are tried only if the run shows the bug's first step.
         std::erase_if(suspects_, [&](Suspect const& suspect) {
             std::string const& name = suspect.cause.name;
-            if (lists_name(ShareIncidents::detected_bugs, name))
+            if (lists_name(ShareDetector::detected_bugs, name))
                 return true;
             return (name == "deposed-coordinator-is-silent" &&
                     !replay_.evidence.stale_offset_fetched) ||

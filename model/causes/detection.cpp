@@ -12,9 +12,9 @@
 #include "model/causes/incidents.h"
 #include "model/causes/invariant_sets.h"
 #include "model/causes/server_state_incidents.h"
-#include "model/causes/share_incidents.h"
+#include "model/causes/share/detector.h"
 #include "model/causes/stale_coordinator.h"
-#include "model/causes/tiered_incidents.h"
+#include "model/causes/tiered/tier_detector.h"
 #include "model/cluster/cluster.h"
 #include "model/cluster/process.h"
 #include "model/scenario/extensions.h"
@@ -185,13 +185,13 @@ Detection detect_incidents(FailedRun const& run, std::vector<std::string> const&
     ServerStateIncidents servers(cluster.names(), evidence);
     DeletionIncidents deletions(cluster.names(), evidence);
     StaleCoordinatorIncidents coordinators(cluster.names(), evidence);
-    std::unique_ptr<ShareIncidents> shares;
+    std::optional<ShareDetector> shares;
     if (uses_share_groups(*run.scenario) || run.scenario->external)
-        shares = make_share_incidents(cluster.names(), *run.scenario, evidence);
+        shares.emplace(cluster.names(), *run.scenario, evidence);
     ElectionIncidents elections;
-    std::unique_ptr<TieredIncidents> tiers;
+    std::optional<TierDetector> tiers;
     if (uses_tiered_storage(*run.scenario))
-        tiers = make_tiered_incidents(cluster.names(), run.scenario->protocol, evidence);
+        tiers.emplace(cluster.names(), run.scenario->protocol, evidence);
     cluster.listen_to_facts([&](check::Fact const& fact) {
         coordinators.see(fact);
         logs.see(fact);

@@ -13,7 +13,6 @@
 #include "model/cluster/making/populate.h"
 #include "model/cluster/outcome/cluster_end.h"
 #include "model/cluster/outcome/expectations.h"
-#include "model/cluster/replica_moves.h"
 #include "model/cluster/ticks.h"
 #include "model/scenario/extensions.h"
 
@@ -89,8 +88,7 @@ Cluster::Cluster(std::shared_ptr<Scenario const> scenario, std::uint64_t seed,
     result_.seed = seed;
     if (uses_tiered_storage(*scenario_))
         parts_->figures.monitors().emplace_back(make_tiered_monitor(situation()));
-    if (uses_share_groups(*scenario_) ||
-        (scenario_->has_external_workload() && scenario_->run.kafka >= KafkaVersion{4, 1}))
+    if (hosts_share_groups(*scenario_))
         parts_->figures.monitors().emplace_back(make_share_monitor(situation()));
     if (tracks_log_directories(*scenario_))
         parts_->figures.monitors().emplace_back(make_directory_monitor(situation()));

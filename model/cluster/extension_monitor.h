@@ -55,5 +55,6 @@ public:
 
 std::unique_ptr<ExtensionMonitor> make_tiered_monitor(Situation const& cluster);
 std::unique_ptr<ExtensionMonitor> make_share_monitor(Situation const& cluster);
+std::unique_ptr<ExtensionMonitor> make_directory_monitor(Situation const& cluster);
 
 }  // namespace odradek::kafka

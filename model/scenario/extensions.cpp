@@ -43,10 +43,10 @@ bool tracks_log_directories(Scenario const& scenario)
            std::any_of(scenario.expect.metrics.begin(), scenario.expect.metrics.end(), measures);
 }
 
-bool needs_extensions(Scenario const& scenario)
+bool hosts_share_groups(Scenario const& scenario)
 {
-    return uses_tiered_storage(scenario) || uses_share_groups(scenario) ||
-           tracks_log_directories(scenario) || scenario.has_external_workload();
+    return uses_share_groups(scenario) ||
+           (scenario.has_external_workload() && scenario.run.kafka >= KafkaVersion{4, 1});
 }
 
 ShareSpec const* share_spec_of(Workload const& workload)

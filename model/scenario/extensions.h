@@ -1,4 +1,4 @@
-// The optional features that a scenario needs. Their code is built on first use.
+// The optional features that a scenario needs.
 #pragma once
 
 #include <string_view>
@@ -18,8 +18,8 @@ bool uses_share_groups(Scenario const& scenario);
 // Whether a step or a chaos fault names a log directory for a replica.
 bool uses_replica_moves(Scenario const& scenario);
 
-// Whether a run can need any of these features. External clients can use them at any time.
-bool needs_extensions(Scenario const& scenario);
+// Whether brokers host share groups. External clients can use them at any time.
+bool hosts_share_groups(Scenario const& scenario);
 
 // Whether brokers can move replicas, and the run has metrics for each log directory.
 bool tracks_log_directories(Scenario const& scenario);

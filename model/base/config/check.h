@@ -45,13 +45,6 @@ std::vector<ConfigProblem> check_producer_rules(KafkaVersion version, ConfigMap 
 struct GroupBounds;
 std::vector<ConfigProblem> check_group_values(ConfigMap const& group, GroupBounds const& server);
 std::vector<ConfigProblem> check_group_config(ConfigMap const& group, GroupBounds const& server);
-// Checks the configurations of external clients. Both functions return Kafka's error message, or an
-// empty string. Source: ControllerConfigurationValidator.
-struct ConfigValidator {
-    // Also rewrites a valid value in the form that the roles parse.
-    std::string (*check_value)(KafkaVersion, Scope, std::string const& key, std::string& value);
-    std::string (*check_group)(KafkaVersion, ConfigMap const& group, GroupBounds const& server);
-};
 // What a client is told, producer or consumer, that servers would not go along with; here they do.
 std::vector<ConfigProblem> check_client_limits(KafkaVersion version, ConfigMap const& client,
                                                ConfigMap const& server);

@@ -21,7 +21,7 @@ constexpr sim::Instant clamped_timestamp(std::int64_t ms)
     return {std::clamp<std::int64_t>(ms, no_record_timestamp, 9'000'000'000'000) * 1'000'000};
 }
 
-// The bytes of a batch. The implementation is linked only into the `serve` component.
+// The bytes of a batch. model/base/record_bytes implements it.
 class BatchPayload : public sim::Shared {
 public:
     virtual void write(RecordBatch const& batch, std::string& bytes) const = 0;

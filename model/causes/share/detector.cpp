@@ -336,10 +336,4 @@ void ShareDetector::on_election(BecameLeader const& leader)
     }
 }
 
-std::unique_ptr<ShareIncidents> make_share_incidents(Names const& names, Scenario const& scenario,
-                                                     Evidence& evidence)
-{
-    return std::make_unique<ShareDetector>(names, scenario, evidence);
-}
-
 }  // namespace odradek::kafka::explain

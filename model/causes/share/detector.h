@@ -11,18 +11,27 @@
 #include "model/base/observations/share.h"
 #include "model/base/observations/share_consumer.h"
 #include "model/base/observations/share_coordinator.h"
-#include "model/causes/share_incidents.h"
+#include "model/causes/incidents.h"
 
 namespace odradek::kafka::explain {
 
-class ShareDetector final : public ShareIncidents {
+class ShareDetector {
 public:
     ShareDetector(Names const& names, Scenario const& scenario, Evidence& evidence)
         : names_(names), scenario_(scenario), evidence_(evidence)
     {
     }
-    void see(check::Fact const& fact) override;
-    void finish() override;
+    void see(check::Fact const& fact);
+    void finish();
+
+    // These bugs are attributed only by their patterns. A rerun with the fix is weaker evidence.
+    static constexpr std::string_view detected_bugs =
+        "share-start-persisted share-aborted-moves-start share-gap-follows-log-start "
+        "share-stale-epoch-reloads share-truncation-resets-start "
+        "share-dead-letters-retried share-initialization-idempotent share-start-passes-filled-gap "
+        "share-late-deletion "
+        "share-deleted-group-overwrites "
+        "share-aborted-batch-spans-start share-start-survives-clearing";
 
 private:
     struct Partition {

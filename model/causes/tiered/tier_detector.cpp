@@ -329,10 +329,4 @@ void TierDetector::on_size_retention(RemoteSegmentChanged const& change)
     }
 }
 
-std::unique_ptr<TieredIncidents>
-make_tiered_incidents(Names const& names, ProtocolSwitches const& switches, Evidence& evidence)
-{
-    return std::make_unique<TierDetector>(names, switches, evidence);
-}
-
 }  // namespace odradek::kafka::explain

@@ -9,18 +9,18 @@
 #include <vector>
 
 #include "model/base/observations/tiered.h"
-#include "model/causes/tiered_incidents.h"
+#include "model/causes/incidents.h"
 
 namespace odradek::kafka::explain {
 
-class TierDetector final : public TieredIncidents {
+class TierDetector {
 public:
     TierDetector(Names const& names, ProtocolSwitches const& switches, Evidence& evidence)
         : names_(names), switches_(switches), evidence_(evidence)
     {
     }
-    void see(check::Fact const& fact) override;
-    void attribute(check::Violation const& violation) override;
+    void see(check::Fact const& fact);
+    void attribute(check::Violation const& violation);
 
 private:
     struct Sighting {

@@ -9,13 +9,14 @@
 #include <fmt/format.h>
 
 #include "model/base/config/reconfiguration.h"
+#include "model/base/protocol/remote_log_metadata.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
-#include "model/cluster/making/tiered_storage.h"
 #include "model/cluster/making/workload_clients.h"
-#include "model/cluster/replica_moves.h"
+#include "model/kafka/broker/moves/move_service.h"
 #include "model/kafka/broker/share_service_factory.h"
+#include "model/kafka/broker/tiered/remote_log_manager.h"
 #include "model/kafka/log/meta_properties.h"
 #include "model/kafka/metadata/supported_features.h"
 #include "model/scenario/extensions.h"
@@ -144,23 +145,15 @@ Process make_controller(Scenario const& scenario, std::int32_t index, QuorumPlan
 Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quorum,
                     BrokerConfigs& configs, std::optional<std::int32_t> controller)
 {
-    Broker::Config config;
-    config.id = id;
-    config.cluster = quorum.cluster_id;
-    config.rack = scenario.cluster.rack_of_broker(id.value);
-    config.version = scenario.run.kafka;
-    config.server = without_dynamic_only(scenario.cluster.config_of_broker(id.value));
-    config.broker = with_limits(configs.resolved(config.server), scenario,
-                                scenario.cluster.machine_of_broker(id.value));
-    config.switches = scenario.protocol;
-    config.clients = client_directory(scenario);
-    if (tracks_log_directories(scenario))
-        config.services.emplace_back(make_move_service());
+    Broker::Config config = common_broker_config(scenario, id, quorum.cluster_id, configs);
     config.combined = controller.has_value();
-    if (config.broker->remote_log_storage_system_enable)
-        config.services.emplace_back(make_tiered_service(scenario, *config.broker));
-    if (uses_share_groups(scenario) ||
-        (scenario.has_external_workload() && scenario.run.kafka >= KafkaVersion{4, 1}))
+    if (config.broker->remote_log_storage_system_enable) {
+        bool const creates_topic =
+            std::ranges::count(scenario.topics, remote_log_metadata_topic_name, &Topic::name) == 0;
+        config.services.emplace_back(std::make_unique<tiered::RemoteLogManager>(
+            remote_store_node(scenario), *config.broker, creates_topic));
+    }
+    if (hosts_share_groups(scenario))
         config.services.emplace_back(make_share_service());
     // A controller that is combined is a broker's, and has its configuration.
     ConfigMap const server = config.server;
@@ -226,6 +219,34 @@ QuorumPlan quorum_beside(Scenario const& scenario, std::uint64_t seed, Roster co
 }
 
 }  // namespace
+
+Broker::Config common_broker_config(Scenario const& scenario, BrokerId id, std::string cluster_id,
+                                    BrokerConfigs& configs)
+{
+    Broker::Config config;
+    config.id = id;
+    config.cluster = std::move(cluster_id);
+    config.rack = scenario.cluster.rack_of_broker(id.value);
+    config.version = scenario.run.kafka;
+    config.server = without_dynamic_only(scenario.cluster.config_of_broker(id.value));
+    config.broker = with_limits(configs.resolved(config.server), scenario,
+                                scenario.cluster.machine_of_broker(id.value));
+    config.switches = scenario.protocol;
+    config.clients = client_directory(scenario);
+    if (tracks_log_directories(scenario))
+        config.services.emplace_back(std::make_unique<moves::MoveService>());
+    return config;
+}
+
+NodeId remote_store_node(Scenario const& scenario)
+{
+    ClusterSpec const& cluster = scenario.cluster;
+    std::int32_t nodes =
+        cluster.brokers.count + (cluster.controllers.combined ? 0 : cluster.controllers.count);
+    for (Workload const& workload : scenario.workloads)
+        nodes += workload.count + workload.later;
+    return NodeId{static_cast<std::uint16_t>(nodes + 1)};
+}
 
 void add_kraft_servers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                        sim::Storage* storage, Roster& roster)

@@ -14,6 +14,14 @@ class Storage;
 
 namespace odradek::kafka {
 
+class BrokerConfigs;
+
+// The part that is the same in KRaft and ZooKeeper mode.
+Broker::Config common_broker_config(Scenario const& scenario, BrokerId id, std::string cluster_id,
+                                    BrokerConfigs& configs);
+// The remote store is the last process, after the admin client.
+NodeId remote_store_node(Scenario const& scenario);
+
 // Each on its host. Nobody runs yet.
 void add_kraft_servers(Engine& engine, Scenario const& scenario, std::uint64_t seed,
                        sim::Storage* storage, Roster& roster);

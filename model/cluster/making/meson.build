@@ -6,4 +6,3 @@ sources += files(
   'workload_clients.cpp',
   'zookeeper_servers.cpp',
 )
-subdir('tiered')

@@ -3,11 +3,11 @@
 #include "model/cluster/making/kraft_servers.h"
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
-#include "model/cluster/making/tiered_storage.h"
 #include "model/cluster/making/workload_clients.h"
 #include "model/cluster/making/zookeeper_servers.h"
 #include "model/cluster/process_names.h"
 #include "model/cluster/steps/selection.h"
+#include "model/kafka/tiered/remote_store.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
@@ -36,8 +36,9 @@ Roster populate(Engine& engine, Names& names, Scenario const& scenario, std::uin
     add_clients(engine, names, scenario, storage, roster);
     if (uses_tiered_storage(scenario)) {
         HostId const host = engine.add_host("remote-store", "", {}, storage);
-        NodeId const store =
-            engine.add_process(host, "remote-store", Process(make_remote_store(scenario)));
+        NodeId const store = engine.add_process(
+            host, "remote-store",
+            Process(std::make_unique<tiered::RemoteStore>(scenario.cluster.remote_store)));
         ENSURE(store == remote_store_node(scenario), "the remote store is the last process");
         roster.set_remote_store(store);
         engine.start(store);

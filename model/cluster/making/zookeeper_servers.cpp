@@ -11,10 +11,8 @@
 #include "model/cluster/making/machines.h"
 #include "model/cluster/making/qualities.h"
 #include "model/cluster/making/workload_clients.h"
-#include "model/cluster/replica_moves.h"
 #include "model/kafka/log/meta_properties.h"
 #include "model/kafka/metadata/zk_data.h"
-#include "model/scenario/extensions.h"
 
 namespace odradek::kafka {
 
@@ -53,18 +51,7 @@ KafkaServer make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId i
                         std::vector<NodeId> const& ensemble, BrokerConfigs& configs,
                         Roster const* quorum = nullptr)
 {
-    Broker::Config config;
-    config.id = id;
-    config.cluster = cluster_id_text(seed);
-    config.rack = scenario.cluster.rack_of_broker(id.value);
-    config.version = scenario.run.kafka;
-    config.server = without_dynamic_only(scenario.cluster.config_of_broker(id.value));
-    config.broker = with_limits(configs.resolved(config.server), scenario,
-                                scenario.cluster.machine_of_broker(id.value));
-    config.switches = scenario.protocol;
-    config.clients = client_directory(scenario);
-    if (tracks_log_directories(scenario))
-        config.services.emplace_back(make_move_service());
+    Broker::Config config = common_broker_config(scenario, id, cluster_id_text(seed), configs);
     zookeeper::Client::Config client = ensemble_client(*config.broker, ensemble);
     std::optional<KRaftRegistration> kraft;
     if (quorum != nullptr)

@@ -7,7 +7,6 @@
 #include "model/check/judges.h"
 #include "model/check/moves/move_checks.h"
 #include "model/cluster/process.h"
-#include "model/cluster/replica_moves.h"
 #include "model/kafka/broker/moves/move_service.h"
 
 namespace odradek::kafka {

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "model/cluster/process.h"
-#include "model/cluster/replica_moves.h"
 #include "model/cluster/steps/admin_steps.h"
 #include "model/kafka/broker/moves/move_service.h"
 
@@ -84,11 +83,6 @@ MoveReplicaDetails draw_move(std::vector<Movable> replicas, Names const& names, 
 }  // namespace
 
 }  // namespace moves
-
-std::unique_ptr<BrokerService> make_move_service()
-{
-    return std::make_unique<moves::MoveService>();
-}
 
 void plan_replica_move(Action const& action, std::vector<NodeId> const& targets,
                        Situation const& cluster, sim::Chance& chance, AdminPlan& plan)

@@ -18,7 +18,6 @@
 #include "model/base/messages/update_features.h"
 #include "model/base/protocol/client_quota_entity.h"
 #include "model/cluster/process.h"
-#include "model/cluster/replica_moves.h"
 #include "model/scenario/extensions.h"
 
 namespace odradek::kafka {

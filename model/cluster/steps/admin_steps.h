@@ -20,6 +20,9 @@ struct AdminPlan {
 };
 AdminPlan admin_plan(Action const& action, std::vector<NodeId> const& targets,
                      Situation const& cluster, sim::Chance& chance);
+// Adds the requests of a move-replica action.
+void plan_replica_move(Action const& action, std::vector<NodeId> const& targets,
+                       Situation const& cluster, sim::Chance& chance, AdminPlan& plan);
 
 CreateTopicsRequest create_request(Topic const& topic);
 AdminRequest alter_request(ConfigDetails const& details);

@@ -1,5 +1,5 @@
-// An optional part of a broker, such as tiered storage. The broker knows only this interface, so
-// that the implementations can be built on first use (CONTRIBUTING.md, "Extensions").
+// An optional part of a broker, such as tiered storage. The broker knows only this interface
+// (model/README.md, "Optional features").
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The group coordinator's interface to share groups, whose code is built on first use.
+// The group coordinator's interface to share groups.
 #pragma once
 
 #include <memory>

@@ -9,13 +9,14 @@
 #include <utility>
 #include <vector>
 
-#include "model/base/process/remote_store_faults.h"
+#include "model/base/process/extension_process.h"
 #include "model/kafka/tiered/segment_objects.h"
+#include "model/scenario/action.h"
 #include "sim/random/distribution.h"
 
 namespace odradek::kafka::tiered {
 
-class RemoteStore final : public RemoteStoreFaults {
+class RemoteStore final : public ExtensionProcess {
 public:
     explicit RemoteStore(RemoteStoreSettings settings) : settings_(std::move(settings)) {}
     std::unique_ptr<ExtensionProcess> clone() const override
@@ -27,10 +28,12 @@ public:
     void on_request(Env const& env, RequestId request, Message const& message, Out& out) override;
     void on_timer(Env const& env, Timer which, Out& out) override;
 
+    // Affects the calls of `brokers`. Returns the fault's number.
     std::uint32_t add_fault(RemoteStoreDetails const& details, std::vector<NodeId> brokers,
-                            std::uint32_t step) override;
-    void end_fault(std::uint32_t number) override { faults_.erase(number); }
-    void heal(std::vector<NodeId> const& brokers, std::optional<std::uint32_t> step) override;
+                            std::uint32_t step);
+    void end_fault(std::uint32_t number) { faults_.erase(number); }
+    // Ends the faults of a step, or of all steps, for some brokers, or for all if none is given.
+    void heal(std::vector<NodeId> const& brokers, std::optional<std::uint32_t> step);
 
     // Operations that succeeded, and those that failed.
     struct Counters {

@@ -160,7 +160,9 @@ private:
         sim::Instant const latest = healed_ + scenario_->run.settle + 90_s;
         sim::Instant deadline = healed_ + scenario_->run.settle;
         // Uploads, lock timeouts and replica moves continue while the clients are quiet.
-        bool const may_end_early = !kafka::needs_extensions(*scenario_);
+        bool const may_end_early = !kafka::uses_tiered_storage(*scenario_) &&
+                                   !kafka::uses_share_groups(*scenario_) &&
+                                   !kafka::tracks_log_directories(*scenario_);
         while (!interrupted_flag() && clock_.now() < std::min(deadline, latest)) {
             poll_cluster(sim::Instant::never());
             if (!processes_->all_serve())

@@ -1,7 +1,8 @@
 #include "model/cluster/actions/simulated/faults.h"
 
-#include "model/base/process/remote_store_faults.h"
 #include "model/cluster/making/qualities.h"
+
+#include "model/kafka/tiered/remote_store.h"
 
 namespace odradek::kafka {
 
@@ -46,10 +47,10 @@ void SimulatedFaults::inject_on_host(Action const& action, NodeId node, std::vec
     }
 }
 
-static RemoteStoreFaults& remote_store_of(ActionContext const& context)
+static tiered::RemoteStore& remote_store_of(ActionContext const& context)
 {
     NodeId const node = context.cluster.roster.remote_store().value();
-    return *context.engine.process(node).as<RemoteStoreFaults>();
+    return *context.engine.process(node).as<tiered::RemoteStore>();
 }
 
 void SimulatedFaults::inject_on_remote_store(ResolvedStep& step)

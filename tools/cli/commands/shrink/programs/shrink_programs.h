@@ -1,4 +1,4 @@
-// `odradek shrink` for a run with programs. Requires the `test` component.
+// `odradek shrink` for a run with programs.
 #pragma once
 
 #include <cstdint>

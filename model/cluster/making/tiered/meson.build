@@ -1,1 +1,0 @@
-sources += files('factories.cpp')
