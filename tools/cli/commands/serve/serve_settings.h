@@ -9,15 +9,10 @@
 #include "tools/cli/runner/options/options.h"
 #include "tools/cli/runner/options/report_files.h"
 #include "tools/cli/runner/runs/arguments.h"
+#include "tools/cli/serving/control/control_address.h"
 #include "tools/cli/serving/transport/tcp_transport.h"
 
 namespace odradek::cli {
-
-inline constexpr std::uint16_t default_control_port = 9089;
-inline std::string default_control_url()
-{
-    return "http://127.0.0.1:" + std::to_string(default_control_port);
-}
 
 struct ServeArguments : RunArguments {
     std::string port{"9092"};
