@@ -1,7 +1,9 @@
-// A lock between processes, so that only one of several concurrent runs fills a shared cache.
+// An exclusive lock on a file or directory. It also ends if the process is killed.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "sim/storage/posix_directory.h"
 
@@ -9,12 +11,22 @@ namespace odradek::cli {
 
 class FileLock {
 public:
-    // Waits for its turn; the file is made where there is none. UserError if it cannot be, or if
-    // Ctrl-C comes first.
+    // Creates the file and waits for the lock. Throws a UserError on failure or Ctrl-C.
     explicit FileLock(std::string const& path);
+    // Empty if the path is missing, is locked, or does not support locks.
+    static std::optional<FileLock> try_lock(std::string const& path);
+    // Creates a directory below --out, or throws a UserError (74). Empty if it is locked. On a file
+    // system without locks, the directory is used without one.
+    static std::optional<FileLock> reserve_output(std::string const& directory);
+
+    FileLock(FileLock&&) noexcept = default;
+    FileLock& operator=(FileLock&&) noexcept = default;
+    ~FileLock();
 
 private:
-    sim::Descriptor held_;  // The lock ends with it.
+    explicit FileLock(sim::Descriptor held) : held_(std::move(held)) {}
+
+    sim::Descriptor held_;
 };
 
 }  // namespace odradek::cli

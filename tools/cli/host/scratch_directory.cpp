@@ -7,7 +7,6 @@
 #include <mutex>
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -15,39 +14,35 @@
 
 namespace odradek::cli {
 
-namespace {
-
-constexpr char const* scratch_prefix = "odradek-programs-";
-constexpr char const* scratch_lock_file = "/scratch.lock";
-
-void remove_abandoned_scratch(std::filesystem::path const& parent)
+void remove_stale_directories(std::string const& parent, std::string const& lock_suffix,
+                              std::function<bool(std::string const& name)> const& is_candidate)
 {
     std::error_code error;
     for (std::filesystem::directory_iterator entry(parent, error), end; !error && entry != end;
          entry.increment(error)) {
-        std::string const path = entry->path().string();
-        struct stat status {};
-        if (!entry->path().filename().string().starts_with(scratch_prefix) ||
-            ::lstat(path.c_str(), &status) != 0 || !S_ISDIR(status.st_mode) ||
-            status.st_uid != ::geteuid())
-            continue;
-        sim::Descriptor const lock{::open((path + scratch_lock_file).c_str(), O_RDWR | O_CLOEXEC)};
         std::error_code ignored;
-        if (lock && ::flock(lock.number(), LOCK_EX | LOCK_NB) == 0)
-            std::filesystem::remove_all(path, ignored);
+        if (!is_candidate(entry->path().filename().string()) ||
+            !std::filesystem::is_directory(entry->symlink_status(ignored)))
+            continue;
+        if (auto const lock = FileLock::try_lock(entry->path().string() + lock_suffix))
+            std::filesystem::remove_all(entry->path(), ignored);
     }
 }
 
-}  // namespace
-
-ScratchDirectory::ScratchDirectory()
+ScratchDirectory::ScratchDirectory(std::string const& prefix)
 {
+    constexpr char const* lock_file = "/scratch.lock";
     char const* const configured = std::getenv("TMPDIR");
     auto const parent = std::filesystem::absolute(
         configured != nullptr && *configured != '\0' ? configured : "/tmp");
-    static std::once_flag cleaned;
-    std::call_once(cleaned, remove_abandoned_scratch, parent);
-    path_ = (parent / scratch_prefix).string() + "XXXXXX";
+    auto const is_own = [&](std::string const& name) {
+        struct stat status {};
+        return name.starts_with(prefix) && ::lstat((parent / name).c_str(), &status) == 0 &&
+               status.st_uid == ::geteuid();
+    };
+    static std::once_flag cleaned;  // A command uses only one prefix.
+    std::call_once(cleaned, remove_stale_directories, parent.string(), lock_file, is_own);
+    path_ = (parent / prefix).string() + "XXXXXX";
     if (::mkdtemp(path_.data()) == nullptr)
         throw UserError{ExitCode::io, parent.string(),
                         "cannot create a temporary directory: " + sim::error_text(errno),
@@ -55,9 +50,10 @@ ScratchDirectory::ScratchDirectory()
     path_ = std::filesystem::canonical(path_).string();
     // Other processes must never find the file unlocked.
     std::string const unlocked = path_ + "/new.lock";
-    lock_ = sim::Descriptor{::open(unlocked.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)};
-    if (lock_ && ::flock(lock_.number(), LOCK_EX | LOCK_NB) == 0)
-        std::rename(unlocked.c_str(), (path_ + scratch_lock_file).c_str());
+    sim::Descriptor const created{::open(unlocked.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)};
+    lock_ = FileLock::try_lock(unlocked);
+    if (lock_)
+        std::rename(unlocked.c_str(), (path_ + lock_file).c_str());
 }
 
 ScratchDirectory::~ScratchDirectory()

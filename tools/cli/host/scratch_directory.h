@@ -1,16 +1,18 @@
 // The temporary files of one run. If the process is killed, a later run removes them.
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
 
-#include "sim/storage/posix_directory.h"
+#include "tools/cli/host/file_lock.h"
 
 namespace odradek::cli {
 
 // Failures are UserErrors (74).
 class ScratchDirectory {
 public:
-    ScratchDirectory();
+    explicit ScratchDirectory(std::string const& prefix);
     ~ScratchDirectory();
     ScratchDirectory(ScratchDirectory const&) = delete;
     ScratchDirectory& operator=(ScratchDirectory const&) = delete;
@@ -20,8 +22,12 @@ public:
 
 private:
     std::string path_;
-    sim::Descriptor lock_;
+    std::optional<FileLock> lock_;
 };
+
+// Removes each candidate in `parent` if its path, followed by `lock_suffix`, can be locked.
+void remove_stale_directories(std::string const& parent, std::string const& lock_suffix,
+                              std::function<bool(std::string const& name)> const& is_candidate);
 
 // Replaces an existing one, and returns its absolute path. Throws a UserError (74) on failure.
 std::string create_empty_directory(std::string const& path);

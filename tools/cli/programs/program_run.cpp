@@ -100,7 +100,7 @@ private:
 
     ProgramSettings const& settings_;
     Watch& watch_;
-    ScratchDirectory scratch_;
+    ScratchDirectory scratch_{"odradek-programs-"};
     std::string folder_;
     std::string log_directory_;
     LaunchBuilder launches_;

@@ -115,6 +115,15 @@ void save_replayed_trace(ProgramRun& run, RunFolder& folder)
             record.result.digest, replay.result.digest);
 }
 
+// Concurrent tests must not mix their files.
+FileLock reserve_scenario_directory(std::string const& directory)
+{
+    if (auto lock = FileLock::reserve_output(directory))
+        return std::move(*lock);
+    throw UserError{ExitCode::io, directory, "is in use by another test",
+                    "choose another --out directory"};
+}
+
 }  // namespace
 
 ProgramExecutor::ProgramExecutor(Campaign const& campaign, SweepArguments const& arguments,
@@ -131,7 +140,8 @@ ProgramExecutor::ProgramExecutor(Campaign const& campaign, SweepArguments const&
     for (Campaign::Part const& part : campaign.parts()) {
         Variant const& variant = campaign.variant_of(part);
         std::string const directory = (fs::path(out_) / path_part(variant.scenario->name)).string();
-        locks_.try_emplace(directory, directory);
+        if (!locks_.contains(directory))
+            locks_.emplace(directory, reserve_scenario_directory(directory));
         for (std::size_t run = part.first_run; keeps_first && run < part.first_run + variant.seeds;
              ++run)
             if (campaign.is_in(options.shard, campaign.turn_of(run))) {

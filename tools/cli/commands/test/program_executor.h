@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/commands/test/scenario_lock.h"
+#include "tools/cli/host/file_lock.h"
 #include "tools/cli/programs/program_choice.h"
 #include "tools/cli/runner/campaign/arguments.h"
 #include "tools/cli/runner/campaign/run_executor.h"
@@ -41,7 +41,7 @@ private:
     SweepOptions const& options_;
     std::vector<ProgramChoice> choices_;
     std::string out_;
-    std::map<std::string, ScenarioLock> locks_;  // By directory.
+    std::map<std::string, FileLock> locks_;      // By directory.
     std::set<std::size_t> always_kept_;          // Runs that keep their folder if they pass.
 };
 

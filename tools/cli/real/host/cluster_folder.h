@@ -2,9 +2,9 @@
 // run removes any leftovers.
 #pragma once
 
-#include <optional>
 #include <string>
 
+#include "tools/cli/host/scratch_directory.h"
 #include "tools/cli/real/host/child.h"
 
 namespace odradek::cli {
@@ -16,12 +16,11 @@ public:
     ClusterFolder(ClusterFolder const&) = delete;
     ClusterFolder& operator=(ClusterFolder const&) = delete;
 
-    std::string const& path() const { return path_; }
+    std::string const& path() const { return directory_.path(); }
 
 private:
-    std::string path_;
-    int lock_{-1};                  // As long as we live.
-    std::optional<Child> remover_;  // Waits for our end.
+    ScratchDirectory directory_{"odradek-real-"};
+    Child remover_;  // Waits for this process to end.
 };
 
 }  // namespace odradek::cli

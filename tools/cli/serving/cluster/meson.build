@@ -1,7 +1,6 @@
 sources += files(
   'activity_feed.cpp',
   'cluster_health.cpp',
-  'folder_lock.cpp',
   'input_recorder.cpp',
   'recorded_cluster.cpp',
   'served_cluster.cpp',

@@ -29,18 +29,28 @@ Report served_report(Sweep const& sweep, RunRecord record)
 
 }  // namespace
 
+ServedRun::Output ServedRun::reserve_output(std::string const& out) const
+{
+    std::string root = out;
+    for (int number = 2;; ++number) {
+        if (auto lock = FileLock::reserve_output(run_folder_path(root, *scenario(), seed())))
+            return {root, std::move(*lock)};
+        root = (std::filesystem::path(out) / fmt::format("concurrent-{}", number)).string();
+    }
+}
+
 ServedRun::ServedRun(Sweep sweep, RunArguments const& arguments, std::uint64_t max_recorded_bytes,
                      ServedData& data, ServerLog& log)
     : sweep_(std::move(sweep)),
-      lock_(arguments.out, *scenario(), seed()),
-      folder_(lock_.out(), *scenario(), seed()),
+      output_(reserve_output(arguments.out)),
+      folder_(output_.root, *scenario(), seed()),
       recorder_(folder(), scenario(), max_recorded_bytes,
                 [&log](std::string const& message) { log.warn("the run folder", message); }),
       cluster_(scenario(), seed(), data.begin_run(folder()), data, recorder_)
 {
     sweep_.file = folder() + "/scenario.json";
     try {
-        RunFolder::point_latest(lock_.out(), *scenario(), seed());
+        RunFolder::point_latest(output_.root, *scenario(), seed());
     } catch (UserError const& error) {  // Servers with different seeds compete for the link.
         log.warn("the run folder", error.file + ": " + error.message);
     }

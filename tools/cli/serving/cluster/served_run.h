@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
+#include "tools/cli/host/file_lock.h"
 #include "tools/cli/runner/folders/folder.h"
 #include "tools/cli/runner/runs/all_runs.h"
 #include "tools/cli/runner/runs/arguments.h"
-#include "tools/cli/serving/cluster/folder_lock.h"
 #include "tools/cli/serving/cluster/served_cluster.h"
 #include "tools/cli/serving/server_log.h"
 
@@ -40,10 +40,16 @@ public:
     Report finish(RunRecord record, Trace trace);
 
 private:
+    struct Output {
+        std::string root;
+        FileLock run_folder;
+    };
+    // Tries `out`, then `out`/concurrent-2, and so on: servers must not share a recording.
+    Output reserve_output(std::string const& out) const;
     void save_trace(RunRecord& record);
 
     Sweep sweep_;
-    RunFolderLock lock_;
+    Output output_;
     RunFolder folder_;
     InputRecorder recorder_;
     ServedCluster cluster_;
