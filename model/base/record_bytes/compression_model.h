@@ -1,7 +1,7 @@
 // How large records are when a codec has compressed them: a function of sizes and of what fills the
 // values, in integers, so that a run means the same whatever version of a codec's library is
-// installed. Calibrated from above against the libraries (tests/model/record_bytes holds it there):
-// real bytes are never more, and are brought to exactly this size when they are made.
+// installed. Calibrated from above against the libraries (tests/model/base/record_bytes holds it
+// there): real bytes are never more, and are brought to exactly this size when they are made.
 #pragma once
 
 #include <cstdint>
