@@ -189,7 +189,7 @@ ExitCode hold_tournament(MuseumArguments const& arguments,
     TournamentResult result;
     result.whole_museum = arguments.all;
     if (options.seeds && (options.seeds->has_first || options.seeds->count == 0))
-        throw usage_error("museum tournament does not take a seed range",
+        throw usage_error("museum tournament does not take a seed range or --seed",
                           "use --seeds N to set the number of seeds per search");
     if (!arguments.strategies.empty())
         result.plan.searches = read_searches(arguments.strategies);

@@ -152,9 +152,10 @@ ScreenSection sweep_notice_section(std::span<Report const> reports, bool of_sear
             fmt::format("  {}{} in {} of {} ({}): {}", conclusive ? "" : "inconclusive: ", name,
                         count.runs, total, count.first_run,
                         essential ? count.first.what : general_notice_text(count.first)));
-        if (!essential && line.size() > max_length)
+        if (!essential && !is_essential_notice(name) && line.size() > max_length)
             line = line.substr(0, line.rfind(' ', max_length - 4)) + " ...";
-        section.entries.push_back({line + "\n", essential || is_essential_notice(name), name});
+        line += count.first.expected ? " (expected)\n" : "\n";
+        section.entries.push_back({line, essential || is_essential_notice(name), name});
     }
     return section;
 }

@@ -198,6 +198,8 @@ ScreenSection verdict_section(Report const& report, SummaryRuns const& runs, Pai
     };
     if (report.sweep->run_count() == 1)  // With more runs, this is a finding.
         add_names("not reached: ", unreached(report.runs));
+    else if (runs.size() > 1 && runs.size() < report.sweep->run_count())
+        add_names("not reached so far: ", unreached(report.runs));
     if (runs.empty())
         return section;
     add_names("expectations with nothing to check: ", untested_states(runs));
