@@ -89,8 +89,7 @@ void Process::on_response(Env const& env, Peer peer, std::int32_t correlation,
 void Process::on_request(Env const& env, RequestId request, Message const& message, Out& out)
 {
     if (auto const* const frame = get_if<WireFrame>(&message)) {
-        if (!listener_)
-            listener_ = frame->payload->make_listener();
+        ENSURE(listener_, "only a served broker receives wire frames");
         listener_->on_request(*this, env, request, *frame, out);
     } else {
         dispatch(env, request, message, out);

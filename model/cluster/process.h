@@ -64,6 +64,7 @@ public:
     // What a server knows to be certain of the metadata; null of a client, and of an ensemble's.
     MetadataImage const* image() const;
     bool is_client() const;
+    void set_listener(std::unique_ptr<WireListener> listener) { listener_ = std::move(listener); }
 
     void on_start(Env const& env, Out& out);
     void on_connected(Env const& env, Peer peer, Out& out);
@@ -107,7 +108,7 @@ private:
             role = part;
     }
 
-    sim::Cloned<WireListener> listener_;  // Null until an external client sends a request.
+    sim::Cloned<WireListener> listener_;  // Only on the brokers of a served cluster.
     Kinds kind_;
 };
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "model/base/config/reconfiguration.h"
+#include "model/base/external/setup.h"
 #include "model/base/protocol/remote_log_metadata.h"
 #include "model/cluster/external/initial_state.h"
 #include "model/cluster/making/machines.h"
@@ -162,9 +163,10 @@ Process make_broker(Scenario const& scenario, BrokerId id, QuorumPlan const& quo
     std::optional<Controller> inside;
     if (controller)
         inside = make_controller_role(scenario, id, server);
-    return Process(KafkaRaftServer(
-        RaftClient(raft_config(scenario, id, node, server, quorum, controller.has_value())),
-        std::move(inside), Broker(std::move(config))));
+    return with_listener(
+        scenario, Process(KafkaRaftServer(RaftClient(raft_config(scenario, id, node, server, quorum,
+                                                                 controller.has_value())),
+                                          std::move(inside), Broker(std::move(config)))));
 }
 
 // The same scenario with another version of Kafka, whose rules it has but for those that the
@@ -236,6 +238,13 @@ Broker::Config common_broker_config(Scenario const& scenario, BrokerId id, std::
     if (tracks_log_directories(scenario))
         config.services.emplace_back(std::make_unique<moves::MoveService>());
     return config;
+}
+
+Process with_listener(Scenario const& scenario, Process broker)
+{
+    if (scenario.external)
+        broker.set_listener(scenario.external->make_listener());
+    return broker;
 }
 
 NodeId remote_store_node(Scenario const& scenario)

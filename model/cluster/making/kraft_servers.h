@@ -19,6 +19,8 @@ class BrokerConfigs;
 // The part that is the same in KRaft and ZooKeeper mode.
 Broker::Config common_broker_config(Scenario const& scenario, BrokerId id, std::string cluster_id,
                                     BrokerConfigs& configs);
+// Adds a wire listener if the cluster serves external clients.
+Process with_listener(Scenario const& scenario, Process broker);
 // The remote store is the last process, after the admin client.
 NodeId remote_store_node(Scenario const& scenario);
 

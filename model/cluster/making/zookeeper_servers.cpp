@@ -47,9 +47,9 @@ zookeeper::Client::Config ensemble_client(BrokerConfig const& config,
 
 // `quorum`: the cluster is on its way from ZooKeeper, and has controllers that the broker is to
 // know.
-KafkaServer make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId id,
-                        std::vector<NodeId> const& ensemble, BrokerConfigs& configs,
-                        Roster const* quorum = nullptr)
+Process make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId id,
+                    std::vector<NodeId> const& ensemble, BrokerConfigs& configs,
+                    Roster const* quorum = nullptr)
 {
     Broker::Config config = common_broker_config(scenario, id, cluster_id_text(seed), configs);
     zookeeper::Client::Config client = ensemble_client(*config.broker, ensemble);
@@ -58,8 +58,8 @@ KafkaServer make_broker(Scenario const& scenario, std::uint64_t seed, BrokerId i
         kraft = kraft_registration(scenario, seed, *quorum, config);
     KafkaController controller(id, resolve_controller_config(scenario.run.kafka, config.server),
                                scenario.run.kafka, scenario.protocol);
-    return KafkaServer(std::move(client), std::move(controller), std::move(config),
-                       std::move(kraft));
+    return with_listener(scenario, Process(KafkaServer(std::move(client), std::move(controller),
+                                                       std::move(config), std::move(kraft))));
 }
 
 MigrateDetails const* way_back(Scenario const& scenario)
@@ -100,8 +100,8 @@ void add_zookeeper_servers(Engine& engine, Scenario const& scenario, std::uint64
             storage);
         mount_directories(engine.disk(host), scenario, id);
         roster.add_server(
-            engine.add_process(
-                host, name, Process(make_broker(scenario, seed, BrokerId{id}, ensemble, configs))),
+            engine.add_process(host, name,
+                               make_broker(scenario, seed, BrokerId{id}, ensemble, configs)),
             {Roster::Role::broker});
     }
     std::int32_t const controllers = controllers_to_come(scenario);
@@ -132,8 +132,8 @@ Process zookeeper_server(NodeId node, Scenario const& scenario, std::uint64_t se
                          Roster const& roster, bool migrating)
 {
     BrokerConfigs configs(scenario.run.kafka);
-    return Process(make_broker(scenario, seed, roster.broker_id(node), roster.zookeepers(), configs,
-                               migrating ? &roster : nullptr));
+    return make_broker(scenario, seed, roster.broker_id(node), roster.zookeepers(), configs,
+                       migrating ? &roster : nullptr);
 }
 
 }  // namespace odradek::kafka

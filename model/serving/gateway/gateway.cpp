@@ -8,6 +8,7 @@
 #include "model/cluster/situation.h"
 #include "model/serving/gateway/gateway_state.h"
 #include "model/serving/gateway/request_intake.h"
+#include "model/serving/wire/broker/listener.h"
 #include "model/serving/wire/broker/readiness.h"
 
 namespace odradek::kafka::wire {
@@ -355,9 +356,12 @@ void Gateway::on_broker_event(World const& world, WireEvent const& event)
     }
 }
 
-std::unique_ptr<ExternalGateway> make_gateway(Situation const& cluster)
+void use_wire_protocol(ExternalSetup& setup)
 {
-    return std::make_unique<Gateway>(cluster);
+    setup.make_gateway = [](Situation const& cluster) -> std::unique_ptr<ExternalGateway> {
+        return std::make_unique<Gateway>(cluster);
+    };
+    setup.make_listener = make_listener;
 }
 
 }  // namespace odradek::kafka::wire

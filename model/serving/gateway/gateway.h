@@ -1,13 +1,12 @@
-// The entry point of model/serving/wire, for ExternalSetup::make_gateway.
+// The entry point of model/serving.
 #pragma once
-
-#include <memory>
 
 #include "model/base/external/setup.h"
 #include "model/cluster/external/gateway.h"
 
 namespace odradek::kafka::wire {
 
-std::unique_ptr<ExternalGateway> make_gateway(Situation const& cluster);
+// A cluster with this setup gets a gateway, and a listener on each broker.
+void use_wire_protocol(ExternalSetup& setup);
 
 }  // namespace odradek::kafka::wire

@@ -5,7 +5,6 @@
 #include "model/base/messages/fetch.h"
 #include "model/base/messages/produce.h"
 #include "model/base/protocol/topic_uuid.h"
-#include "model/serving/wire/broker/listener.h"
 #include "model/serving/wire/messages.h"
 
 namespace odradek::kafka::wire {
@@ -24,7 +23,6 @@ void read_request(RequestPayload& request, std::string_view bytes, KafkaVersion 
                   ClientObserver& observer, ClientObserver::Context const& context)
 {
     measure_frame(request, bytes);
-    request.make_listener = make_listener;
     request.frame = decode_request(bytes, release);
     request.origin.client_id = request.frame.client_id;
     if (request.frame.api != nullptr)

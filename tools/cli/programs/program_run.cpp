@@ -33,7 +33,7 @@ RunRequest with_driver_setup(RunRequest request, ProgramDriver& driver)
     kafka::ExternalSetup setup;
     setup.start_date = kafka::run_begins;
     setup.advertised_host = program_broker_host;
-    setup.make_gateway = kafka::wire::make_gateway;
+    kafka::wire::use_wire_protocol(setup);
     kafka::Cluster rehearsal(with_external_setup(*request.scenario, setup), request.seed);
     driver.prepare(rehearsal, setup);
     request.scenario = with_external_setup(*request.scenario, std::move(setup));

@@ -1,4 +1,4 @@
-// The broker's side of the wire protocol, for WirePayload::make_listener.
+// The broker's side of the wire protocol, for ExternalSetup::make_listener.
 #pragma once
 
 #include <memory>

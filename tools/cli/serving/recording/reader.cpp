@@ -134,7 +134,7 @@ with_recording(kafka::Scenario const& scenario, std::string const& folder, sim::
     setup->recording = recording;
     setup->recording_end = recording->settle_time();
     setup->recording_gap = recording->gap();
-    setup->make_gateway = kafka::wire::make_gateway;
+    kafka::wire::use_wire_protocol(*setup);
     auto replayed = std::make_shared<kafka::Scenario>(scenario);
     replayed->external = std::move(setup);
     return replayed;
