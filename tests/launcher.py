@@ -41,7 +41,7 @@ def odradek(*arguments, code=None, **options):
 
 
 def call(command, scenario, *arguments, **options):
-    """Runs a command in a temporary folder. The scenario is a dictionary, a path or a name."""
+    """Runs a command in a temporary folder, on a dictionary, an absolute path or an example."""
     with tempfile.TemporaryDirectory(prefix="odradek-test-") as folder:
         if isinstance(scenario, dict):
             Path(folder, "case.json").write_text(json.dumps(scenario))

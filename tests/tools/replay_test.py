@@ -264,6 +264,11 @@ class Debug(Case):
             done = self.exits(code, "debug", "quiet.json", "--script", script.name)
         return done.stdout if code == 0 else done.stderr
 
+    def test_it_shows_the_brokers_of_a_zookeeper_cluster(self):
+        for view in ("show", "show node broker-1"):
+            done = self.exits(0, "debug", "back-at-once", input=f"run 5s\n{view}\n")
+            self.assertIn("RUNNING, broker epoch", done.stdout)
+
     def test_it_steps_from_one_decision_to_the_next_as_the_story_tells_them(self):
         story = self.exits(0, "run", "quiet.json", "--story").stdout.split("\n\n")[0]
         told = re.sub(r"\s+#\d+$", "", self.session("step 3", "step", "step"), flags=re.MULTILINE)
