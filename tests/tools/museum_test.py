@@ -309,7 +309,7 @@ class Tournament(Case):
 
     def test_invalid_options_are_rejected(self):
         for option, value in (("--strategy", "guidde"), ("--strategy", "swarm,swarm"),
-                              ("--strategy", "swarm,"), ("--budget", "0s")):
+                              ("--strategy", "swarm,"), ("--time-budget", "0s")):
             self.assertIn(option, self.exits(64, "museum", "tournament", "--all", option,
                                              value).stderr)
         self.exits(64, "museum", "list", "--budget", "1s")

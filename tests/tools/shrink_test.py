@@ -136,7 +136,7 @@ class Asked(Case):
             (64, (), "shrink needs a failing scenario"),
             (64, ("quiet.json", "lossy.json"), 'unexpected argument "lossy.json"'),
             (64, ("variants.json",), "choose one, as in --variant"),
-            (64, ("quiet.json", "--budget", "soon"), "--budget"),
+            (64, ("quiet.json", "--budget", "soon"), "--time-budget"),
             (64, ("--exhibit", "no-such-thing"), "no-such-thing"),
             (65, ("misspelt.json",), "misspelt.json:"),
             (74, ("no/such/folder",), "no/such/folder"),
