@@ -17,9 +17,11 @@ program prints into the page; a line with <...> that still fits stays as it is.
 
 A block that opens with ```json file=NAME is written to that file before the commands below it run.
 A block that opens with ```diff file=NAME is a single hunk, without a header, that edits the file.
+A block that opens with ```json from=PATH must equal that scenario, without its description.
 """
 
 import difflib
+import json
 import os
 import pathlib
 import re
@@ -136,6 +138,17 @@ def write_block(path: pathlib.Path, language: str, block: list[str]) -> bool:
     return True
 
 
+def misquoted_scenarios(text: str, root: str) -> list[str]:
+    """The paths of the scenarios that differ from the page's copy."""
+    paths = []
+    for path, block in re.findall(r"(?s)```json from=(\S+)\n(.*?)```", text):
+        scenario = json.loads(pathlib.Path(root, path).read_text(encoding="utf-8"))
+        scenario.pop("description", None)
+        if json.loads(block) != scenario:
+            paths.append(path)
+    return paths
+
+
 def run(program, text, folder):
     """(output lines, complaint or None) of one `$ odradek` line."""
     words = COMMAND.match(text)[1]
@@ -176,7 +189,8 @@ def check_page(program, page, root, update):
     with open(page, encoding="utf-8") as file:
         lines = file.read().split("\n")
     name = os.path.relpath(page, root)
-    complaints = []
+    complaints = [f"{name}: the copy of {path} differs from that file"
+                  for path in misquoted_scenarios("\n".join(lines), root)]
     edits = []
     count = 0
     with tempfile.TemporaryDirectory() as folder:
@@ -256,6 +270,13 @@ class Comparing(unittest.TestCase):
             with open(page, encoding="utf-8") as file:
                 self.assertEqual(file.read(), "```\n$ odradek one two\none two\n```\nend\n")
             self.assertEqual(check_page("/bin/echo", page, folder, False), (1, []))
+
+    def test_a_quoted_scenario_must_match_its_file(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "a").write_text('{"version": 1, "description": "x"}', "utf-8")
+            text = '```json from=a\n{"version": 1}\n```'
+            self.assertEqual(misquoted_scenarios(text, folder), [])
+            self.assertEqual(misquoted_scenarios(text.replace("1", "2"), folder), ["a"])
 
     def test_a_page_creates_and_edits_a_file_in_order(self):
         text = ("```text file=a\none\ntwo\n```\n```\n$ odradek a\none\ntwo\n```\n"

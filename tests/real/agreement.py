@@ -31,7 +31,8 @@ from agreement_record import Attempt, Record
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 RESULTS = ROOT / "build" / "agreement"
 RECORD = ROOT / "tests" / "real" / "attempts.ndjson"
-PAGES = [ROOT / "README.md", ROOT / "tests" / "real" / "README.md"]
+PAGES = [ROOT / "README.md", ROOT / "tests/real/README.md",
+         ROOT / "tools/manual/guides/real-kafka.md"]
 RELEASES = ["4.4.0", "4.1.2"]
 SEEDS = 20  # Beside each real run: a hundred would take longer than some of these do.
 TIMEOUT = 900  # Seconds for one run, including the download of Kafka.
@@ -168,7 +169,7 @@ def passes(test: str, program: str) -> bool:
 
 
 def write_pages() -> int:
-    """The table goes between `<!-- agreement -->` and `<!-- end -->`, the sentence likewise."""
+    """The table goes between `<!-- agreement -->` and `<!-- end -->`, the summaries likewise."""
     record = Record(RECORD)
     missing = [name for name in SCENARIOS if not record.of(name)]
     if missing:
@@ -178,6 +179,7 @@ def write_pages() -> int:
     for page in PAGES:
         text = page.read_text()
         for name, new in (("agreement", record.table(SCENARIOS)),
+                          ("agreement headline", record.headline()),
                           ("agreement in short", record.summary(SCENARIOS))):
             before, mark, rest = text.partition(f"<!-- {name} -->\n")
             if mark:

@@ -107,26 +107,32 @@ class Record:
                 ", ".join(dict.fromkeys(one.build for one in attempts))])
         return "\n".join(f"| {' | '.join(row)} |" for row in rows)
 
+    def headline(self) -> str:
+        attempts = self.attempts
+        same = sum(one.passed for one in attempts)
+        without = sum(one.verdict is None for one in attempts)
+        older = sum(one.build != attempts[-1].build for one in attempts)
+        return textwrap.fill(
+            f"Kafka {' and '.join(self.releases())} reached the simulator's verdict in {same} of "
+            f"{len(attempts)} recorded attempts; {len(attempts) - same - without} disagreed, and "
+            f"{without} have no recorded verdict. Timings agree only roughly, and {older} of the "
+            "attempts predate the last measured build.", 120)
+
     def summary(self, suite: dict[str, str]) -> str:
         attempts = self.attempts
         violating = [name for name in suite
                      if any(one.simulated == ["violated"] for one in self.of(name))]
         of_violating = [one for one in attempts if one.scenario in violating]
-        same = sum(one.passed for one in attempts)
-        without = sum(one.verdict is None for one in attempts)
         equal = self.pooled_equal + sum(one.passed and not one.differs_in and not one.pooled
                                         for one in attempts)
-        older = sum(one.build != attempts[-1].build for one in attempts)
         retired = sum(one.scenario not in suite for one in attempts)
-        return textwrap.fill(
-            f"Kafka {' and '.join(self.releases())} reached the simulator's verdict in {same} of "
-            f"{len(attempts)} recorded attempts; {len(attempts) - same - without} disagreed, and "
-            f"{without} have no recorded verdict. The simulator finds a violation in "
+        return self.headline() + "\n\n" + textwrap.fill(
+            "The simulator finds a violation in "
             f"{len(violating)} of the {len(suite)} scenarios, and real Kafka confirmed it in "
             f"{sum(one.passed for one in of_violating)} of {len(of_violating)} attempts. All "
             f"metrics also matched in {equal} of the {len(attempts)} attempts. {TOLERANCE} Times "
-            f"were at most {max(one.apart for one in attempts):.1f} s apart. The totals include "
-            f"{older} attempts with earlier builds and {retired} with retired scenarios.", 120)
+            f"were at most {max(one.apart for one in attempts):.1f} s apart. The attempts include "
+            f"{retired} with retired scenarios.", 120)
 
 
 def cell(attempt: Attempt) -> str:

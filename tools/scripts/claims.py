@@ -103,13 +103,13 @@ def with_block(text: str, name: str, content: str) -> str:
 
 def current_pages(exhibits: int) -> dict[Path, str]:
     readme = ROOT / "README.md"
-    table = bug_counts(read_index())
-    pages = {
-        path: with_block(path.read_text(encoding="utf-8"), "bug counts", table)
-        for path in (readme, PAGE)
+    counts = bug_counts(read_index())
+    headline_only = counts.partition("|")[0]
+    text = with_block(readme.read_text(encoding="utf-8"), "bug counts", headline_only)
+    return {
+        readme: with_block(text, "exhibits", str(exhibits)),
+        PAGE: with_block(PAGE.read_text(encoding="utf-8"), "bug counts", counts),
     }
-    pages[readme] = with_block(pages[readme], "exhibits", str(exhibits))
-    return pages
 
 
 def main() -> None:
