@@ -34,6 +34,11 @@ class Links(unittest.TestCase):
         self.assertFalse(resolves(ROOT / "README.md", "missing.md"))
         self.assertFalse(resolves(ROOT / "README.md", "CONTRIBUTING.md#missing"))
 
+    def test_the_index_links_every_page_of_the_manual(self) -> None:
+        index = ROOT / "tools/manual/README.md"
+        linked = {index.parent / path for path in re.findall(r"\]\(([^)#]+)", prose(index))}
+        self.assertEqual(set(index.parent.rglob("*.md")) - linked, {index})
+
     def test_all_links_resolve(self) -> None:
         links = [
             (page, link)
