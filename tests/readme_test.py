@@ -1,6 +1,6 @@
 """The pages' output blocks are what the program really prints.
 
-    readme_test.py PROGRAM PAGE...
+    readme_test.py [PAGE...]        default: the README, the manual and the English course
 
 In a fenced block, a line `$ odradek ...` (or `$ ./tools/odradek ...`) is run, in an empty folder
 that has the repository's scenarios/, and what follows up to the next `$` line or the end of the
@@ -31,6 +31,10 @@ import sys
 import tempfile
 import unittest
 
+from launcher import PROGRAM, ROOT
+
+PAGES = ("README.md", "tools/manual/**/*.md", "scenarios/course/[0-9]*.md",
+         "scenarios/course/README.md")
 COMMAND = re.compile(r"\$ (?:\./tools/)?odradek\b(.*)")
 EXIT = re.compile(r"\s+# exit (\d+)\s*$")
 FILE = re.compile(r"```(\w+) file=([\w.-]+)")
@@ -289,16 +293,15 @@ class Comparing(unittest.TestCase):
             self.assertIn("the diff must match", check_page("/bin/cat", page, folder, False)[1][0])
 
 
-def main(program, pages):
+def main(pages):
     tests = unittest.defaultTestLoader.loadTestsFromTestCase(Comparing)
     if not unittest.TextTestRunner(verbosity=0).run(tests).wasSuccessful():
         return 1
-    root = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
     update = os.environ.get("ODRADEK_UPDATE") == "1"
     failed = False
     for page in pages:
-        count, complaints = check_page(os.path.abspath(program), page, root, update)
-        print(f"{os.path.relpath(page, root)}: {count} commands, {len(complaints)} differ")
+        count, complaints = check_page(PROGRAM, page, ROOT, update)
+        print(f"{os.path.relpath(page, ROOT)}: {count} commands, {len(complaints)} differ")
         for complaint in complaints:
             print(complaint)
         failed = failed or bool(complaints)
@@ -306,4 +309,4 @@ def main(program, pages):
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], sys.argv[2:]))
+    sys.exit(main(sys.argv[1:] or [page for glob in PAGES for page in sorted(ROOT.glob(glob))]))
